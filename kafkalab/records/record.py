@@ -1,0 +1,73 @@
+"""A record with its place in a topic and the facts of its batch."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from enum import IntEnum
+from typing import NamedTuple
+
+from kafkalab.engine.record.batch import BatchHeader
+
+Headers = tuple[tuple[str, bytes | None], ...]
+"""In the order of writing. A name may occur several times, and a value may be null."""
+
+
+class Standing(IntEnum):
+    """What a record is to a consumer."""
+
+    PLAIN = 0
+    """Written outside of transactions."""
+    COMMITTED = 1
+    ABORTED = 2
+    """A consumer with ``isolation.level=read_committed`` skips it."""
+    UNDECIDED = 3
+    """Part of a transaction at or after the last stable offset, where brokers do not tell the outcome yet."""
+    CONTROL = 4
+    """A transaction marker or a message of the quorum. No consumer receives it."""
+    UNREADABLE = 5
+    """Stands for a damaged batch. The value is the reason, as text."""
+
+
+class TopicRecord(NamedTuple):
+    topic: str
+    partition: int
+    offset: int
+    timestamp_ms: int
+    key: bytes | None
+    value: bytes | None
+    headers: Headers = ()
+    batch: BatchHeader | None = None
+    """Codec, producer, sequence, leader epoch and type of timestamp. None for a record that was not read from a log."""
+    standing: Standing = Standing.PLAIN
+
+    @property
+    def headers_size_bytes(self) -> int:
+        return sum(len(name.encode()) + len(content or b"") for name, content in self.headers)
+
+    @property
+    def size_bytes(self) -> int:
+        """Key, value and headers, without framing and before compression."""
+        return len(self.key or b"") + len(self.value or b"") + self.headers_size_bytes
+
+    @property
+    def is_data(self) -> bool:
+        """Whether a producer wrote the record."""
+        return self.standing < Standing.CONTROL
+
+
+Progress = Callable[[int, int], None]
+"""Receives the work done and the whole work, in one unit."""
+
+
+@dataclass(frozen=True, slots=True)
+class RecordSource:
+    """Records to be exported: the selected rows, a search's result, or a range of a topic."""
+
+    title: str
+    topic: str
+    count_max: int
+    """An upper bound: compaction, transaction markers and a filter leave fewer records."""
+    read: Callable[[threading.Event, Progress], Iterator[TopicRecord]]
+    """Blocks, and yields each partition in the order of its offsets. Ends early when the event is set."""
