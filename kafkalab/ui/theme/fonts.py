@@ -7,25 +7,16 @@ system fonts are used.
 from __future__ import annotations
 
 from functools import cache
-from pathlib import Path
 from typing import Final
 
 from PySide6.QtGui import QFont, QFontDatabase
 
+from kafkalab.ui.resources import resources_dir as resources_dir
 from kafkalab.ui.theme import tokens
 
 UI_FAMILY: Final = "Inter"
 MONO_FAMILY: Final = "DejaVu Sans Mono"
 SYMBOLS_FAMILY: Final = "KafkaLab Symbols"
-
-
-def resources_dir() -> Path | None:
-    """The folder of fonts, icons and the manual; None if this copy was installed without it."""
-    package = Path(__file__).resolve().parents[2]
-    for candidate in (package / "resources", package.parent / "resources"):
-        if (candidate / "fonts").is_dir():
-            return candidate
-    return None
 
 
 @cache

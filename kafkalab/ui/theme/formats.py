@@ -9,6 +9,8 @@ import time
 from collections.abc import Iterable
 from typing import Final
 
+from kafkalab.ui.language import tr
+
 THIN_SPACE: Final = "\u2009"
 UNKNOWN: Final = "–"
 _SIZE_UNITS: Final = ("B", "kB", "MB", "GB", "TB", "PB")
@@ -67,16 +69,16 @@ def format_ms(value_ms: float) -> str:
 
 def format_seconds(value_ms: float) -> str:
     """A measured duration in seconds, to the millisecond: ``1.539 s``."""
-    return f"{value_ms / 1000:.3f} s"
+    return tr("{seconds} s").format(seconds=f"{value_ms / 1000:.3f}")
 
 
 def format_lag_time(value_ms: float) -> str:
     """A lag as time: ``0.03 s``, ``12.4 s``, ``3 min 05 s``."""
     seconds = value_ms / 1000
     if seconds < 10:
-        return f"{seconds:.2f} s"
+        return tr("{seconds} s").format(seconds=f"{seconds:.2f}")
     if seconds < 60:
-        return f"{seconds:.1f} s"
+        return tr("{seconds} s").format(seconds=f"{seconds:.1f}")
     return format_span(value_ms)
 
 
@@ -84,20 +86,20 @@ def format_span(value_ms: float) -> str:
     """A rounded duration: ``4 s``, ``3 min 05 s``, ``2 h 10 min``, ``3 d 4 h``."""
     seconds = max(int(value_ms // 1000), 0)
     if seconds < 60:
-        return f"{seconds} s"
+        return tr("{seconds} s").format(seconds=seconds)
     minutes, seconds = divmod(seconds, 60)
     if minutes < 60:
-        return f"{minutes} min {seconds:02d} s"
+        return tr("{minutes} min {seconds:02d} s").format(minutes=minutes, seconds=seconds)
     hours, minutes = divmod(minutes, 60)
     if hours < 24:
-        return f"{hours} h {minutes:02d} min"
+        return tr("{hours} h {minutes:02d} min").format(hours=hours, minutes=minutes)
     days, hours = divmod(hours, 24)
-    return f"{days} d {hours} h"
+    return tr("{days} d {hours} h").format(days=days, hours=hours)
 
 
 def format_ago(value_ms: float) -> str:
     """``4 s ago``."""
-    return f"{format_span(value_ms)} ago"
+    return tr("{span} ago").format(span=format_span(value_ms))
 
 
 _clock_second = -1
@@ -133,10 +135,10 @@ def join_names(names: list[str], shown_max: int = 4) -> str:
     """``a, b, c, d and 3 more``."""
     if len(names) <= shown_max:
         return ", ".join(names)
-    return f"{', '.join(names[:shown_max])} and {format_count(len(names) - shown_max)} more"
+    return tr("{names} and {count} more").format(names=", ".join(names[:shown_max]), count=format_count(len(names) - shown_max))
 
 
 def and_list(items: Iterable[object]) -> str:
     """``1``, ``1 and 2``, ``1, 2 and 3``."""
     *first, last = map(str, items)
-    return f"{', '.join(first)} and {last}" if first else last
+    return tr("{first} and {last}").format(first=", ".join(first), last=last) if first else last

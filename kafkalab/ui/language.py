@@ -1,0 +1,187 @@
+"""Translates the window's texts, without Qt, so that the model can use it too.
+
+The catalogs are Qt Linguist files, ``resources/translations/<area>_<language>.ts``. They are read as they are, so there is no
+compiled copy that could be out of date. Texts are English until :func:`use_language` is called.
+"""
+
+from __future__ import annotations
+
+import logging
+import re
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from functools import cache, lru_cache
+from pathlib import Path
+from string import Formatter
+from typing import Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.ui.resources import resources_dir
+
+__all__ = ["tr", "trn", "tr_message", "translatable", "LANGUAGES", "SYSTEM", "chosen_language", "current_language", "use_language"]
+
+_log = logging.getLogger(__name__)
+
+ENGLISH: Final = "en"
+SYSTEM: Final = "system"
+"""The preference that leaves the choice to the operating system."""
+WINDOW_SOURCES: Final = ("kafkalab/ui/", "kafkalab/app")
+"""The source files that translate their own texts. Texts of all others reach the window as finished English messages."""
+NESTED_FIELDS: Final = frozenset({"reason", "link", "party"})
+"""Placeholders of a message whose value is a message itself. Other values may be the user's names, which must not change."""
+
+
+@dataclass(frozen=True, slots=True)
+class Language:
+    """A language of the window."""
+
+    name: str
+    """In the language itself."""
+    plural_form: Callable[[int], int]
+    """The index of the catalog's plural form for a count."""
+
+
+LANGUAGES: Final[Mapping[str, Language]] = {
+    ENGLISH: Language("English", lambda count: int(count != 1)),
+    "ko": Language("한국어", lambda count: 0),
+}
+
+_language = ENGLISH
+_forms: dict[tuple[str, str], list[str]] = {}
+"""The translations by English text and meaning: one text, or one for each plural form."""
+_message_templates: set[str] = set()
+
+
+def tr(text: str, meaning: str = "") -> str:
+    """A text in the user's language: ``tr("Kill {node}").format(node=name)``.
+
+    :param meaning: tells apart equal English texts that need different translations.
+    """
+    forms = _forms.get((text, meaning))
+    return text if forms is None else forms[0]
+
+
+def trn(singular: str, plural: str, n: int, /, **values: object) -> str:
+    """A text with a count, filled in: ``trn("{n} record in {topic}", "{n} records in {topic}", 3, topic=name)``."""
+    forms = _forms.get((plural, ""))
+    if forms is None:
+        template = singular if n == 1 else plural
+    else:
+        template = forms[min(LANGUAGES[_language].plural_form(n), len(forms) - 1)]
+    return template.format(n=f"{n:,}".replace(",", "\u2009"), **values)
+
+
+@lru_cache(maxsize=1024)
+def tr_message(message: str) -> str:
+    """Translate a finished message that was made from a :func:`translatable` template below the window, or in another process.
+
+    Any other message, such as a broker's, is returned unchanged.
+    """
+    if message in _message_templates:
+        return tr(message)
+    for pattern, translation in _message_patterns():
+        if found := pattern.fullmatch(message):
+            values = {name: tr_message(value) if name in NESTED_FIELDS else value for name, value in found.groupdict().items()}
+            # The values are text already, so the template's formats do not apply again.
+            return _with_particles("".join(text + values.get(name or "", "") for text, name, _, _ in Formatter().parse(translation)))
+    return message
+
+
+@cache
+def _message_patterns() -> list[tuple[re.Pattern[str], str]]:
+    """A pattern for each message with placeholders, and its translation. Those with most fixed text come first."""
+    patterns = []
+    for template in sorted(_message_templates, key=lambda text: (-len(re.sub(r"\{.*?\}", "", text)), text)):
+        pattern, names = "", set()
+        for text, name, _, _ in Formatter().parse(template) if placeholders(template) else ():
+            pattern += re.escape(text)
+            if name:
+                pattern += f"(?P={name})" if name in names else f"(?P<{name}>.{{0,1000}}?)"
+                names.add(name)
+        if names:
+            patterns.append((re.compile(pattern, re.DOTALL), tr(template)))
+    return patterns
+
+
+def placeholders(text: str) -> frozenset[str]:
+    """The named placeholders of a template, with their formats. A text that is no valid template has none."""
+    try:
+        return frozenset(f"{name}:{spec}" for _, name, spec, _ in Formatter().parse(text) if name and name.isidentifier())
+    except ValueError:
+        return frozenset()
+
+
+def current_language() -> str:
+    """The code of the language in use."""
+    return _language
+
+
+def chosen_language(preference: str, system_languages: Iterable[str]) -> str:
+    """The preferred language; for :data:`SYSTEM`, the first of the system's languages (``ko-KR``) that the window speaks."""
+    codes = (re.split(r"[-_.]", name)[0].lower() for name in (preference, *system_languages))
+    return next((code for code in codes if code in LANGUAGES), ENGLISH)
+
+
+def use_language(code: str) -> None:
+    """Load the catalogs of a language. Texts that were made before stay as they are."""
+    global _language
+    _language = code
+    _forms.clear()
+    _message_templates.clear()
+    _message_patterns.cache_clear()
+    tr_message.cache_clear()
+    if (folder := resources_dir()) is not None:
+        for path in sorted((folder / "translations").glob(f"*_{code}.ts")):
+            _load(path)
+
+
+def _load(path: Path) -> None:
+    from xml.etree import ElementTree  # English needs no parser.
+
+    try:
+        catalog = ElementTree.parse(path)
+    except (OSError, ElementTree.ParseError) as error:
+        _log.warning("the texts of %s stay English: %s", path, error)
+        return
+    for context in catalog.iter("context"):
+        is_below_window = not context.findtext("name", "").startswith(WINDOW_SOURCES)
+        for message in context.iter("message"):
+            source, translation = message.findtext("source", ""), message.find("translation")
+            if translation is None or translation.get("type"):
+                continue
+            forms = [form.text or "" for form in list(translation) or [translation]]
+            if all(forms):
+                _forms[source, message.findtext("comment", "")] = [_KoreanTemplate(f) if _OPEN_PARTICLE.search(f) else f for f in forms]
+                if is_below_window:
+                    _message_templates.add(source)
+
+
+# --- Korean particles ----------------------------------------------------------------------------------------
+
+_PARTICLES: Final = {"이(가)": "이가", "을(를)": "을를", "은(는)": "은는", "과(와)": "과와", "(으)로": ("으로", "로")}
+"""As a catalog writes them after a placeholder, with the forms after a consonant and after a vowel."""
+_ANY_PARTICLE: Final = "|".join(map(re.escape, _PARTICLES))
+_OPEN_PARTICLE: Final = re.compile(rf"\}}['\"’”]?(?:{_ANY_PARTICLE})")
+_DIGITS_SPOKEN: Final = dict(zip("0123456789", "영일이삼사오육칠팔구", strict=True))
+_FINALS: Final = 28
+"""Unicode orders Hangul syllables so that the final consonant changes fastest; 0 is none."""
+_FINAL_RIEUL: Final = 8
+
+
+class _KoreanTemplate(str):
+    """A template with a particle whose form depends on the value before it."""
+
+    def format(self, /, *args: object, **values: object) -> str:
+        return _with_particles(super().format(*args, **values))
+
+
+def _with_particles(text: str) -> str:
+    """``브로커 2이(가)`` → ``브로커 2가``. After Latin letters both forms stay, since the pronunciation is unknown."""
+
+    def choose(found: re.Match[str]) -> str:
+        last, quote, particle = found.groups()
+        final = (ord(_DIGITS_SPOKEN.get(last, last)) - ord("가")) % _FINALS
+        after_vowel = final == 0 or (final == _FINAL_RIEUL and particle == "(으)로")
+        return f"{last}{quote}{_PARTICLES[particle][after_vowel]}"
+
+    return re.sub(rf"([0-9가-힣])(['\"’”]?)({_ANY_PARTICLE})", choose, text)

@@ -1,0 +1,20 @@
+"""Sets the language of the window's own texts and of Qt's: standard buttons, file dialogs, the menus of text fields."""
+
+from __future__ import annotations
+
+import os
+
+from PySide6.QtCore import QCoreApplication, QLibraryInfo, QLocale, QTranslator
+
+from kafkalab.ui.language import ENGLISH, chosen_language, use_language
+
+
+def apply_language(app: QCoreApplication, preference: str) -> None:
+    """Use the preferred language, or the system's, for all that is built from now on."""
+    # On Windows and macOS, Qt's system locale ignores LANGUAGE, by which a user or a test chooses for one start.
+    code = chosen_language(preference, [*os.environ.get("LANGUAGE", "").split(":"), *QLocale.system().uiLanguages()])
+    use_language(code)
+    translator = app.findChild(QTranslator) or QTranslator(app)
+    app.removeTranslator(translator)
+    if code != ENGLISH and translator.load(f"qtbase_{code}", QLibraryInfo.path(QLibraryInfo.LibraryPath.TranslationsPath)):
+        app.installTranslator(translator)
