@@ -1,0 +1,90 @@
+"""What every format has in common: how it is chosen, and what it turns bytes into."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any, NamedTuple
+
+
+class FormatError(ValueError):
+    """Bytes or text do not fit a format, or its schema cannot be had. The message is for the user."""
+
+
+class Kind(StrEnum):
+    """The values are stored in the user's settings."""
+
+    AUTO = "auto"
+    TEXT = "text"
+    JSON = "json"
+    INT16 = "int16"
+    INT32 = "int32"
+    INT64 = "int64"
+    HEX = "hex"
+    AVRO = "avro"
+    PROTOBUF = "protobuf"
+    JSON_SCHEMA = "json-schema"
+    REGISTRY = "registry"
+
+    @property
+    def needs_file(self) -> bool:
+        return self in (Kind.AVRO, Kind.PROTOBUF, Kind.JSON_SCHEMA)
+
+
+@dataclass(frozen=True, slots=True)
+class RegistryAddress:
+    url: str
+    user: str = ""
+    password: str = field(default="", repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class FormatChoice:
+    """All that is needed to open a format, in any thread or process."""
+
+    kind: Kind = Kind.AUTO
+    schema_file: str = ""
+    message: str = ""
+    """The full name of a Protobuf message. Empty: the first one of the schema."""
+    registry: RegistryAddress | None = None
+    subject: str = ""
+    """Records are written with the latest version of this subject, unless ``schema_id`` is set."""
+    schema_id: int | None = None
+    """Records are written in the registry's wire format with this id."""
+
+    @property
+    def may_block(self) -> bool:
+        """Whether decoding or encoding may read a file or ask a registry."""
+        return self.kind.needs_file or (self.registry is not None and self.kind in (Kind.AUTO, Kind.REGISTRY))
+
+
+class Decoded(NamedTuple):
+    data: Any
+    """Made of the types of JSON only."""
+    text: str
+    choice: FormatChoice
+    """The format that encodes ``text`` again. Never automatic."""
+    label: str
+    """Like "JSON" or "Avro #7"."""
+    problem: str = ""
+    """Why the chosen format was not used, or what the data violates."""
+
+
+class Format(ABC):
+    """Translates between the bytes of a key or value and text. Safe to share between threads."""
+
+    def __init__(self, choice: FormatChoice) -> None:
+        self.choice = choice
+
+    @abstractmethod
+    def decode(self, content: bytes) -> Decoded:
+        """:raises FormatError: when the bytes are not of this format."""
+
+    @abstractmethod
+    def encode(self, text: str) -> bytes:
+        """:raises FormatError: when the text is not of this format."""
+
+    def example(self) -> str:
+        """A text to start editing from."""
+        return ""

@@ -1,0 +1,120 @@
+"""The formats that need no schema, and the guess among them."""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import Any, Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind
+
+PARSED_BYTES_MAX: Final = 2_000_000
+"""Larger JSON is guessed to be text: the parser holds the interpreter's lock, which would stall the window."""
+
+_CONTROL: Final = re.compile(rb"[\x00-\x08\x0b\x0c\x0e-\x1a\x1c-\x1f]")
+_JSON_START: Final = re.compile(rb"\s{0,64}[\[{]")
+_HEX_DECORATION: Final = re.compile(r"\b0[xX]|\\x|[:,-]")
+_SNIFFED_BYTES: Final = 4096
+
+
+def parse_json(text: str, *, allow_nan: bool = True) -> Any:
+    try:
+        return json.loads(text) if allow_nan else json.loads(text, parse_constant=_refuse_constant)
+    except json.JSONDecodeError as error:
+        message = translatable("Not JSON at line {line}, column {column}: {reason}")
+        raise FormatError(message.format(line=error.lineno, column=error.colno, reason=error.msg)) from None
+    except FormatError:
+        raise
+    except (RecursionError, ValueError):
+        raise FormatError(translatable("The JSON is nested too deeply, or has a number with thousands of digits.")) from None
+
+
+def _refuse_constant(name: str) -> None:
+    raise FormatError(translatable("JSON has no {name}. Put it in quotes, or write null.").format(name=name))
+
+
+def _text_of(content: bytes) -> str:
+    try:
+        return content.decode()
+    except UnicodeDecodeError as error:
+        raise FormatError(translatable("Not UTF-8 text at byte {position}.").format(position=error.start)) from None
+
+
+class TextFormat(Format):
+    def decode(self, content: bytes) -> Decoded:
+        text = _text_of(content)
+        return Decoded(text, text, self.choice, "UTF-8")
+
+    def encode(self, text: str) -> bytes:
+        try:
+            return text.encode()
+        except UnicodeEncodeError as error:
+            message = translatable("Character {position} is half of a surrogate pair, which UTF-8 cannot hold.")
+            raise FormatError(message.format(position=error.start + 1)) from None
+
+
+class JsonFormat(Format):
+    """Checks the text and leaves it as it is, with its spacing and the spelling of its numbers."""
+
+    def decode(self, content: bytes) -> Decoded:
+        text = _text_of(content)
+        return Decoded(parse_json(text), text, self.choice, "JSON")
+
+    def encode(self, text: str) -> bytes:
+        parse_json(text, allow_nan=False)
+        return TEXT.encode(text)
+
+
+class IntegerFormat(Format):
+    """Signed and big-endian, as Kafka's ShortSerializer, IntegerSerializer and LongSerializer write."""
+
+    def __init__(self, kind: Kind, size_bytes: int) -> None:
+        super().__init__(FormatChoice(kind))
+        self._size_bytes = size_bytes
+
+    def decode(self, content: bytes) -> Decoded:
+        if len(content) != self._size_bytes:
+            message = translatable("An {kind} has {expected} bytes, not {found}.")
+            raise FormatError(message.format(kind=self.choice.kind, expected=self._size_bytes, found=len(content)))
+        number = int.from_bytes(content, signed=True)
+        return Decoded(number, str(number), self.choice, self.choice.kind.value)
+
+    def encode(self, text: str) -> bytes:
+        try:
+            return int(text.replace("−", "-")).to_bytes(self._size_bytes, signed=True)
+        except (ValueError, OverflowError):
+            limit = 1 << (8 * self._size_bytes - 1)
+            raise FormatError(translatable("Write a whole number from {low} to {high}.").format(low=-limit, high=limit - 1)) from None
+
+
+class HexFormat(Format):
+    def decode(self, content: bytes) -> Decoded:
+        text = content.hex(" ")
+        return Decoded(text, text, self.choice, "hex")
+
+    def encode(self, text: str) -> bytes:
+        try:
+            return bytes.fromhex(_HEX_DECORATION.sub(" ", text))
+        except ValueError:
+            raise FormatError(translatable("Write two hexadecimal digits for each byte, like 00 ff 1a.")) from None
+
+
+TEXT: Final = TextFormat(FormatChoice(Kind.TEXT))
+JSON: Final = JsonFormat(FormatChoice(Kind.JSON))
+HEX: Final = HexFormat(FormatChoice(Kind.HEX))
+_INTEGERS: Final = {size: IntegerFormat(kind, size) for kind, size in ((Kind.INT16, 2), (Kind.INT32, 4), (Kind.INT64, 8))}
+PLAIN_FORMATS: Final = {plain.choice.kind: plain for plain in (TEXT, JSON, HEX, *_INTEGERS.values())}
+
+
+def guess(content: bytes) -> Decoded:
+    """JSON, else text, else an integer of four or eight bytes that does not use its top byte, else hex."""
+    if not _CONTROL.search(content, 0, _SNIFFED_BYTES):
+        for candidate in (JSON, TEXT) if len(content) <= PARSED_BYTES_MAX and _JSON_START.match(content) else (TEXT,):
+            try:
+                return candidate.decode(content)
+            except FormatError:
+                continue
+    if len(content) in (4, 8) and content[0] in (0x00, 0xFF):
+        return _INTEGERS[len(content)].decode(content)
+    return HEX.decode(content)
