@@ -1,0 +1,22 @@
+"""What the window knows of its connection to a cluster that it does not run."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from kafkalab.ui.language import tr
+
+
+@dataclass(frozen=True, slots=True)
+class Attachment:
+    """The window is a client of the cluster at this bootstrap address."""
+
+    address: str
+    is_read_only: bool = False
+
+
+def why_read_only(attachment: Attachment | None) -> str:
+    """Why nothing may be changed in the cluster; empty if changes are allowed."""
+    if attachment is None or not attachment.is_read_only:
+        return ""
+    return tr("This cluster is attached read-only. To allow changes, edit it on the page of clusters.")
