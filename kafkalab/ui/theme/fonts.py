@@ -1,4 +1,4 @@
-"""The window's fonts: Inter for text, DejaVu Sans Mono for figures, and a font with the symbols that both lack.
+"""The window's fonts: Inter for text, DejaVu Sans Mono for figures, and fonts with the symbols and the Hangul that both lack.
 
 They are in ``resources/fonts``: beside the package in a checkout, inside it in an installation. If they are missing,
 system fonts are used.
@@ -17,6 +17,8 @@ from kafkalab.ui.theme import tokens
 UI_FAMILY: Final = "Inter"
 MONO_FAMILY: Final = "DejaVu Sans Mono"
 SYMBOLS_FAMILY: Final = "KafkaLab Symbols"
+HANGUL_FAMILIES: Final = ("KafkaLab Hangul", "KafkaLab Hangul Rare")
+"""The common syllables in two weights, and all others in one, which saves a megabyte."""
 
 
 @cache
@@ -31,6 +33,9 @@ def load_fonts() -> tuple[str, ...]:
             font_id = QFontDatabase.addApplicationFont(str(path))
             if font_id >= 0:
                 families += QFontDatabase.applicationFontFamilies(font_id)
+    # Substitutes are tried for missing characters, also where a style sheet names the family.
+    for family in (UI_FAMILY, MONO_FAMILY, SYMBOLS_FAMILY):
+        QFont.insertSubstitutions(family, list(HANGUL_FAMILIES))
     return tuple(dict.fromkeys(families))
 
 
