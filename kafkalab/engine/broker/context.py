@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import PushedMetrics
+from kafkalab.engine.telemetry.requests import RequestTrail
 
 if TYPE_CHECKING:
     from kafkalab.engine.replica.fetch_item import FetchItem
@@ -26,11 +27,13 @@ class ConnectionStats:
         "member_id",
         "peer_node_id",
         "produced_bytes",
+        "producer_epoch",
         "producer_id",
         "pushed",
         "reads",
         "requests",
         "sendfile_bytes",
+        "trail",
         "writes",
     )
 
@@ -46,7 +49,13 @@ class ConnectionStats:
         """The number of requests by API key and version."""
         self.acks: int | None = None
         self.producer_id = -1
+        self.producer_epoch = -1
         self.last_error = ""
+        """Set by a handler whose response has an error, and cleared as that is recorded in ``trail``.
+
+        Responses to Produce and Fetch are searched for errors only if it is set.
+        """
+        self.trail = RequestTrail()
         self.group_id = ""
         """The group in which the client is a member or for which it commits offsets."""
         self.member_id = ""
@@ -72,6 +81,7 @@ class ConnectionInfo:
         "client_port",
         "id",
         "listener_name",
+        "refused_client_id",
         "sends_files",
         "software_name",
         "software_version",
@@ -86,6 +96,8 @@ class ConnectionInfo:
         self.client_port = client_port
         self.sends_files = False
         """Whether responses may contain regions of files, which are sent without being read."""
+        self.refused_client_id = ""
+        """The client id of a request whose API or version is not served."""
         self.software_name = ""
         self.software_version = ""
         self.when_closed: Callable[[], None] | None = None
@@ -119,6 +131,7 @@ class RequestContext:
         "frame",
         "frame_at",
         "is_forwarded",
+        "request",
         "response",
         "version",
     )
@@ -147,6 +160,8 @@ class RequestContext:
         self.client_id = client_id
         self.is_forwarded = False
         """Whether a broker has forwarded it in an envelope, after its own checks."""
+        self.request: Any = None
+        """The decoded body, from which errors are explained."""
         self.response: Any = None
         """The encoded response, until those to earlier requests are sent."""
 

@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from typing import Any, Final
 
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext, ResponseChannel
+from kafkalab.engine.broker.error_recorder import ErrorRecorder, Explain
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.protocol import codec
@@ -26,6 +27,7 @@ class Router:
     """Routes the requests of a broker's or a controller's listeners.
 
     :param forward: forwards requests that only the active controller can answer.
+    :param explain: finds the numbers behind the errors that clients are given.
     """
 
     def __init__(
@@ -38,8 +40,9 @@ class Router:
         clock: Clock,
         sink: TelemetrySink,
         forward: Forward | None = None,
+        explain: Explain | None = None,
     ) -> None:
-
+        self.errors: Final = ErrorRecorder(clock, sink, explain)
         self._services = services
         self._specs: Final = {int(spec.key): spec for spec in specs}
         self._handlers = handlers
@@ -63,12 +66,14 @@ class Router:
             return None
         spec = self._specs.get(header.api_key)
         if spec is None:
+            connection.refused_client_id = header.client_id
             known = API_SPECS.get(header.api_key)
             name = known.name if known else str(header.api_key)
             channel.close("unknown_api", f"API key {name} is not served on listener {connection.listener_name}")
             return None
         version = header.version
         if not spec.min_version <= version <= spec.max_version and header.api_key != ApiKey.API_VERSIONS:
+            connection.refused_client_id = header.client_id
             channel.close(
                 "unsupported_version", f"{spec.name} version {version} is not served, versions {spec.min_version} to {spec.max_version} are"
             )
@@ -93,7 +98,7 @@ class Router:
             ctx.respond({"error_code": Errors.UNSUPPORTED_VERSION, "api_keys": [own]})
             return
         try:
-            request = codec.decode_request(ctx.api_key, ctx.version, frame, body_at)
+            request = ctx.request = codec.decode_request(ctx.api_key, ctx.version, frame, body_at)
         except codec.DecodeError as e:
             ctx.close("malformed_request", f"{spec.name} version {ctx.version}: {e}")
             return
@@ -104,6 +109,7 @@ class Router:
         try:
             body = handle(self._services, ctx, request)
         except ApiError as e:
+            ctx.connection.stats.last_error = e.error.name
             body = error_response(request, e.error, e.message, ctx.version)
         except AssertionError:
             # After a broken invariant the node must not continue.
@@ -113,6 +119,7 @@ class Router:
             self._sink.emit(
                 RequestFailed(at_ms=self._clock.wall_ms(), node_id=self._node_id, api=spec.name, detail=f"{type(e).__name__}: {e}")
             )
+            ctx.connection.stats.last_error = Errors.UNKNOWN_SERVER_ERROR.name
             body = error_response(request, Errors.UNKNOWN_SERVER_ERROR, None, ctx.version)
         if body is not None:
             ctx.respond(body)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from kafkalab.engine.broker.client_metrics import ClientMetricsManager
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.error_numbers import explain
 from kafkalab.engine.broker.handlers import BROKER_HANDLERS
 from kafkalab.engine.broker.lifecycle import BrokerLifecycle
 from kafkalab.engine.broker.producer_ids import ProducerIds
@@ -125,7 +127,14 @@ class BrokerCores:
             forwarding.forward(ctx, frame, refuse=refuse)
 
         router = Router(
-            services, BROKER_HANDLERS, served(on_controller=False), node_id=spec.node_id, clock=clock, sink=sink, forward=forward
+            services,
+            BROKER_HANDLERS,
+            served(on_controller=False),
+            node_id=spec.node_id,
+            clock=clock,
+            sink=sink,
+            forward=forward,
+            explain=partial(explain, services),
         )
         first, *others = spec.broker_endpoints
         connections.add_listener(first, router, 0)

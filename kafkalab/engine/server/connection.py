@@ -24,6 +24,7 @@ from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.log.region import FileRegion
 from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.faulty_links import party_of, party_of_first_bytes
 from kafkalab.engine.server.file_sender import FileSender, can_send_files
 
@@ -36,6 +37,8 @@ TURN_REQUESTS_MAX: Final = 64
 SMALL_PIECE_BYTES: Final = 1_024
 """Smaller pieces of a frame are merged, to save an object for each."""
 
+_LAST_HOT_API: Final = int(ApiKey.FETCH)
+"""Produce and Fetch have the lowest keys. Their handlers flag errors, so that other responses of theirs need not be searched."""
 _SIZE: Final = struct.Struct(">i")
 _HTTP: Final = frozenset({b"GET ", b"POST", b"HEAD", b"PUT ", b"DELE", b"OPTI", b"PATC", b"CONN", b"TRAC", b"HTTP", b"PRI "})
 _LINGER_RESET: Final = struct.pack("ii", 1, 0)
@@ -84,6 +87,8 @@ class Connection(asyncio.Protocol):
         self._max_bytes = listener.max_request_bytes
         self._request: RequestContext | None = None
         """The request in progress."""
+        self._request_began_ms = 0.0
+        self._request_bytes = 0
         self._pieces: list[bytes | bytearray] = []
         """Received and not handled yet: part of a frame, or what waits for the request in progress."""
         self._have = 0
@@ -101,6 +106,9 @@ class Connection(asyncio.Protocol):
         """The connection quotas have not admitted it yet."""
         self._is_over = False
         """Closed by this node: no further request begins."""
+        self.held_ms = 0.0
+        """How long the connection quotas made it wait."""
+        self._accepted_ms = 0.0
         self.last_active_ms = 0.0
         self.info: ConnectionInfo
         self.client_id = ""
@@ -183,7 +191,7 @@ class Connection(asyncio.Protocol):
             # Finds clients whose machine has gone without closing the connection.
             sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
         self.info.sends_files = can_send_files(transport)
-        self.last_active_ms = self._listener.clock.now_ms()
+        self._accepted_ms = self.last_active_ms = self._listener.clock.now_ms()
         self._listener.connected(self)
 
     def connection_lost(self, exc: Exception | None) -> None:
@@ -254,6 +262,8 @@ class Connection(asyncio.Protocol):
     def admit(self) -> None:
         """Handle the requests that were received."""
         self._is_held = False
+        if self._have:
+            self.held_ms = self._listener.clock.now_ms() - self._accepted_ms
         self._go_on_soon()
 
     def _keep(self, data: bytes) -> None:
@@ -301,6 +311,7 @@ class Connection(asyncio.Protocol):
                 break
             frame, frame_at = (data, at + 4) if at + need == end else (data[at + 4 : at + need], 0)
             at += need
+            self._request_bytes = need
             need = 4
             left -= 1
             ctx = self._router.route(self, self.info, frame, frame_at)
@@ -308,6 +319,8 @@ class Connection(asyncio.Protocol):
                 return
             self.client_id = ctx.client_id
             self._request = ctx
+            # The clock was just read, as the request arrived or as the one before it was answered.
+            self._request_began_ms = self.last_active_ms
             self._router.run(ctx)
             if self._is_over:
                 return
@@ -342,21 +355,24 @@ class Connection(asyncio.Protocol):
     def send_response(self, ctx: RequestContext, body: Mapping[str, Any] | None) -> None:
         """Send the response to the request in progress; None if it has none (acks=0)."""
         if body is None or self._transport is None:
-            self._answer(ctx, ())
+            self._answer(ctx, (), None)
         else:
-            self._answer(ctx, codec.encode_response(ctx.api_key, ctx.version, ctx.correlation_id, body))
+            self._answer(ctx, codec.encode_response(ctx.api_key, ctx.version, ctx.correlation_id, body), body)
 
     def send_encoded(self, ctx: RequestContext, frame: bytes) -> None:
         """Send a response that is already encoded, without its size."""
-        self._answer(ctx, (_SIZE.pack(len(frame)) + frame,))
+        self._answer(ctx, (_SIZE.pack(len(frame)) + frame,), bytes(frame))
 
-    def _answer(self, ctx: RequestContext, chunks: Sequence[Any]) -> None:
+    def _answer(self, ctx: RequestContext, chunks: Sequence[Any], response: Mapping[str, Any] | bytes | None) -> None:
         assert self._request is ctx, "a request is answered once"
         self._request = None
         transport = self._transport
+        stats = self.info.stats
+        size = error_code = 0
         # connection_lost comes one turn after the transport began to close.
         if transport is not None and chunks and not transport.is_closing():
-            self.info.stats.bytes_out += codec.frame_size(chunks)
+            size = len(chunks[0]) if len(chunks) == 1 else codec.frame_size(chunks)
+            stats.bytes_out += size
             files = self._files
             if files is not None and files.is_busy:
                 files.send(chunks)
@@ -365,7 +381,7 @@ class Connection(asyncio.Protocol):
             elif FileRegion in map(type, chunks) and self.info.sends_files:
                 try:
                     if files is None:
-                        files = self._files = FileSender(self._listener.loop, transport, self.info.stats, self)
+                        files = self._files = FileSender(self._listener.loop, transport, stats, self)
                 except OSError:
                     # The file sender needs a descriptor, and none is left.
                     transport.writelines([chunk.read() if type(chunk) is FileRegion else chunk for chunk in chunks])
@@ -374,6 +390,11 @@ class Connection(asyncio.Protocol):
             else:
                 transport.writelines(chunks)
             self._listener.active(self)
+            if stats.last_error or ctx.api_key > _LAST_HOT_API:
+                error_code = self._router.errors.responded(ctx, response)
+        stats.trail.fresh.append(
+            (ctx.api_key, ctx.version, self._request_began_ms, self.last_active_ms, self._request_bytes, size, error_code)
+        )
         self._go_on_soon()
 
     # --- the end -------------------------------------------------------------------------------
@@ -398,6 +419,7 @@ class Connection(asyncio.Protocol):
         """Close the connection because of invalid bytes. Earlier responses are still sent."""
         if self._transport is not None:
             self._listener.bad_input(self, reason, detail)
+            self._router.errors.closed(self.info, self._request, detail)
         self.end()
 
     def drop(self) -> None:

@@ -11,9 +11,21 @@ from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.server.connection import Connection
 from kafkalab.engine.server.node_network import NodeNetwork
 from kafkalab.engine.telemetry.hub import TelemetrySink
-from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS, READS_TOLD_MAX, ConnectionKey, ConnectionLevel, NodeKey, NodeLevel
+from kafkalab.engine.telemetry.levels import (
+    LEVEL_INTERVAL_MS,
+    OWN_CLIENT_PREFIXES,
+    READS_TOLD_MAX,
+    ClosedConnectionKey,
+    ClosedConnectionLevel,
+    ConnectionKey,
+    ConnectionLevel,
+    NodeKey,
+    NodeLevel,
+)
 
 CONNECTION_INTERVAL_MS: Final = 2 * LEVEL_INTERVAL_MS
+CLOSED_KEPT_MAX: Final = 64
+"""How many closed connections with errors a node reports, and how many without."""
 
 
 class LevelSampler:
@@ -41,6 +53,7 @@ class LevelSampler:
         self._gone = [0, 0, 0, 0, 0]
         self._live: set[Connection] = set()
         self._closed = False
+        self._closed_counts = {False: 0, True: 0}  # by whether the connections had errors
         self.bad_input: Counter[str] = Counter()
 
     def opened(self, connection: Connection) -> None:
@@ -70,7 +83,22 @@ class LevelSampler:
             self._dirty.remove(connection)
         if not self._closed:
             self._sink.level(ConnectionKey(self._node_id, connection.info.id), None)
+            self._report_closed(connection)
             self._arm()
+
+    def _report_closed(self, connection: Connection) -> None:
+        stats = connection.info.stats
+        if not self._sink.keeps_levels or connection.is_peer or connection.client_id.startswith(OWN_CLIENT_PREFIXES):
+            return
+        if not stats.requests and not stats.trail.errors:
+            return
+        last = self._level(connection)
+        had_errors = bool(last.last_error)
+        self._closed_counts[had_errors] += 1
+        self._sink.level(
+            ClosedConnectionKey(self._node_id, self._closed_counts[had_errors] % CLOSED_KEPT_MAX, had_errors),
+            ClosedConnectionLevel(connection_id=connection.info.id, last=last),
+        )
 
     def stop(self) -> None:
         """Report nothing more: the node has ended."""
@@ -117,12 +145,12 @@ class LevelSampler:
         )
         self._sink.level(NodeKey(self._node_id), level)
 
-    @staticmethod
-    def _level(connection: Connection) -> ConnectionLevel:
+    def _level(self, connection: Connection) -> ConnectionLevel:
         info = connection.info
         stats = info.stats
+        errors = stats.trail.errors
         return ConnectionLevel(
-            client_id=connection.client_id,
+            client_id=connection.client_id or info.refused_client_id,
             software=f"{info.software_name} {info.software_version}".strip(),
             address=f"{info.client_host}:{info.client_port}",
             listener=info.listener_name,
@@ -136,10 +164,14 @@ class LevelSampler:
             apis=tuple((API_SPECS[key].name, version, count) for (key, version), count in sorted(stats.apis.items())),
             acks=stats.acks,
             producer_id=stats.producer_id,
-            last_error=stats.last_error,
+            last_error=next((one.error for one in reversed(errors) if not one.is_routine), ""),
             group_id=stats.group_id,
             member_id=stats.member_id,
             reads=tuple(sorted(item.key for item in stats.reads[:READS_TOLD_MAX])),
             writes=tuple(stats.writes),
             pushed=stats.pushed,
+            producer_epoch=stats.producer_epoch,
+            held_ms=connection.held_ms,
+            last_requests=stats.trail.packed(self._clock.wall_ms() - self._clock.now_ms()),
+            errors=errors,
         )

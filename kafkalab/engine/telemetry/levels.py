@@ -9,6 +9,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.engine.telemetry.requests import GivenError
+
 LEVEL_INTERVAL_MS: Final = 50.0
 SEGMENTS_INTERVAL_MS: Final = 500.0
 """Most of the time only the size of a segment changes, so segments are reported less often."""
@@ -20,6 +22,8 @@ READS_TOLD_MAX: Final = 64
 """The most partitions that are reported of one connection: enough to show what it consumes."""
 WRITES_TOLD_MAX: Final = 16
 """The most topics that are reported of one connection; the first ones that it wrote to."""
+OWN_CLIENT_PREFIXES: Final = ("kafkalab-host", "kafkalab-window")
+"""Client ids of the cluster host and of the window begin with these. They are not users' programs."""
 
 
 def until_sample_ms(now_ms: float, interval_ms: float = LEVEL_INTERVAL_MS) -> float:
@@ -74,6 +78,15 @@ class ConnectionKey(NamedTuple):
     kind: str = "connection"
 
 
+class ClosedConnectionKey(NamedTuple):
+    """A node reuses a fixed number of slots for the connections that were closed last."""
+
+    node_id: int
+    slot: int
+    had_errors: bool  # these have slots of their own, so that many harmless connections do not displace them
+    kind: str = "closed"
+
+
 class GroupKey(NamedTuple):
     group_id: str
     kind: str = "group"
@@ -118,6 +131,7 @@ LevelKey = (
     | ReplicaKey
     | SegmentsKey
     | ConnectionKey
+    | ClosedConnectionKey
     | GroupKey
     | GroupOffsetKey
     | TransactionKey
@@ -289,6 +303,18 @@ class ConnectionLevel:
     reads: tuple[tuple[str, int], ...] = ()  # (topic, partition) of the last fetch, sorted
     writes: tuple[str, ...] = ()  # topics that it has written to
     pushed: PushedMetrics | None = None
+    producer_epoch: int = -1  # of the last batch
+    held_ms: float = 0.0  # how long the connection quotas made its first request wait
+    last_requests: bytes = b""  # read with kafkalab.engine.telemetry.requests.unpack_requests
+    errors: tuple[GivenError, ...] = ()  # the newest last
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClosedConnectionLevel:
+    """The final state of a client's connection. A short-lived one may never have been sampled while it was open."""
+
+    connection_id: int
+    last: ConnectionLevel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -393,6 +419,7 @@ Level = (
     | ReplicaLevel
     | SegmentsLevel
     | ConnectionLevel
+    | ClosedConnectionLevel
     | GroupLevel
     | GroupOffsetLevel
     | TransactionLevel

@@ -12,8 +12,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from math import inf
 from typing import Final
 
-from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ConnectionKey, ConnectionLevel
 from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.closed_connections import ClosedConnections
 from kafkalab.ui.model.entities import Client, ClientLink, Connection, Group, PeerLink
 from kafkalab.ui.model.feed import LevelsByKind
 from kafkalab.ui.model.groups import group_words
@@ -24,6 +25,7 @@ LOST_GRACE_MS: Final = 1_500.0
 """A line without connections stays this long: clients reconnect, and a kill is reported after its sockets closed."""
 CONTROLLER_LISTENER: Final = "CONTROLLER"
 _NODE_CLIENT_ID: Final = re.compile(r"(?:raft-client|broker|controller)-(\d+)\b")
+_BROKER_CLIENT_ID: Final = re.compile(r"broker-\d+-(?:fetcher-\d+|transactions|verification)")
 WRITER_WINDOW_MS: Final = 2_000.0
 """A client that produced this shortly before a broker went away was writing: connections close before a kill is reported."""
 BROKEN_KEPT_MS: Final = 60_000.0
@@ -44,12 +46,18 @@ def peer_of(level: ConnectionLevel) -> int:
     return int(found[1]) if found else -1
 
 
+def is_of_user(level: ConnectionLevel) -> bool:
+    """Whether a user's program has opened a connection, rather than a node, the cluster host or the window."""
+    return peer_of(level) < 0 and not level.client_id.startswith(OWN_CLIENT_PREFIXES) and not _BROKER_CLIENT_ID.fullmatch(level.client_id)
+
+
 class Clients:
     """All open connections and the clients to which they belong."""
 
     def __init__(self) -> None:
         self.clients: dict[str, Client] = {}
         self.connections: dict[ConnectionKey, Connection] = {}
+        self.closed: Final = ClosedConnections()
         self.peer_links: dict[tuple[int, int], PeerLink] = {}
         self._of_id: dict[str, dict[ConnectionKey, Connection]] = {}  # clients' connections by client id
         self._unsettled: set[str] = set()  # client ids of which something changed
@@ -65,6 +73,10 @@ class Clients:
                 self.remove(key, now_ms, change)
             else:
                 self.update(key, level, now_ms, change)
+        for slot, closed in levels.get("closed", ()):
+            if closed is not None and is_of_user(closed.last):
+                self.closed.add(ConnectionKey(slot.node_id, closed.connection_id), closed.last, now_ms)
+                change.parts.add(Part.CONNECTIONS)
 
     def update(self, key: ConnectionKey, level: ConnectionLevel, now_ms: float, change: ChangeSet) -> None:
         """Apply what a node reports of a connection. ``settle`` assigns it to a client."""
@@ -74,8 +86,8 @@ class Clients:
             self._arrive(connection, change)
         else:
             old, connection.level = connection.level, level
-            if connection.peer_id < 0 and peer_of(level) >= 0:
-                # A node identifies itself only after its first requests.
+            if connection.peer_id < 0 and not is_of_user(level):
+                # A node or the window identifies itself only with its first requests.
                 self._leave(connection, change, lost_at_ms=-1.0)
                 self._forget(key, old.client_id)
                 self._arrive(connection, change)
@@ -100,6 +112,9 @@ class Clients:
         """A connection is gone."""
         connection = self.connections.pop(key, None)
         if connection is not None:
+            if connection.level.requests and is_of_user(connection.level):
+                # A killed node reports no final state.
+                self.closed.add(key, connection.level, now_ms, connection.client_key)
             self._leave(connection, change, lost_at_ms=now_ms)
             self._forget(key, connection.level.client_id)
             change.parts.add(Part.CONNECTIONS)
@@ -107,8 +122,9 @@ class Clients:
     def _arrive(self, connection: Connection, change: ChangeSet) -> None:
         connection.peer_id = peer_of(connection.level)
         if connection.peer_id < 0:
-            self._of_id.setdefault(connection.level.client_id, {})[connection.key] = connection
-            self._unsettled.add(connection.level.client_id)
+            if is_of_user(connection.level):
+                self._of_id.setdefault(connection.level.client_id, {})[connection.key] = connection
+                self._unsettled.add(connection.level.client_id)
             return
         pair = (connection.node_id, connection.peer_id)
         peer = self.peer_links.get(pair)
@@ -130,7 +146,7 @@ class Clients:
     @property
     def count(self) -> tuple[int, int]:
         """How many clients are connected, at least and at most: programs, and of groups each member."""
-        shown = [client for client in self.clients.values() if client.connections and not client.client_ids <= OWN_CLIENT_IDS]
+        shown = [client for client in self.clients.values() if client.connections]
         return sum(client.count for client in shown), sum(client.most for client in shown)
 
     def members_changed(self, client_ids: Iterable[str]) -> None:
@@ -204,7 +220,7 @@ class Clients:
         connection.client_key = key
         client = self.clients.get(key)
         if client is None:
-            client = self.clients[key] = Client(key=key, title=key[2:] or "unnamed client")
+            client = self.clients[key] = Client(key=key, title=key[2:] or "unnamed client", since_ms=connection.opened_at_ms)
             if key.startswith("g:"):
                 client.kind, client.group_id = "group", key[2:]
             change.parts.add(Part.CLIENTS)
@@ -330,7 +346,7 @@ class Clients:
             out = connection.bytes_out.sample(span_ms)
             produced = connection.produced.sample(span_ms)
             fetched = connection.fetched.sample(span_ms)
-            if produced:
+            if produced and connection.client_key:
                 self._wrote_at_ms[connection.level.client_id] = now_ms
             if connection.peer_id >= 0:
                 peer_link = self.peer_links.get((connection.node_id, connection.peer_id))
@@ -345,6 +361,7 @@ class Clients:
                 client.fetch_rate += fetched
         self._wrote_at_ms = {name: at_ms for name, at_ms in self._wrote_at_ms.items() if at_ms >= now_ms - BROKEN_KEPT_MS}
         self._drop_lost(now_ms, change)
+        self.closed.expire(now_ms)
         self._unsettled |= self._undecided
         self._undecided.clear()
 

@@ -379,6 +379,7 @@ class Client:
     produce_rate: float = 0.0
     fetch_rate: float = 0.0
     subtitle: str = ""  # the second line of its card
+    since_ms: float = 0.0  # when its first connection was reported
 
     @property
     def link(self) -> Link:

@@ -396,3 +396,30 @@ def test_a_card_is_redrawn_if_only_its_second_line_or_its_connections_changed(to
     change = ChangeSet()
     told.clients.remove(lv.ConnectionKey(1, 2), 2.0, change)
     assert key in change.clients and Part.CLIENTS not in change
+
+
+# --- own and closed connections -----------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("client_id", ["kafkalab-window-records", "kafkalab-host", "broker-2-transactions"])
+def test_connections_of_the_window_and_of_brokers_are_no_programs(told: Told, client_id: str) -> None:
+    told.tell(1, 1, "", requests=0)
+    told.tell(1, 1, client_id, reads=(("orders", 0),))
+    told.tell(2, 1, client_id, acks=-1, produced_bytes=100)
+    told.pass_time(250)
+    assert (told.cards(), told.clients.count, len(told.clients.connections)) == ({}, (0, 0), 2)
+    told.close(1, 1)
+    assert list(told.clients.closed) == []
+
+
+def test_a_closed_connection_with_an_error_outlasts_many_without(told: Told) -> None:
+    told.tell(1, 1, "refused", last_error="MESSAGE_TOO_LARGE")
+    told.close(1, 1)
+    for number in range(2, 700):
+        told.tell(1, number, "harmless")
+        told.close(1, number)
+    assert len(list(told.clients.closed)) == 501
+    told.pass_time(120_000)
+    assert [one.level.client_id for one in told.clients.closed] == ["refused"]
+    told.pass_time(900_000)
+    assert list(told.clients.closed) == []

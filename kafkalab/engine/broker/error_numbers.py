@@ -1,0 +1,139 @@
+"""The numbers behind an error: what the request asked for, and the broker's state as it responds.
+
+Nothing here changes any state. The window puts the numbers into words, in ``ui/model/error_rules.py``.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.response_errors import FoundError
+from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC
+from kafkalab.engine.coordinator.group.classic import ClassicGroup
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.requests import TEXT_KEPT_MAX, Number
+
+Numbers = dict[str, Number]
+
+_GROUP_KEY: Final = 0
+_TRANSACTION_KEY: Final = 1
+_ASKED: Final = {
+    "acks": "acks",
+    "timeout": "timeout_ms",
+    "session_timeout": "session_timeout_ms",
+    "transaction_timeout": "transaction_timeout_ms",
+    "generation_id": "sent_generation",
+    "generation_id_or_member_epoch": "sent_generation",
+    "member_epoch": "sent_generation",
+    "producer_epoch": "sent_producer_epoch",
+}
+"""Fields of requests, and their names among the numbers."""
+
+
+def explain(services: BrokerServices, ctx: RequestContext, found: FoundError) -> tuple[str, Numbers]:
+    """What an error is about, and its numbers."""
+    request = ctx.request
+    numbers: Numbers = {name: value for field, name in _ASKED.items() if isinstance(value := getattr(request, field, None), int)}
+    name = found.name or services.image.topic_name(found.topic_id) or ""
+    group_id, transactional_id = getattr(request, "group_id", ""), getattr(request, "transactional_id", "")
+    if ctx.api_key == ApiKey.FIND_COORDINATOR:
+        name = name or getattr(request, "key", "")
+        group_id = name if request.key_type == _GROUP_KEY else ""
+        transactional_id = name if request.key_type == _TRANSACTION_KEY else ""
+    elif ctx.api_key == ApiKey.OFFSET_FETCH and found.partition < 0:
+        group_id = group_id or name
+    elif ctx.api_key == ApiKey.METADATA:
+        numbers["broker_creates_topics"] = str(services.config.get_boolean("auto.create.topics.enable")).lower()
+        numbers["client_creates_topics"] = str(request.allow_auto_topic_creation).lower()
+    if transactional_id:
+        numbers |= _of_transaction(services, transactional_id)
+    # AddOffsetsToTxn names a group, but goes to the transaction's coordinator.
+    if group_id and ctx.api_key != ApiKey.ADD_OFFSETS_TO_TXN:
+        numbers |= _of_group(services, group_id, request)
+    if found.partition < 0 or not name:
+        return name or group_id or transactional_id or "", numbers
+    numbers |= _of_partition(services, name, found.partition) | _asked_of_partition(ctx, name, found)
+    return f"{name}-{found.partition}", numbers
+
+
+def _of_partition(services: BrokerServices, name: str, index: int) -> Numbers:
+    topic = services.image.topic(name)
+    if topic is None:
+        return {}
+    numbers: Numbers = {"topic": name, "partitions": len(topic.partitions)}
+    registered = services.image.partition(name, index)
+    if registered is not None:
+        numbers |= {"leader_epoch": registered.leader_epoch, "replicas": registered.replicas}
+        numbers |= {"leader": registered.leader} if registered.leader >= 0 else {"leaderless": 1}
+    hosted = services.replica_manager.partition((name, index))
+    if hosted is None:
+        return numbers
+    log = hosted.log
+    numbers |= {
+        "log_start_offset": log.log_start_offset,
+        "log_end_offset": log.log_end_offset,
+        "high_watermark": hosted.high_watermark,
+        "max_message_bytes": log.config.max_message_bytes,
+        "segment_bytes": log.config.segment_bytes,
+    }
+    if hosted.is_leader:
+        isr = hosted.isr
+        numbers |= {"isr": isr.committed, "in_sync": len(isr.committed), "min_insync_replicas": log.config.min_insync_replicas}
+        behind = tuple(one for one, remote in isr.remotes.items() if one in isr.maximal and remote.log_end_offset < log.log_end_offset)
+        if behind:
+            numbers["awaited"] = behind
+    return numbers
+
+
+def _asked_of_partition(ctx: RequestContext, name: str, found: FoundError) -> Numbers:
+    if ctx.api_key == ApiKey.FETCH:
+        # An incremental request does not list the partition; the fetch session does.
+        for item in ctx.connection.stats.reads:
+            if item.key == (name, found.partition):
+                return {"fetch_offset": item.fetch_offset, "sent_leader_epoch": item.current_leader_epoch}
+    elif ctx.api_key == ApiKey.PRODUCE:
+        for topic in ctx.request.topic_data:
+            if getattr(topic, "name", "") == name or (found.topic_id is not None and topic.topic_id == found.topic_id):
+                for part in topic.partition_data:
+                    if part.index == found.partition:
+                        return {"batch_bytes": len(part.records or b"")}
+    return {}
+
+
+def _of_coordinator(services: BrokerServices, topic: str, index: int) -> Numbers:
+    registered = services.image.partition(topic, index)
+    if registered is None:
+        return {"coordinator_topic_exists": 0, "coordinator_topic": topic, "brokers": sum(1 for _ in services.image.alive_brokers())}
+    numbers: Numbers = {"coordinator_partition": f"{topic}-{index}", "coordinator_isr": registered.isr}
+    return numbers | ({"coordinator": registered.leader} if registered.leader >= 0 else {})
+
+
+def _of_group(services: BrokerServices, group_id: str, request: Any) -> Numbers:
+    index = services.group_coordinator.partition_for(group_id)
+    numbers = _of_coordinator(services, OFFSETS_TOPIC, index)
+    numbers["group"] = group_id[:TEXT_KEPT_MAX]
+    if hasattr(request, "protocols"):
+        numbers["sent_assignors"] = ", ".join(one.name for one in request.protocols)[:TEXT_KEPT_MAX]
+        numbers["min_session_timeout_ms"] = services.config.get_int("group.min.session.timeout.ms")
+        numbers["max_session_timeout_ms"] = services.config.get_int("group.max.session.timeout.ms")
+    shard = services.group_coordinator.runtime.shards.get(index)
+    group = None if shard is None else shard.all_groups.get(group_id)
+    if group is None:
+        return numbers
+    numbers["members"] = len(group.members)
+    if isinstance(group, ClassicGroup):
+        numbers["generation"] = group.generation
+        if group.protocol:
+            numbers["assignor"] = group.protocol[:TEXT_KEPT_MAX]
+    elif (member := group.members.get(getattr(request, "member_id", ""))) is not None:
+        numbers["generation"] = member.epoch
+    return numbers
+
+
+def _of_transaction(services: BrokerServices, transactional_id: str) -> Numbers:
+    numbers = _of_coordinator(services, TRANSACTIONS_TOPIC, services.transactions.partition_for(transactional_id))
+    numbers["max_transaction_timeout_ms"] = services.config.get_int("transaction.max.timeout.ms")
+    described = services.transactions.describe(transactional_id)
+    return numbers | {name: described[name] for name in ("transaction_state", "producer_epoch") if name in described}

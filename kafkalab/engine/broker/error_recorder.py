@@ -1,0 +1,71 @@
+"""Records in a connection's trail which errors its client is given, and why."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
+from kafkalab.engine.broker.response_errors import FoundError, find_errors
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import API_SPECS
+from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, TEXT_KEPT_MAX, GivenError, Number
+
+log = logging.getLogger(__name__)
+
+Explain = Callable[[RequestContext, FoundError], tuple[str, Mapping[str, Number]]]
+"""Returns what an error is about, and the numbers behind it."""
+
+
+class ErrorRecorder:
+    """The recorder of one router. Without ``explain``, errors are kept without numbers."""
+
+    def __init__(self, clock: Clock, sink: TelemetrySink, explain: Explain | None) -> None:
+        self._clock = clock
+        self._sink = sink
+        self._explain = explain
+
+    def responded(self, ctx: RequestContext, response: Any) -> int:
+        """Record the errors of a response, which may be an encoded frame. Returns the first code, or 0."""
+        stats = ctx.connection.stats
+        stats.last_error = ""
+        if not self._sink.keeps_levels:
+            return 0
+        try:
+            if type(response) is bytes:
+                _, body_at = codec.read_response_header(ctx.api_key, ctx.version, response)
+                response = codec.decode_response(ctx.api_key, ctx.version, response, body_at)
+            errors = find_errors(ctx.api_key, ctx.version, response)
+            # Followers get errors for thousands of partitions during a failover, which must not be slowed.
+            for found in errors if stats.peer_node_id < 0 else errors[:1]:
+                self._record(ctx, found)
+        except Exception:
+            # The client must get its response, whatever goes wrong in observing it.
+            log.exception("the errors in a response to %s could not be recorded", API_SPECS[ctx.api_key].name)
+            return 0
+        return errors[0].code if errors else 0
+
+    def closed(self, connection: ConnectionInfo, ctx: RequestContext | None, detail: str) -> None:
+        """Record why the node closes a connection; ``ctx`` is the request in progress, if there is one."""
+        now_ms = self._clock.wall_ms()
+        api = "" if ctx is None else API_SPECS[ctx.api_key].name
+        connection.stats.trail.add_error(GivenError(CONNECTION_CLOSED, api, "", detail[:TEXT_KEPT_MAX], (), now_ms, now_ms))
+
+    def _record(self, ctx: RequestContext, found: FoundError) -> None:
+        subject, numbers = (found.name, {}) if self._explain is None else self._explain(ctx, found)
+        now_ms = self._clock.wall_ms()
+        ctx.connection.stats.trail.add_error(
+            GivenError(
+                error=Errors.name_of(found.code),
+                api=API_SPECS[ctx.api_key].name,
+                subject=subject[:TEXT_KEPT_MAX],
+                message=found.message[:TEXT_KEPT_MAX],
+                numbers=tuple(numbers.items()),
+                first_ms=now_ms,
+                last_ms=now_ms,
+            )
+        )

@@ -1,0 +1,79 @@
+"""Finds the errors in a response of any API, guided by its schema."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Iterable, Mapping
+from functools import cache
+from typing import Any, Final, NamedTuple
+
+from kio.index import load_response_schema
+
+from kafkalab.engine.protocol.layout import Layout, layout_of_schema
+from kafkalab.engine.telemetry.requests import ERRORS_KEPT_MAX
+
+_NAME_FIELDS: Final = ("name", "topic", "topic_name", "group_id", "transactional_id", "resource_name", "key")
+_PARTITION_FIELDS: Final = ("partition_index", "index", "partition", "partition_id")
+
+
+class FoundError(NamedTuple):
+    """An error code, and what the enclosing parts of the response say it is about."""
+
+    code: int
+    message: str = ""
+    name: str = ""  # of a topic, group, transactional id or other resource
+    topic_id: uuid.UUID | None = None
+    partition: int = -1
+
+
+class _Places(NamedTuple):
+    """Where a message may have error codes."""
+
+    codes: tuple[str, ...]
+    arrays: tuple[tuple[str, _Places], ...]
+
+
+def find_errors(api_key: int, version: int, response: Any) -> list[FoundError]:
+    """The first errors of a response, which is either decoded or still to be encoded."""
+    found: list[FoundError] = []
+    _search((response,), _places_in_response(api_key, version), (), found)
+    return found
+
+
+@cache
+def _places_in_response(api_key: int, version: int) -> _Places:
+    return _places(layout_of_schema(load_response_schema(api_key, version)))
+
+
+def _places(layout: Layout) -> _Places:
+    arrays = [(one.name, _places(one.message)) for one in layout.fields if one.is_array and one.message is not None]
+    return _Places(
+        tuple(one.name for one in layout.fields if one.kafka_type == "error_code"),
+        tuple((name, inner) for name, inner in arrays if inner.codes or inner.arrays),
+    )
+
+
+def _search(parts: Iterable[Any], places: _Places, enclosing: tuple[Any, ...], found: list[FoundError]) -> None:
+    codes, arrays = places
+    for part in parts:
+        for name in codes:
+            if code := _field(part, name):
+                if len(found) == ERRORS_KEPT_MAX:
+                    return
+                found.append(_located(code, (part, *enclosing)))
+        for name, inner in arrays:
+            _search(_field(part, name) or (), inner, (part, *enclosing), found)
+
+
+def _located(code: int, parts: tuple[Any, ...]) -> FoundError:
+    def first(*names: str) -> Any:
+        return next((value for part in parts for name in names if (value := _field(part, name)) is not None), None)
+
+    of_records = [_field(one, "batch_index_error_message") for one in (first("record_errors") or ())[:1]]
+    message = next(filter(None, (*of_records, first("error_message"))), "")
+    partition = first(*_PARTITION_FIELDS)
+    return FoundError(int(code), message, first(*_NAME_FIELDS) or "", first("topic_id"), -1 if partition is None else partition)
+
+
+def _field(part: Any, name: str) -> Any:
+    return part.get(name) if type(part) is dict or isinstance(part, Mapping) else getattr(part, name, None)

@@ -1,0 +1,98 @@
+"""The last requests of a connection, and the errors that its client was given."""
+
+from __future__ import annotations
+
+import struct
+from collections import deque
+from typing import Final, NamedTuple
+
+REQUESTS_KEPT_MAX: Final = 32
+ERRORS_KEPT_MAX: Final = 16
+TEXT_KEPT_MAX: Final = 400
+"""The most characters that are kept of a name or message, whose length a client may choose."""
+CONNECTION_CLOSED: Final = "CONNECTION_CLOSED"
+"""In place of an error's name: the broker closed the connection instead of responding."""
+_ROUTINE: Final = frozenset({"MEMBER_ID_REQUIRED", "REBALANCE_IN_PROGRESS", "COORDINATOR_LOAD_IN_PROGRESS", "CONCURRENT_TRANSACTIONS"})
+_PACKED: Final = struct.Struct("<hhdfIIh")
+
+Number = int | str | tuple[int, ...]
+"""A fact behind an error: a count, an offset, a state, or broker ids."""
+
+
+class AnsweredRequest(NamedTuple):
+    """One request that a node has finished."""
+
+    api_key: int
+    version: int
+    began_ms: float  # wall-clock time at which the node began to handle it
+    latency_ms: float  # until the response was handed to the socket; meaningless without a response
+    request_bytes: int
+    response_bytes: int  # 0: no response was sent
+    error_code: int  # the first one in the response
+
+
+class GivenError(NamedTuple):
+    """An error that a client was given, with the broker's state when it was given last."""
+
+    error: str  # Kafka's name, such as NOT_ENOUGH_REPLICAS
+    api: str
+    subject: str  # the partition, topic, group or transactional id; empty for the whole request
+    message: str  # the text in the response, if it has one
+    numbers: tuple[tuple[str, Number], ...]  # by name; see kafkalab.engine.broker.error_numbers
+    first_ms: float
+    last_ms: float
+    times: int = 1
+
+    @property
+    def is_routine(self) -> bool:
+        """Whether it is a normal step of the protocol, which healthy clients get too."""
+        if self.error in ("COORDINATOR_NOT_AVAILABLE", "NOT_COORDINATOR"):
+            # The internal topic is created at its first use, and the coordinator may be the last broker to learn of it.
+            return ("coordinator_topic_exists", 0) in self.numbers
+        return self.error in _ROUTINE or (self.api, self.error) == ("ApiVersions", "UNSUPPORTED_VERSION")
+
+
+class RequestTrail:
+    """Keeps the newest requests and errors of one connection."""
+
+    __slots__ = ("_errors", "_packed", "fresh")
+
+    def __init__(self) -> None:
+        self.fresh: deque[tuple[int, int, float, float, int, int, int]] = deque(maxlen=REQUESTS_KEPT_MAX)
+        """Requests since the last sample: API key, version, monotonic begin and end in ms, bytes in and out, error code.
+
+        The connection appends plain tuples itself, because a method call would double the cost for each request.
+        """
+        self._packed = b""
+        self._errors: dict[tuple[str, str, str], GivenError] = {}
+
+    @property
+    def errors(self) -> tuple[GivenError, ...]:
+        """The errors, the newest last."""
+        return tuple(self._errors.values())
+
+    def add_error(self, given: GivenError) -> None:
+        """Keep an error. A repetition for the same API and subject is counted, and brings the numbers up to date."""
+        key = (given.error, given.api, given.subject)
+        earlier = self._errors.pop(key, None)
+        self._errors[key] = given if earlier is None else given._replace(first_ms=earlier.first_ms, times=earlier.times + 1)
+        if len(self._errors) > ERRORS_KEPT_MAX:
+            del self._errors[next(iter(self._errors))]
+
+    def packed(self, wall_offset_ms: float) -> bytes:
+        """The requests for :func:`unpack_requests`. As bytes they cost almost nothing on their way to another process.
+
+        :param wall_offset_ms: wall-clock time minus monotonic time.
+        """
+        added = [
+            _PACKED.pack(api_key, version, began_ms + wall_offset_ms, ended_ms - began_ms, bytes_in, bytes_out, error_code)
+            for api_key, version, began_ms, ended_ms, bytes_in, bytes_out, error_code in self.fresh
+        ]
+        self.fresh.clear()
+        self._packed = (self._packed + b"".join(added))[-REQUESTS_KEPT_MAX * _PACKED.size :]
+        return self._packed
+
+
+def unpack_requests(packed: bytes) -> list[AnsweredRequest]:
+    """The requests in a connection's level, the newest last."""
+    return [AnsweredRequest(*fields) for fields in _PACKED.iter_unpack(packed)]

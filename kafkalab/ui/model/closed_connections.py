@@ -1,0 +1,53 @@
+"""Clients' connections that were closed lately, so that a short-lived program and its errors can still be looked at."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import chain
+from typing import Final
+
+from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel
+
+KEPT_MS: Final = {False: 60_000.0, True: 900_000.0}
+"""By whether the client was given an error on the connection."""
+KEPT_MAX: Final = 500
+"""Of each of the two kinds."""
+
+
+@dataclass(frozen=True, slots=True)
+class ClosedConnection:
+    """A connection as it was last reported."""
+
+    key: ConnectionKey
+    level: ConnectionLevel
+    closed_ms: float
+    client_key: str  # of the client that it belonged to; empty if that was never known
+
+
+class ClosedConnections:
+    """Bounded in number and in age."""
+
+    def __init__(self) -> None:
+        # A restarted node uses its connection ids again; the client's address tells those apart.
+        self._by_kind: dict[bool, dict[tuple[ConnectionKey, str], ClosedConnection]] = {False: {}, True: {}}
+
+    def __iter__(self) -> Iterator[ClosedConnection]:
+        return chain.from_iterable(kept.values() for kept in self._by_kind.values())
+
+    def add(self, key: ConnectionKey, level: ConnectionLevel, now_ms: float, client_key: str = "") -> None:
+        """Keep a connection, or replace its last sample by its final state."""
+        identity = (key, level.address)
+        for kept in self._by_kind.values():
+            if (earlier := kept.pop(identity, None)) is not None:
+                client_key = client_key or earlier.client_key
+        kept = self._by_kind[bool(level.last_error)]
+        kept[identity] = ClosedConnection(key, level, now_ms, client_key)
+        if len(kept) > KEPT_MAX:
+            del kept[next(iter(kept))]
+
+    def expire(self, now_ms: float) -> None:
+        """Forget those that were closed long ago."""
+        for had_errors, kept in self._by_kind.items():
+            while kept and now_ms - kept[oldest := next(iter(kept))].closed_ms > KEPT_MS[had_errors]:
+                del kept[oldest]
