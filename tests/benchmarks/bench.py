@@ -28,7 +28,7 @@ import psutil
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT))
 
-from tests.benchmarks import storage  # noqa: E402  found once the path is set
+from tests.benchmarks import groups, storage  # noqa: E402  found once the path is set
 from tests.benchmarks.table import Table  # noqa: E402
 from tests.support import apache_kafka  # noqa: E402
 
@@ -63,9 +63,9 @@ def cpu_seconds(pid: int) -> float:
 class Ours:
     """`kafkalab serve` in a process of its own."""
 
-    def __init__(self, *, brokers: int, config: tuple[str, ...] = ()) -> None:
+    def __init__(self, *, brokers: int, config: Mapping[str, str]) -> None:
         layout = ["--combined", "--controllers", "1"] if brokers == 1 else ["--controllers", "3"]
-        settings = [word for pair in config for word in ("--config", pair)]
+        settings = [word for key, value in config.items() for word in ("--config", f"{key}={value}")]
         command = [sys.executable, "-m", "kafkalab", "serve", "--port", "0", "--brokers", str(brokers), *layout, *settings]
         self._started_at = time.monotonic()
         self._process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, cwd=ROOT)
@@ -107,20 +107,20 @@ class Theirs:
 
 
 @contextmanager
-def theirs(brokers: int) -> Iterator[tuple[Theirs, float]]:
+def theirs(brokers: int, config: Mapping[str, str] | None = None) -> Iterator[tuple[Theirs, float]]:
     """A started cluster of Apache Kafka, and the seconds until it acknowledged a record."""
-    with tempfile.TemporaryDirectory() as directory, apache_kafka.ApacheKafka(Path(directory), brokers=brokers) as cluster:
+    with tempfile.TemporaryDirectory() as directory, apache_kafka.ApacheKafka(Path(directory), brokers, config or {}) as cluster:
         load("first", cluster.bootstrap_servers, "first", str(brokers))
         yield Theirs(cluster), cluster.seconds_since_start
 
 
 @contextmanager
-def ours(brokers: int) -> Iterator[tuple[Ours, float]]:
-    with Ours(brokers=brokers) as cluster:
+def ours(brokers: int, config: Mapping[str, str] | None = None) -> Iterator[tuple[Ours, float]]:
+    with Ours(brokers=brokers, config=config or {}) as cluster:
         yield cluster, cluster.seconds_to_first_record
 
 
-Start = Callable[[int], Any]
+Start = Callable[..., Any]
 
 
 def measure_throughput(table: Table, start: Start, *, kafka: bool, runs: int, scale: float) -> None:
@@ -174,7 +174,7 @@ def produce(table: Table, bootstrap: str, replication: int, acks: str, *, kafka:
 
 
 def measure_coordinators(table: Table, start: Start, *, kafka: bool, runs: int, scale: float) -> None:
-    """Transactions and offset commits."""
+    """Transactions, offset commits and large groups."""
     for _ in range(runs):
         with start(3) as (cluster, _):
             load("create", cluster.bootstrap, "bench", "3", "3")
@@ -183,6 +183,8 @@ def measure_coordinators(table: Table, start: Start, *, kafka: bool, runs: int, 
             result = load("commits", cluster.bootstrap, "bench", str(10 * scale), "1000", "100")
             table.add("1,000 offset commits a second by 100 groups: p99", "ms", "≤ 20 ms", result["p99_ms"], kafka=kafka)
             table.add("of which were done", "/s", "", result["commits_per_second"], kafka=kafka)
+        with start(3, groups.SETTINGS) as (cluster, _):
+            groups.measure(table, load, cluster.bootstrap, kafka=kafka)
 
 
 def measure_storage(table: Table, parts: list[str], *, beside: bool, scale: float) -> None:
@@ -201,6 +203,8 @@ def measure_storage(table: Table, parts: list[str], *, beside: bool, scale: floa
                 print("the disk is too full to write as much as is to be measured", file=sys.stderr)
         if "start" in parts:
             (storage.measure_their_start if kafka else storage.measure_start)(table, load, scale=scale)
+        if "stop" in parts and not kafka:
+            storage.measure_stop(table, load)
 
 
 class _OurNodes:
@@ -436,7 +440,7 @@ def main() -> None:
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--scale", type=float, default=1.0, help="part of the usual number of records")
     parser.add_argument("--only", choices=["throughput", "coordinators", "storage", "failover", "window"])
-    parser.add_argument("--parts", default="reading,compaction,start,memory", help="of storage")
+    parser.add_argument("--parts", default="reading,compaction,start,stop,memory", help="of storage")
     parser.add_argument("--no-kafka", action="store_true", help="do not start Apache Kafka beside it")
     parser.add_argument("--write", type=Path, help="put the table into this file")
     options = parser.parse_args()

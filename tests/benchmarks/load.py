@@ -3,6 +3,7 @@
 python load.py create BOOTSTRAP TOPIC PARTITIONS REPLICATION
 python load.py batch BOOTSTRAP TOPIC RECORDS SIZE ACKS       batches as the client makes them
 python load.py keyed BOOTSTRAP TOPIC RECORDS SIZE KEYS      as batch, acks=1, with keys in a fixed random order
+python load.py each BOOTSTRAP TOPIC COUNT                   one record to each of the last so many partitions, acks=all
 python load.py full BOOTSTRAP TOPIC SECONDS SIZE            as many as go through, acks=1, with little waiting in the client: rate and p99
 python load.py consume BOOTSTRAP TOPIC RECORDS              from the beginning, one consumer, without a group's doings
 python load.py single BOOTSTRAP TOPIC RECORDS ACKS           one record a request, one request under way
@@ -108,6 +109,14 @@ def keyed(bootstrap: str, topic: str, records: str, size: str, keys: str) -> Non
             messages = [{"key": m["key"], "value": m["value"]} for m in messages if "_error" in m]
             producer.poll(0.002)
     say(failed=producer.flush(300))
+
+
+def each(bootstrap: str, topic: str, count: str) -> None:
+    producer = Producer({"bootstrap.servers": bootstrap, "acks": "all"})
+    tally = Tally()
+    for partition in sorted(producer.list_topics(topic).topics[topic].partitions)[-int(count) :]:
+        producer.produce(topic, b"x" * 100, partition=partition, on_delivery=tally.report)
+    say(failed=producer.flush(120) + tally.failed)
 
 
 def full(bootstrap: str, topic: str, seconds: str, size: str) -> None:

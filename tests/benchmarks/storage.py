@@ -1,4 +1,4 @@
-"""What the log itself costs: reading back, compaction beside production, starting with many partitions, memory.
+"""What the log itself costs: reading back, compaction beside production, starting and stopping with many partitions, memory.
 
 Part of bench.py (``--only storage``); the clusters and the table are handed in from there.
 """
@@ -24,6 +24,7 @@ ROOT = Path(__file__).resolve().parents[2]
 COMPACTION_MB = 600
 COMPACTION_KEYS = 100_000
 START_PARTITIONS = 1_000
+STOP_PARTITIONS = 3_000
 START_MB = 1_000  # of all replicas together
 WRITTEN_GB = 10
 WAIT_S = 300
@@ -148,6 +149,18 @@ def measure_start(table: Table, load: Load, *, scale: float, partitions: int = S
             process.wait(30)
         with _serving(data_dir) as (process, bootstrap, seconds):
             table.add(f"start with {partitions} × 3 replicas, after a kill", "s", "≤ 10 s", seconds, kafka=False)
+
+
+def measure_stop(table: Table, load: Load) -> None:
+    """A clean stop of the whole cluster, until its process has ended."""
+    for is_written, state in ((False, "empty"), (True, "each with unsynced records")):
+        with tempfile.TemporaryDirectory() as directory, _serving(Path(directory)) as (process, bootstrap, _):
+            load("create", bootstrap, "many", str(STOP_PARTITIONS), "3")
+            load("each", bootstrap, "many", str(STOP_PARTITIONS if is_written else 3))
+            started = time.monotonic()
+            process.terminate()
+            assert process.wait(WAIT_S) == 0
+            table.add(f"stop with {STOP_PARTITIONS:,} × 3 replicas, {state}", "s", "≤ 5 s", time.monotonic() - started, kafka=False)
 
 
 @contextmanager

@@ -1,0 +1,114 @@
+"""Large consumer groups: how soon they settle, and how soon a new coordinator serves their offsets.
+
+Part of bench.py (``--only coordinators``). Everything goes over the wire, so Apache Kafka is measured in the same way.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+
+from confluent_kafka import Consumer
+from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource
+
+from kafkalab.engine.protocol.apis import ApiKey
+from tests.benchmarks.storage import Load
+from tests.benchmarks.table import Table
+from tests.support.raw_client import RawClient
+
+TOPIC = "wide"
+OFFSETS_TOPIC = "__consumer_offsets"
+PARTITIONS = 1_000
+MEMBERS = 100
+GROUPS = 100
+HEARTBEAT_MS = 100
+"""Members hear of a rebalance with their next heartbeat. With the usual 3 or 5 s, only that interval would be measured."""
+WAIT_S = 120
+SETTINGS = {
+    # One coordinator has all offsets.
+    "offsets.topic.num.partitions": "1",
+    "group.initial.rebalance.delay.ms": "0",
+    "group.consumer.heartbeat.interval.ms": str(HEARTBEAT_MS),
+    "group.consumer.min.heartbeat.interval.ms": str(HEARTBEAT_MS),
+}
+
+
+def measure(table: Table, load: Load, bootstrap: str, *, kafka: bool) -> None:
+    """On a cluster of three brokers with :data:`SETTINGS`."""
+    load("create", bootstrap, TOPIC, str(PARTITIONS), "1")
+    load("commits", bootstrap, TOPIC, "1", "10", "1")  # Creates the offsets topic.
+    admin = AdminClient({"bootstrap.servers": bootstrap, "log_level": 3})
+    entry = ConfigEntry("consumer.assignment.interval.ms", "0", incremental_operation=AlterConfigOpType.SET)
+    for done in admin.incremental_alter_configs([ConfigResource("group", "eager", incremental_configs=[entry])]).values():
+        done.result(WAIT_S)
+    for group, settings, name, reach in (
+        ("classic", {"heartbeat.interval.ms": HEARTBEAT_MS}, "classic", "≤ 2 s"),
+        ("consumer", {"group.protocol": "consumer"}, "KIP-848", "≤ 1 s"),
+        ("eager", {"group.protocol": "consumer"}, "KIP-848 without an assignment interval", "≤ 1 s"),
+    ):
+        seconds = _settle({"bootstrap.servers": bootstrap, "group.id": group, **settings})
+        table.add(f"{MEMBERS} members settle on {PARTITIONS:,} partitions, {name}", "s", reach, seconds, kafka=kafka)
+    table.add(f"a coordinator takes over {GROUPS * PARTITIONS:,} offsets", "s", "≤ 1 s", _take_over(admin), kafka=kafka)
+
+
+def _seconds_until(is_done: Callable[[], bool]) -> float:
+    started = time.monotonic()
+    while not is_done():
+        assert time.monotonic() - started < WAIT_S
+        time.sleep(0.01)
+    return time.monotonic() - started
+
+
+def _settle(settings: dict[str, object]) -> float:
+    """Seconds from the subscriptions of connected consumers until each has its share of the partitions."""
+    consumers = [Consumer({**settings, "enable.auto.commit": False, "log_level": 3}) for _ in range(MEMBERS)]
+    owned: dict[Consumer, set[int]] = {consumer: set() for consumer in consumers}
+
+    def is_settled() -> bool:
+        for consumer in consumers:
+            consumer.poll(0)
+        return all(len(own) == PARTITIONS // MEMBERS for own in owned.values()) and len(set().union(*owned.values())) == PARTITIONS
+
+    try:
+        for consumer in consumers:
+            consumer.list_topics(TOPIC, timeout=WAIT_S)
+        started = time.monotonic()
+        for consumer in consumers:
+            consumer.subscribe(
+                [TOPIC],
+                on_assign=lambda member, given: owned[member].update(one.partition for one in given),
+                on_revoke=lambda member, taken: owned[member].difference_update(one.partition for one in taken),
+            )
+        _seconds_until(is_settled)
+        return time.monotonic() - started
+    finally:
+        with ThreadPoolExecutor(MEMBERS) as pool:
+            list(pool.map(Consumer.close, consumers))
+
+
+def _take_over(admin: AdminClient) -> float:
+    """Seconds from the request to elect another leader of the offsets until that broker serves the last of them."""
+    metadata = admin.list_topics(OFFSETS_TOPIC, timeout=WAIT_S)
+    partition = metadata.topics[OFFSETS_TOPIC].partitions[0]
+    replicas = sorted(partition.replicas, key=lambda broker_id: broker_id == partition.leader)
+    with ExitStack() as stack:
+        new, _, old = (stack.enter_context(RawClient(f"{one.host}:{one.port}")) for one in map(metadata.brokers.get, replicas))
+        offsets = [{"partition_index": index, "committed_offset": 7, "committed_metadata": ""} for index in range(PARTITIONS)]
+        for number in range(GROUPS):
+            commit = {"group_id": f"reader-{number}", "member_id": "", "topics": [{"name": TOPIC, "partitions": offsets}]}
+            assert not any(one.error_code for one in old.ask(ApiKey.OFFSET_COMMIT, 8, commit).topics[0].partitions)
+        moved = {"name": OFFSETS_TOPIC, "partitions": [{"partition_index": 0, "replicas": replicas}]}
+        old.ask(ApiKey.ALTER_PARTITION_REASSIGNMENTS, 0, {"timeout": 30_000, "topics": [moved]})
+
+        def is_served() -> bool:
+            last = {"group_id": f"reader-{GROUPS - 1}", "topics": [{"name": TOPIC, "partition_indexes": [PARTITIONS - 1]}]}
+            response = new.ask(ApiKey.OFFSET_FETCH, 7, last)
+            return not response.error_code and response.topics[0].partitions[0].committed_offset == 7
+
+        started = time.monotonic()
+        elected = [{"topic": OFFSETS_TOPIC, "partitions": [0]}]
+        old.ask(ApiKey.ELECT_LEADERS, 2, {"election_type": 0, "topic_partitions": elected, "timeout": 30_000})
+        _seconds_until(is_served)
+        return time.monotonic() - started
