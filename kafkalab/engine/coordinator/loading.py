@@ -13,6 +13,7 @@ from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.held import HeldRecords
 from kafkalab.engine.coordinator.result import CoordinatorRecord
 from kafkalab.engine.coordinator.writes import Replay
+from kafkalab.engine.protocol.compiler import Reader, compile_reader, read_with
 from kafkalab.engine.protocol.primitives import DecodeError
 from kafkalab.engine.protocol.record_parts import (
     RecordKey,
@@ -20,8 +21,9 @@ from kafkalab.engine.protocol.record_parts import (
     RecordValue,
     UnknownRecordType,
     decode_key,
-    decode_value,
-    record_type_of,
+    key_layout,
+    leading_int16,
+    value_layout,
 )
 from kafkalab.engine.record import control
 from kafkalab.engine.record.batch import HEADER_BYTES, BatchHeader, iter_headers, malformed, read_varint, records_payload
@@ -32,6 +34,8 @@ log = logging.getLogger(__name__)
 SLICE_BYTES_MAX: Final = 262_144
 SLICE_MS_MAX: Final = 5.0
 """After this many bytes or milliseconds, other work of the node gets its turn."""
+HEAD_BYTES: Final = 2
+"""The record type in front of a key, and the version in front of a value."""
 
 Decode = Callable[[bytes | None, bytes | None], CoordinatorRecord]
 """Decodes key and value of a record.
@@ -42,10 +46,21 @@ Decode = Callable[[bytes | None, bytes | None], CoordinatorRecord]
 
 def decoder_of(types: RecordTypes) -> Decode:
     """The function that decodes the records of a topic with these record types."""
+    # By record type and value version, as they stand in the bytes. Finding the readers takes longer than reading an offset.
+    readers: dict[tuple[bytes, bytes], tuple[Reader, Reader]] = {}
 
     def decode(key: bytes | None, value: bytes | None) -> CoordinatorRecord:
-        decoded = decode_key(types, key)
-        return decoded, None if value is None else decode_value(types[record_type_of(key)][1], value)
+        if key is None or value is None:
+            return decode_key(types, key), None
+        heads = key[:HEAD_BYTES], value[:HEAD_BYTES]
+        known = readers.get(heads)
+        if known is None:
+            record_type = leading_int16(key)
+            if record_type not in types:
+                raise UnknownRecordType(record_type)
+            key_kind, value_kind = types[record_type]
+            known = readers[heads] = compile_reader(key_layout(key_kind)), compile_reader(value_layout(value_kind, leading_int16(value)))
+        return read_with(known[0], key, HEAD_BYTES)[0], read_with(known[1], value, HEAD_BYTES)[0]
 
     return decode
 
