@@ -94,6 +94,9 @@ QT_PLUGINS: Final = (
     "platforms/*windows*",
     "platforms/*cocoa*",
     "platformthemes/*portal*",
+    # Input methods, without which Korean cannot be typed on Linux.
+    "platforminputcontexts/*ibus*",
+    "platforminputcontexts/*compose*",
     "iconengines/*svg*",
     "imageformats/*svg*",
     "styles/*",
@@ -275,11 +278,12 @@ def qt_modules() -> frozenset[str]:
 
 
 def _trim_qt(pyside: Path) -> None:
-    """Leave of Qt the modules that are imported, what stands behind them, and the plugins of the window."""
+    """Leave of Qt the modules that are imported, what stands behind them, and the plugins and languages of the window."""
     modules = qt_modules()
     kept = modules | QT_BEHIND
     libraries = pyside / "Qt" / "lib" if (pyside / "Qt" / "lib").is_dir() else pyside
     plugins = next(path for path in (pyside / "Qt" / "plugins", pyside / "plugins") if path.is_dir())
+    translations = plugins.with_name("translations")
     for path in list(pyside.iterdir()):
         name = path.name
         is_module = name.startswith("Qt") and name.split(".")[0].removeprefix("Qt") in modules
@@ -289,7 +293,7 @@ def _trim_qt(pyside: Path) -> None:
             or name in ("support", "Qt")
         )
         is_library = libraries is pyside and name.startswith("Qt6") and name.split(".")[0].removeprefix("Qt6") in kept
-        if not (is_module or is_base or is_library or path == plugins):
+        if not (is_module or is_base or is_library or path in (plugins, translations)):
             _remove(path)
     (pyside / "QtOpenGL.py").write_text(QT_OPENGL, encoding="utf-8")
     if libraries is not pyside:
@@ -298,10 +302,11 @@ def _trim_qt(pyside: Path) -> None:
             if path.name.startswith(("libQt6", "Qt")) and stem not in kept:
                 _remove(path)
         for path in (pyside / "Qt").iterdir():
-            if path not in (libraries, plugins):
+            if path not in (libraries, plugins, translations):
                 _remove(path)
-    wanted = set(_matches(plugins, QT_PLUGINS))
-    for path in [path for path in plugins.rglob("*") if path.is_file() and path not in wanted]:
+    languages = {path.stem.rpartition("_")[2] for path in (ROOT / "resources" / "translations").glob("*.ts")}
+    wanted = {*_matches(plugins, QT_PLUGINS), *(translations / f"qtbase_{language}.qm" for language in languages)}
+    for path in [path for path in (*plugins.rglob("*"), *translations.rglob("*")) if path.is_file() and path not in wanted]:
         path.unlink()
     for folder in list(plugins.iterdir()):
         if not any(folder.iterdir()):
