@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
+# Tests read the English texts, also those of child processes, whatever the language of the machine.
+os.environ["LANGUAGE"] = "en"
 
 THREAD_END_WAIT_S = 20.0
 TESTS = Path(__file__).parent
