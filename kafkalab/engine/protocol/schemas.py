@@ -1,0 +1,77 @@
+"""The schema classes of requests and responses: kio's, and those of Apache Kafka 4.4 that kio 0.6 lacks.
+
+Each missing schema is derived from the version before it. Fields that 4.4 only renames keep kio's names.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Callable, Mapping
+from copy import copy
+from dataclasses import field, fields, make_dataclass
+from functools import cache
+from types import GenericAlias
+from typing import Any, Final, get_args
+
+from kio.index import load_request_schema, load_response_schema
+
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.layout import Schema
+
+_Declaration = tuple[str, Any, Any]
+"""Name, type and :func:`dataclasses.field`."""
+_Change = Callable[[Schema], Schema]
+
+
+def _declare(name: str, kind: Any, kafka_type: str, default: Any = None) -> _Declaration:
+    return name, kind, field(default=default, metadata={"kafka_type": kafka_type})
+
+
+def _change(*appended: _Declaration, **replaced: _Declaration) -> _Change:
+    """Append fields to a message, and put others in the place of the named ones."""
+
+    def derive(schema: Schema) -> Schema:
+        declared = [*(replaced.get(one.name, (one.name, one.type, one)) for one in fields(schema)), *appended]
+        # A dataclass writes into the fields that it is given.
+        copies = [(name, kind, copy(one)) for name, kind, one in declared]
+        return make_dataclass(schema.__name__, copies, namespace={"__flexible__": schema.__flexible__}, frozen=True, kw_only=True)
+
+    return derive
+
+
+def _in_each(array: str, change: _Change) -> _Change:
+    """Change the elements of one of a message's arrays."""
+
+    def derive(schema: Schema) -> Schema:
+        declared = next(one for one in fields(schema) if one.name == array)
+        element = change(get_args(declared.type)[0])
+        return _change(**{array: (array, GenericAlias(tuple, (element, ...)), declared)})(schema)
+
+    return derive
+
+
+_TOPICS_BY_ID: Final = _in_each("topics", _change(name=_declare("topic_id", uuid.UUID | None, "uuid")))
+_REQUESTS: Final[Mapping[tuple[int, int], _Change]] = {
+    (ApiKey.API_VERSIONS, 5): _change(_declare("cluster_id", str | None, "string"), _declare("node_id", int, "int32", -1)),
+    (ApiKey.TXN_OFFSET_COMMIT, 6): _TOPICS_BY_ID,
+    (ApiKey.DELETE_GROUPS, 3): _change(),
+}
+_RESPONSES: Final[Mapping[tuple[int, int], _Change]] = {
+    (ApiKey.API_VERSIONS, 5): _change(),
+    (ApiKey.TXN_OFFSET_COMMIT, 6): _TOPICS_BY_ID,
+    (ApiKey.DELETE_GROUPS, 3): _in_each("results", _change(_declare("error_message", str | None, "string"))),
+}
+
+
+@cache
+def request_schema(api_key: int, version: int) -> Schema:
+    """The schema of a request."""
+    change = _REQUESTS.get((api_key, version))
+    return load_request_schema(api_key, version) if change is None else change(request_schema(api_key, version - 1))
+
+
+@cache
+def response_schema(api_key: int, version: int) -> Schema:
+    """The schema of a response."""
+    change = _RESPONSES.get((api_key, version))
+    return load_response_schema(api_key, version) if change is None else change(response_schema(api_key, version - 1))
