@@ -8,7 +8,7 @@ from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QPoint, QSettings, Qt, QTimer, QUrl, Signal
 from PySide6.QtGui import QAction, QCloseEvent, QDesktopServices, QGuiApplication, QKeySequence
-from PySide6.QtWidgets import QApplication, QMainWindow, QMenu, QMenuBar, QMessageBox, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QApplication, QLineEdit, QMainWindow, QMenu, QMenuBar, QMessageBox, QVBoxLayout, QWidget
 
 from kafkalab.ui.bridge.calls import PYTHON_PREFIX, Several, link_of
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
@@ -17,34 +17,27 @@ from kafkalab.ui.dialogs.connect import ConnectDialog
 from kafkalab.ui.dialogs.palette import CommandPalette
 from kafkalab.ui.dialogs.shortcuts import ShortcutsDialog
 from kafkalab.ui.dialogs.traffic import TrafficDialog
-from kafkalab.ui.itemmodels.facts import band_table, group_table, replica_table, text_table
+from kafkalab.ui.features.installing import install_features
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.panels.clients import ClientsView
 from kafkalab.ui.panels.closing import ClosingOverlay
 from kafkalab.ui.panels.commands import ISOLATE_FROM, Commands
+from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.docks import EXPLORER, INSPECTOR, TIMELINE, Docks
 from kafkalab.ui.panels.explorer import ExplorerPanel
 from kafkalab.ui.panels.exports import Exports
-from kafkalab.ui.panels.groups import GroupsView
 from kafkalab.ui.panels.icon import window_icon
-from kafkalab.ui.panels.inspector import InspectorPanel
-from kafkalab.ui.panels.menus import add_window_actions, fill_menus
-from kafkalab.ui.panels.selection import Selection
+from kafkalab.ui.panels.menus import add_view_actions, add_window_actions, fill_menus
 from kafkalab.ui.panels.settings import WindowSettings
-from kafkalab.ui.panels.stage import CLIENTS, CLUSTER, FAILOVER, GROUPS, TOPIC, TRANSACTIONS, VIEWS, Stage
+from kafkalab.ui.panels.stage import CLIENTS, CLUSTER, TOPIC
+from kafkalab.ui.panels.standard_views import add_standard_views, facts_of
 from kafkalab.ui.panels.status import StatusLine
-from kafkalab.ui.panels.style import build_panel_sheet
 from kafkalab.ui.panels.timeline import TimelinePanel
 from kafkalab.ui.panels.top_bar import TopBar
-from kafkalab.ui.panels.topic import TopicView
-from kafkalab.ui.panels.transactions import TransactionsView
 from kafkalab.ui.scene.cluster_view import ClusterView
 from kafkalab.ui.scene.failover_view import FailoverView
-from kafkalab.ui.theme.style import CHOICES, apply_theme, build_style_sheet, chosen_theme
 from kafkalab.ui.theme.tokens import Theme
-from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.traffic import TrafficControls, TrafficStatus
 
 _log = logging.getLogger(__name__)
@@ -93,16 +86,16 @@ class MainWindow(QMainWindow):
         self._pending = ChangeSet()
         self._may_close = False
         self._is_closing = False
-        self._theme_choice = self.settings.text("theme", "system", CHOICES)
-        self.theme: Theme = chosen_theme(self._theme_choice)
 
-        self.selection = Selection(self)
-        self.registry = ActionRegistry(self)
+        context = self.context = WindowContext(self, cluster, gateway, self.settings)
+        self.selection, self.registry, self.stage, self.inspector = context.selection, context.registry, context.stage, context.inspector
         self.commands = Commands(cluster, gateway, self.selection, self.registry, self)
         add_window_actions(self.registry, self.selection, self)
         self._build_views()
         self._build_docks()
         self._build_bars()
+        install_features(context)
+        add_view_actions(self.registry, self.stage)
         fill_menus(self.menus, self.registry, self.docks, self)
         self.palette_panel = CommandPalette(self)
         self._closing_overlay = ClosingOverlay(self, cluster)
@@ -120,8 +113,12 @@ class MainWindow(QMainWindow):
 
         self.selection.changed.connect(self._selection_changed)
         self.gateway.busy_changed.connect(lambda _: self._show_busy())
-        QGuiApplication.styleHints().colorSchemeChanged.connect(lambda _: self._system_theme_changed())
-        self._apply_theme()
+        context.menu_requested.connect(self.show_context_menu)
+        context.link_shown.connect(self._link_shown)
+        context.help_requested.connect(self.show_manual)
+        for panel in (self.top_bar, self.explorer, self.timeline):
+            context.adopt(panel)
+        self.registry[f"theme.{context.appearance.choice}"].setChecked(True)
         self._restore()
         self.selection.select(Link.cluster())
         self.refresh()
@@ -129,24 +126,9 @@ class MainWindow(QMainWindow):
     # --- building ------------------------------------------------------------------------------------
 
     def _build_views(self) -> None:
-        cluster, selection = self.cluster, self.selection
-        self.cluster_view = ClusterView(cluster)
-        self.topic_view = TopicView(cluster, selection, self.registry)
-        self.groups_view = GroupsView(cluster, selection, self.registry)
-        self.failover_view = FailoverView(cluster)
-        self.clients_view = ClientsView(cluster, selection, self.registry)
-        self.transactions_view = TransactionsView(cluster, selection)
-        views: dict[str, QWidget] = {
-            CLUSTER: self.cluster_view,
-            TOPIC: self.topic_view,
-            GROUPS: self.groups_view,
-            FAILOVER: self.failover_view,
-            CLIENTS: self.clients_view,
-            TRANSACTIONS: self.transactions_view,
-        }
-        for name, view in views.items():
-            view.setObjectName(f"view.{name.lower()}")
-        self.stage = Stage(views)
+        self.cluster_view = ClusterView(self.cluster)
+        self.failover_view = FailoverView(self.cluster)
+        add_standard_views(self.context, self.cluster_view, self.failover_view)
         self.stage.view_changed.connect(lambda _: self.registry.refresh())
         self.setCentralWidget(self.stage)
         for painted in (self.cluster_view, self.failover_view):
@@ -155,14 +137,9 @@ class MainWindow(QMainWindow):
             painted.activated.connect(self.show_link)
             painted.context_requested.connect(self.show_context_menu)
             painted.action_requested.connect(self.commands.take_notice_action)
-        self.topic_view.context_requested.connect(self.show_context_menu)
-        self.groups_view.context_requested.connect(self.show_context_menu)
-        self.clients_view.context_requested.connect(self.show_context_menu)
-        self.transactions_view.context_requested.connect(self.show_context_menu)
 
     def _build_docks(self) -> None:
         self.explorer = ExplorerPanel(self.cluster, self.selection)
-        self.inspector = InspectorPanel(self.cluster, self.selection, self.registry)
         self.traffic_controls = self._make_traffic_controls()
         self.inspector.add_extra(self.traffic_controls)
         self.inspector.action_requested.connect(self.commands.take_notice_action)
@@ -223,10 +200,7 @@ class MainWindow(QMainWindow):
         changes, self._pending = self._pending, ChangeSet()
         with self._meter.measure():
             self.top_bar.apply(changes)
-            self.topic_view.apply(changes)
-            self.groups_view.apply(changes)
-            self.clients_view.apply(changes)
-            self.transactions_view.apply(changes)
+            self.context.changed.emit(changes)
             if changes.touches(Part.NODES, Part.QUORUM, Part.TOPICS, Part.PARTITIONS, Part.CLIENTS, Part.FAULTS):
                 self.registry.refresh()
             if changes.touches(Part.NODES, Part.TOPICS):
@@ -259,7 +233,7 @@ class MainWindow(QMainWindow):
         self.cluster_view.set_selection(link)
         self.failover_view.set_selection(link)
         self._show_traffic_status()
-        self.inspector.refresh(self.cluster.now_ms)
+        self.inspector.show_detail(None)
 
     def _show_busy(self) -> None:
         self.status.show_busy([command.text for command in self.gateway.under_way])
@@ -272,16 +246,17 @@ class MainWindow(QMainWindow):
 
     def show_link(self, link: Link) -> None:
         """Select a thing, and switch to the view that shows most about it."""
-        self.stage.show_for(link)
+        self.context.show_link(link)
+
+    def _link_shown(self, link: Link) -> None:
         if link.kind is LinkKind.FAILOVER:
             self.failover_view.show_trouble()
-        else:
-            self.selection.select(link)
 
     def show_all_clients(self) -> None:
         """Switch to the table of all connections."""
-        self.clients_view.clear_filter()
         self.stage.show_view(CLIENTS)
+        for field in self.stage.current_view.findChildren(QLineEdit):
+            field.clear()
 
     def explain(self, link: Link) -> None:
         """Show the latest event of a thing in the timeline."""
@@ -292,7 +267,7 @@ class MainWindow(QMainWindow):
 
     def shown_topic(self) -> str:
         """The topic of the current view, or an empty string."""
-        return self.topic_view.topic_name if self.stage.current == TOPIC else ""
+        return self.context.topic if self.stage.current == TOPIC else ""
 
     def tell_failure(self, result: CommandResult) -> None:
         """Show why a command failed, and what to do."""
@@ -322,7 +297,7 @@ class MainWindow(QMainWindow):
         """The context menu for a thing."""
         menu = QMenu(self)
         menu.setToolTipsVisible(True)
-        for name in self.commands.context_actions(link):
+        for name in [*self.context.menu_entries[link.kind], *self.commands.context_actions(link)]:
             if name == ISOLATE_FROM:
                 self._add_isolations(menu, link)
             elif name:
@@ -358,8 +333,6 @@ class MainWindow(QMainWindow):
 
     def copy(self) -> None:
         """Copy the facts about the selected thing to the clipboard."""
-        if self.stage.current == CLIENTS and self.clients_view.table.hasFocus() and self.clients_view.copy_selected():
-            return
         shown = self.inspector.shown
         if shown is not None:
             lines = [shown.title, *(f"{fact.label}\t{fact.value}" for fact in self.inspector.facts())]
@@ -468,62 +441,23 @@ class MainWindow(QMainWindow):
         self.registry["view.motion"].setChecked(reduced)
         self.cluster_view.set_reduce_motion(reduced)
         self.failover_view.set_reduce_motion(reduced)
-        self.settings.put("reduced_motion", reduced)
+        self.context.appearance.set_reduced_motion(reduced)
 
     # --- theme -----------------------------------------------------------------------------------------------
 
     def set_theme_choice(self, choice: str) -> None:
         """``system``, ``light`` or ``dark``."""
-        self._theme_choice = choice
-        self.settings.put("theme", choice)
-        self._system_theme_changed()
+        self.context.appearance.choose_theme(choice)
         self.registry[f"theme.{choice}"].setChecked(True)
 
-    def _system_theme_changed(self) -> None:
-        theme = chosen_theme(self._theme_choice)
-        if theme is not self.theme:
-            self.theme = theme
-            self._apply_theme()
-
-    def _apply_theme(self) -> None:
-        app = QApplication.instance()
-        assert isinstance(app, QApplication)
-        theme = self.theme
-        # Only if needed: this restyles every widget.
-        if app.styleSheet() != build_style_sheet(theme):
-            apply_theme(app, theme)
-        self.setStyleSheet(build_panel_sheet(theme))
-        for view in (
-            self.cluster_view,
-            self.failover_view,
-            self.topic_view,
-            self.groups_view,
-            self.clients_view,
-            self.transactions_view,
-            self.top_bar,
-            self.explorer,
-            self.timeline,
-        ):
-            view.set_theme(theme)
-        self.registry[f"theme.{self._theme_choice}"].setChecked(True)
-
-    # --- facts -------------------------------------------------------------------------------------------------
+    @property
+    def theme(self) -> Theme:
+        """The present theme."""
+        return self.context.theme
 
     def facts_of(self, view: str) -> QAbstractItemModel:
         """The facts on show in a view, as a table."""
-        if view == CLIENTS:
-            return self.clients_view.table.model()
-        if view == TRANSACTIONS:
-            # A view that is not visible is out of date.
-            self.transactions_view.refresh()
-            return self.transactions_view.table.model()
-        if view == FAILOVER:
-            return band_table(self.cluster, self)
-        if view == GROUPS and (group := self.cluster.groups.get(self.groups_view.group_id)) is not None:
-            return group_table(group, self)
-        if view == TOPIC:
-            return replica_table(self.cluster, self.topic_view.topic_name, self)
-        return text_table(*self.cluster_view.facts(), self)
+        return facts_of(self.context, view)
 
     # --- layout and leaving -----------------------------------------------------------------------------------
 
@@ -540,10 +474,7 @@ class MainWindow(QMainWindow):
             self.resize(min(WIDTH, room.width()), min(HEIGHT, room.height()))
         if state.isEmpty() or not self.restoreState(state):
             self.docks.resize()
-        columns = self.settings.blob("layout/clients")
-        if not columns.isEmpty():
-            self.clients_view.table.horizontalHeader().restoreState(columns)
-        self.stage.show_view(self.settings.text("layout/view", CLUSTER, VIEWS))
+        self.stage.show_view(self.settings.text("layout/view", CLUSTER, self.stage.views))
         self.set_show_internal(self.settings.flag("internal_topics", False))
         self.set_reduced_motion(self.settings.flag("reduced_motion", False))
 
@@ -556,9 +487,7 @@ class MainWindow(QMainWindow):
         put = self.settings.put
         put("layout/geometry", self.saveGeometry())
         put("layout/docks", self.saveState())
-        put("layout/clients", self.clients_view.table.horizontalHeader().saveState())
         put("layout/view", self.stage.current)
-        put("theme", self._theme_choice)
         self.settings.save()
 
     def closeEvent(self, event: QCloseEvent) -> None:
@@ -569,6 +498,7 @@ class MainWindow(QMainWindow):
         event.ignore()
         if not self._is_closing:
             self._is_closing = True
+            self.context.closing.emit()
             self.save_settings()
             self._closing_overlay.begin()
             self.closing.emit()
@@ -576,6 +506,9 @@ class MainWindow(QMainWindow):
     def finish_closing(self) -> None:
         """The cluster has stopped: close the window."""
         self._may_close = True
+        if not self._is_closing:
+            self._is_closing = True
+            self.context.closing.emit()
         self._tick.stop()
         self._slow.stop()
         self.close()

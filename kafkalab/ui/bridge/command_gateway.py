@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from typing import Final, Protocol
+from typing import Any, Final, Protocol
 
 from PySide6.QtCore import QObject, Qt, Signal
 
@@ -96,6 +96,8 @@ class SubmittedCommand:
     name: str  # that of a command of the cluster, "start_cluster", or one of the traffic's
     link: Link
     text: str  # "Kill broker 2"
+    asked: Call | Several | None = None
+    on_result: Callable[[CommandResult], object] | None = None  # if there is one, it also shows a failure
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,6 +121,7 @@ class CommandResult:
     command: SubmittedCommand
     took_ms: float
     failure: CommandFailure | None = None
+    value: Any = None  # what the command returned
 
     @property
     def ok(self) -> bool:
@@ -187,9 +190,14 @@ class CommandGateway(QObject):
         except HostError:
             return False
 
-    def do(self, asked: Call | Several) -> SubmittedCommand:
-        """Run a command of the cluster."""
-        return self._run(asked.name, link_of(asked), asked.text(self._node_name), lambda: asked.carry_out(self._host))
+    def do(self, asked: Call | Several, on_result: Callable[[CommandResult], object] | None = None) -> SubmittedCommand:
+        """Run a command of the cluster. ``on_result`` is called in the Qt thread; without it the window shows a failure."""
+        return self._run(asked.name, link_of(asked), asked.text(self._node_name), lambda: asked.carry_out(self._host), asked, on_result)
+
+    @property
+    def host(self) -> Host:
+        """The cluster, for other modules of the bridge. Its commands block."""
+        return self._host
 
     # --- traffic -------------------------------------------------------------------------------
 
@@ -248,9 +256,17 @@ class CommandGateway(QObject):
         if self._traffic is not None:
             self._traffic.close()
 
-    def _run(self, name: str, link: Link, text: str, act: Callable[[], object]) -> SubmittedCommand:
+    def _run(
+        self,
+        name: str,
+        link: Link,
+        text: str,
+        act: Callable[[], object],
+        asked: Call | Several | None = None,
+        on_result: Callable[[CommandResult], object] | None = None,
+    ) -> SubmittedCommand:
         self._number += 1
-        command = SubmittedCommand(self._number, name, link, text)
+        command = SubmittedCommand(self._number, name, link, text, asked, on_result)
         self._under_way[command.number] = command
         self.started.emit(command)
         self.busy_changed.emit(len(self._under_way))
@@ -264,8 +280,9 @@ class CommandGateway(QObject):
     def _carry_out(self, command: SubmittedCommand, act: Callable[[], object]) -> None:
         begun = time.perf_counter()
         failure: CommandFailure | None = None
+        value = None
         try:
-            act()
+            value = act()
         except (HostError, ValueError, OSError) as e:
             failure = describe_failure(command.text, e)
         except Exception as e:  # a bug: shown like any failure, and logged
@@ -273,12 +290,14 @@ class CommandGateway(QObject):
             failure = CommandFailure(
                 command.text, f"{type(e).__name__}: {e}", "", None, "This is a bug in KafkaLab. The log has the details."
             )
-        self._settled.emit(CommandResult(command, (time.perf_counter() - begun) * 1000, failure))
+        self._settled.emit(CommandResult(command, (time.perf_counter() - begun) * 1000, failure, value))
 
     def _settle(self, result: CommandResult) -> None:
         self._under_way.pop(result.command.number, None)
         self.finished.emit(result)
         self.busy_changed.emit(len(self._under_way))
+        if result.command.on_result is not None and not self._closed:
+            result.command.on_result(result)
 
 
 def describe_failure(tried: str, error: Exception) -> CommandFailure:

@@ -8,7 +8,7 @@ from typing import Any, Generic, TypeVar
 
 from PySide6.QtCore import QAbstractTableModel, QObject, QSortFilterProxyModel, Qt
 
-from kafkalab.ui.itemmodels.roles import NO_PARENT, Index, LinkRole, MonoRole, NameRole, SortRole, ToneRole
+from kafkalab.ui.itemmodels.roles import NO_PARENT, ColourRole, Index, LinkRole, MonoRole, NameRole, SortRole, ToneRole
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
 
@@ -28,6 +28,7 @@ class Column(Generic[Row]):
     tone: Callable[[Row], Tone] | None = None
     tip: str = ""
     detail: Callable[[Row], str] | None = None  # what the tip of a cell says besides its text
+    colour: Callable[[Row], int] | None = None  # the index of a topic's colour, for a square before the text
 
     @property
     def right(self) -> bool:
@@ -83,6 +84,11 @@ class TableModel(QAbstractTableModel, Generic[Row]):
         if rows:
             self.dataChanged.emit(self.index(0, 0), self.index(len(rows) - 1, len(self._columns) - 1))
 
+    @property
+    def rows(self) -> Sequence[Row]:
+        """The rows, as given."""
+        return self._rows
+
     def columns(self) -> Sequence[Column[Row]]:
         """The columns, as given."""
         return self._columns
@@ -128,6 +134,8 @@ class TableModel(QAbstractTableModel, Generic[Row]):
             return column.name
         if role == ToneRole:
             return column.tone(row) if column.tone is not None else Tone.TEXT
+        if role == ColourRole and column.colour is not None:
+            return column.colour(row)
         if role == LinkRole:
             return self._link(row)
         return None

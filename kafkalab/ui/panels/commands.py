@@ -333,7 +333,7 @@ class Commands(QObject):
 
     def _finished(self, result: CommandResult) -> None:
         dialog = self._waiting.pop(result.command.number, None)
-        if self.faults.take_result(result):
+        if result.command.on_result is not None or self.faults.take_result(result):
             pass
         elif dialog is not None:
             if result.ok:

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLabel, QMenu, QP
 from kafkalab.ui.itemmodels.inspected import Fact, Inspection
 from kafkalab.ui.itemmodels.inspection import inspect
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.outlook import WriteAnswer
 from kafkalab.ui.model.states import Tone
@@ -361,12 +362,14 @@ class InspectorPanel(QWidget):
         self._scroll.setProperty("role", "panel")
         self._body.setProperty("role", "panel")
         self._empty = EmptyState(NOTHING_SELECTED, role="panel")
-        whole = QVBoxLayout(self)
+        whole = self._whole = QVBoxLayout(self)
         whole.setContentsMargins(0, 0, 0, 0)
         whole.addWidget(self._scroll)
         whole.addWidget(self._empty)
         self.setMinimumWidth(220)
         self._shown: Inspection | None = None
+        self._detail: QWidget | None = None
+        self._added_buttons: dict[LinkKind, list[tuple[str, str]]] = {}
         self._show_nothing()
 
     @property
@@ -376,6 +379,8 @@ class InspectorPanel(QWidget):
 
     def refresh(self, now_ms: float) -> None:
         """Show the present state of the selected thing."""
+        if self._detail is not None:
+            return
         link = self._selection.link
         found = inspect(self._cluster, link, now_ms)
         if found is None:
@@ -394,7 +399,25 @@ class InspectorPanel(QWidget):
             self._writes.show_answers(outlook.answers, outlook.note)
         self._more.show_facts(found.more_title, found.more)
         self._metrics.show_facts(found.metrics_title, found.metrics)
-        self._show_actions(found.actions)
+        self._show_actions([*(self._added_buttons.get(link.kind, ()) if link is not None else ()), *found.actions])
+
+    def add_button(self, kind: LinkKind, action: str, text: str) -> None:
+        """Offer an action for all things of a kind."""
+        self._added_buttons.setdefault(kind, []).append((action, text))
+
+    def show_detail(self, widget: QWidget | None) -> None:
+        """Show a widget, such as one record, instead of the selected thing. None brings that thing back."""
+        if self._detail is not None and self._detail is not widget:
+            self._detail.hide()
+        self._detail = widget
+        if widget is None:
+            self.refresh(self._cluster.now_ms)
+            return
+        self._show_nothing()
+        self._empty.hide()
+        if self._whole.indexOf(widget) < 0:
+            self._whole.addWidget(widget)
+        widget.show()
 
     def add_extra(self, widget: QWidget) -> None:
         """Add controls below the buttons; their owner shows and hides them."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import Final, Protocol
 
@@ -12,11 +13,11 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.panels.docks import Docks
 from kafkalab.ui.panels.exports import Exports
 from kafkalab.ui.panels.selection import Selection
-from kafkalab.ui.panels.stage import CLIENTS, GROUPS, TOPIC, TRANSACTIONS, VIEWS
+from kafkalab.ui.panels.stage import CLIENTS, GROUPS, TOPIC, TRANSACTIONS, Stage
 from kafkalab.ui.theme.style import CHOICES
 from kafkalab.ui.widgets.actions import ActionRegistry
 
-MENUS: Final = ("File", "Edit", "View", "Cluster", "Faults", "Go", "Window", "Help")
+MENUS: Final = ("File", "Edit", "View", "Cluster", "Topic", "Group", "Clients", "Faults", "Go", "Window", "Help")
 _AFTER_SEPARATOR: Final = (
     "app.quit",
     "topic.create",
@@ -71,8 +72,6 @@ def add_window_actions(registry: ActionRegistry, selection: Selection, window: W
         "edit.copy", "Copy", window.copy, menu="Edit", shortcut=keys.Copy, tip="Copies the facts about the selected thing", in_palette=False
     )
     add("edit.find", "Filter timeline", window.filter_timeline, menu="Edit", shortcut=keys.Find)
-    for number, name in enumerate(VIEWS, 1):
-        add(f"go.{name.lower()}", name, lambda name=name: window.show_view(name), menu="Go", shortcut=f"Ctrl+{number}")  # type: ignore[misc]
     add(
         "go.back",
         "Back",
@@ -142,10 +141,16 @@ def add_window_actions(registry: ActionRegistry, selection: Selection, window: W
     add("help.about", "About KafkaLab", window.show_about, menu="Help")
 
 
+def add_view_actions(registry: ActionRegistry, stage: Stage) -> None:
+    """Register an action for each view of the stage."""
+    for number, (key, view) in enumerate(stage.views.items(), 1):
+        registry.add(f"go.{key.lower()}", view.title, partial(stage.show_view, key), menu="Go", shortcut=f"Ctrl+{number % 10}")
+
+
 def fill_menus(bar: QMenuBar, registry: ActionRegistry, docks: Docks, parent: QWidget) -> None:
     """Put each registered action into its menu."""
     menus: dict[str, QMenu] = {}
-    for title in MENUS:
+    for title in filter(registry.in_menu, MENUS):
         menu = menus[title] = bar.addMenu(title)
         menu.setToolTipsVisible(True)
         menu.aboutToShow.connect(registry.refresh)

@@ -8,6 +8,7 @@ from PySide6.QtCore import QAbstractItemModel, Qt
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QStyleOptionHeader, QTableView
 
 from kafkalab.ui.panels.delegates import RowDelegate
+from kafkalab.ui.panels.settings import WindowSettings
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
 
 
@@ -67,3 +68,10 @@ class RowTable(QTableView):
         """Apply a theme."""
         self._delegate.set_theme(theme)
         self.viewport().update()
+
+    def keep_columns(self, settings: WindowSettings, key: str) -> None:
+        """Restore the columns and the sort order that were saved under ``key``, and save them when they change."""
+        header = self.horizontalHeader()
+        header.restoreState(settings.blob(f"layout/{key}"))
+        for signal in (header.sectionResized, header.sectionMoved, header.sortIndicatorChanged):
+            signal.connect(lambda *_: settings.put(f"layout/{key}", header.saveState()))

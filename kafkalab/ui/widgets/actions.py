@@ -37,12 +37,14 @@ class ActionRegistry(QObject):
         super().__init__(owner)
         self._owner = owner
         self._actions: dict[str, RegisteredAction] = {}
+        self.restriction: Callable[[str], str] = lambda name: ""
+        """Why the cluster does not allow the action of this name at all; empty if it does."""
 
     def add(
         self,
         name: str,
         text: str,
-        run: Callable[[], None],
+        run: Callable[[], object],
         *,
         menu: str = "",
         shortcut: Shortcut | None = None,
@@ -92,11 +94,9 @@ class ActionRegistry(QObject):
                 text = entry.label()
                 if text != entry.action.text():
                     entry.action.setText(text)
-            reason = entry.why_not() if entry.why_not is not None else ""
-            if entry.why_not is not None:
-                entry.action.setEnabled(not reason)
-            if entry.why_not is not None or not isinstance(entry.tip, str):
-                entry.action.setToolTip(reason or (entry.tip if isinstance(entry.tip, str) else entry.tip()))
+            reason = self.restriction(entry.name) or (entry.why_not() if entry.why_not is not None else "")
+            entry.action.setEnabled(not reason)
+            entry.action.setToolTip(reason or (entry.tip if isinstance(entry.tip, str) else entry.tip()))
         self.refreshed.emit()
 
 

@@ -100,11 +100,12 @@ def test_all_parts_of_the_window_agree(window: MainWindow, model: ClusterModel) 
 
 
 def test_all_clients_are_shown_whatever_was_filtered_before(window: MainWindow, model: ClusterModel) -> None:
-    window.clients_view.findChild(QLineEdit).setText("nothing has this name")
-    assert window.clients_view.table.model().rowCount() == 0
+    window.stage.show_view(CLIENTS, "connections")
+    window.context.page(CLIENTS).findChild(QLineEdit).setText("nothing has this name")
+    assert window.facts_of(CLIENTS).rowCount() == 0
     window.commands.take_notice_action(NoticeAction("and 36 more clients", "clients", Link.cluster()))
     assert window.stage.current == CLIENTS
-    ids = {window.clients_view.table.model().index(row, 0).data() for row in range(window.clients_view.table.model().rowCount())}
+    ids = {window.facts_of(CLIENTS).index(row, 0).data() for row in range(window.facts_of(CLIENTS).rowCount())}
     assert len(ids) == model.client_count == 4
 
 

@@ -1,0 +1,177 @@
+"""Background work for the window, with result, progress and cancel. All callbacks run in the Qt thread."""
+
+from __future__ import annotations
+
+import logging
+import threading
+from collections.abc import Callable
+from functools import partial
+from typing import Any, TypeVar
+
+from PySide6.QtCore import QObject, Qt, Signal
+from shiboken6 import isValid
+
+_log = logging.getLogger(__name__)
+
+Result = TypeVar("Result")
+
+
+class JobCancelled(Exception):
+    """Ends the work of a cancelled job."""
+
+
+class Job:
+    """One piece of work. The worker reports through it, and the window cancels through it."""
+
+    def __init__(
+        self,
+        text: str,
+        post: Callable[[Job, Callable[[], object]], None],
+        on_progress: Callable[[Any], object] | None,
+        on_item: Callable[[Any], object] | None,
+    ) -> None:
+        self.text = text
+        self.cancelled = threading.Event()
+        self.is_running = True
+        """True until the Qt thread has learnt that the work has ended."""
+        self._post = post
+        self._on_progress = on_progress
+        self._on_item = on_item
+        self._lock = threading.Lock()
+        self._progress: list[object] = []  # the newest value, while its delivery is pending
+        self._interrupts: list[Callable[[], object]] = []
+
+    def cancel(self) -> None:
+        """Ask the work to end. No further progress, item, result or error is delivered."""
+        with self._lock:
+            self.cancelled.set()
+            interrupts, self._interrupts = self._interrupts, []
+        for interrupt in interrupts:
+            interrupt()
+
+    def on_cancel(self, interrupt: Callable[[], object]) -> None:
+        """Call ``interrupt`` when the job is cancelled, for example to wake a blocked socket. It must not block."""
+        with self._lock:
+            if not self.cancelled.is_set():
+                self._interrupts.append(interrupt)
+                return
+        interrupt()
+
+    def check(self) -> None:
+        """Raise :class:`JobCancelled` if the job is cancelled."""
+        if self.cancelled.is_set():
+            raise JobCancelled
+
+    def report(self, progress: object) -> None:
+        """Report progress. If the Qt thread is busy, it only gets the newest value."""
+        with self._lock:
+            is_pending = bool(self._progress)
+            self._progress = [progress]
+        if not is_pending:
+            self._post(self, self._deliver_progress)
+
+    def send(self, item: object) -> None:
+        """Deliver a partial result. All items arrive, in order."""
+        if self._on_item is not None:
+            self._post(self, partial(self._on_item, item))
+
+    def _deliver_progress(self) -> None:
+        with self._lock:
+            progress = self._progress.pop()
+        if self._on_progress is not None:
+            self._on_progress(progress)
+
+
+class Jobs(QObject):
+    """Runs each job in a daemon thread, so that a server that does not answer holds up neither other jobs nor the exit."""
+
+    changed = Signal()
+    failed = Signal(object, object)  # Job, Exception: for jobs without ``on_error``
+
+    _posted = Signal(object)
+
+    def __init__(self, parent: QObject | None = None) -> None:
+        super().__init__(parent)
+        self._running: list[Job] = []
+        self._closed = False
+        self._posted.connect(self._call, Qt.ConnectionType.QueuedConnection)
+
+    @property
+    def running(self) -> list[Job]:
+        """The jobs that have not ended, oldest first."""
+        return list(self._running)
+
+    def start(
+        self,
+        work: Callable[[Job], Result],
+        *,
+        text: str = "",
+        owner: QObject | None = None,
+        on_result: Callable[[Result], object] | None = None,
+        on_error: Callable[[Exception], object] | None = None,
+        on_progress: Callable[[Any], object] | None = None,
+        on_item: Callable[[Any], object] | None = None,
+        on_end: Callable[[], object] | None = None,
+    ) -> Job:
+        """Run ``work`` in the background.
+
+        :param text: shown in the status bar while the job runs.
+        :param owner: the job is cancelled when this object is destroyed.
+        :param on_end: called last, also after an error or a cancel.
+        """
+        job = Job(text, self._post, on_progress, on_item)
+        self._running.append(job)
+        watch = None if owner is None else owner.destroyed.connect(lambda: job.cancel())
+        if self._closed:
+            job.cancel()
+
+        def end(outcome: Callable[[], object] | None) -> None:
+            job.is_running = False
+            self._running.remove(job)
+            self.changed.emit()
+            if self._closed or (owner is not None and not isValid(owner)):
+                return
+            if watch is not None:
+                QObject.disconnect(watch)
+            if outcome is not None and not job.cancelled.is_set():
+                outcome()
+            if on_end is not None:
+                on_end()
+
+        def run() -> None:
+            outcome: Callable[[], object] | None = None
+            try:
+                job.check()
+                result = work(job)
+                outcome = None if on_result is None else partial(on_result, result)
+            except JobCancelled:
+                pass
+            except Exception as error:  # handled in the Qt thread
+                outcome = partial(on_error or partial(self._fail, job), error)
+            self._emit(partial(end, outcome))
+
+        threading.Thread(target=run, name="window-job", daemon=True).start()
+        self.changed.emit()
+        return job
+
+    def close(self) -> None:
+        """Cancel all jobs, also those that are started later."""
+        self._closed = True
+        for job in self.running:
+            job.cancel()
+
+    def _fail(self, job: Job, error: Exception) -> None:
+        _log.error("%s failed", job.text or "background work", exc_info=error)
+        self.failed.emit(job, error)
+
+    def _post(self, job: Job, deliver: Callable[[], object]) -> None:
+        self._emit(lambda: None if job.cancelled.is_set() else deliver())
+
+    def _emit(self, deliver: Callable[[], object]) -> None:
+        try:
+            self._posted.emit(deliver)
+        except RuntimeError:
+            _log.debug("a job outlived its window")
+
+    def _call(self, deliver: Callable[[], object]) -> None:
+        deliver()

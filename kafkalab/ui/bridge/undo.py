@@ -1,0 +1,105 @@
+"""Undo and redo of the user's changes.
+
+``QUndoStack`` assumes that a step succeeds at once. A command of the cluster takes time and can be refused, so here a step only
+changes sides when the cluster has confirmed it.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Final
+
+from PySide6.QtCore import QObject, Signal
+
+from kafkalab.ui.bridge.calls import Call, Several
+from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, SubmittedCommand
+
+STEPS_MAX: Final = 100
+
+Change = Call | Several | Callable[[], object]
+"""A command of the cluster, or a function that changes the window."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class _Step:
+    text: str
+    undo: Change
+    redo: Change
+
+
+class UndoStack(QObject):
+    """The changes that can be undone, and those that can be redone."""
+
+    changed = Signal()
+    replayed = Signal()
+    """A step was undone or redone: views that ask the cluster for their content should ask again."""
+    failed = Signal(object)  # CommandResult
+
+    def __init__(self, gateway: CommandGateway, parent: QObject | None = None) -> None:
+        super().__init__(parent)
+        self._gateway = gateway
+        self._done: deque[_Step] = deque(maxlen=STEPS_MAX)
+        self._undone: deque[_Step] = deque()
+        self.is_replaying = False
+
+    @property
+    def undo_text(self) -> str:
+        """The change that :meth:`undo` reverts; empty if there is none."""
+        return self._done[-1].text if self._done else ""
+
+    @property
+    def redo_text(self) -> str:
+        """The change that :meth:`redo` repeats; empty if there is none."""
+        return self._undone[-1].text if self._undone else ""
+
+    def do(self, asked: Call | Several, undo: Change, on_result: Callable[[CommandResult], object] | None = None) -> SubmittedCommand:
+        """Run a command, and if it succeeds remember how it is undone."""
+
+        def finished(result: CommandResult) -> None:
+            if result.ok:
+                self.push(result.command.text, undo, asked)
+            if on_result is not None:
+                on_result(result)
+            elif not result.ok:
+                self.failed.emit(result)
+
+        return self._gateway.do(asked, finished)
+
+    def push(self, text: str, undo: Change, redo: Change) -> None:
+        """Remember a change that has been made."""
+        self._done.append(_Step(text, undo, redo))
+        self._undone.clear()
+        self.changed.emit()
+
+    def undo(self) -> None:
+        """Revert the latest change."""
+        if self._done and not self.is_replaying:
+            step = self._done.pop()
+            self._replay(step, step.undo, self._undone)
+
+    def redo(self) -> None:
+        """Repeat the change that was undone last."""
+        if self._undone and not self.is_replaying:
+            step = self._undone.pop()
+            self._replay(step, step.redo, self._done)
+
+    def _replay(self, step: _Step, change: Change, target: deque[_Step]) -> None:
+        def finished(result: CommandResult | None) -> None:
+            self.is_replaying = False
+            if result is None or result.ok:
+                target.append(step)
+                self.replayed.emit()
+            else:
+                # The step is dropped: one that can never succeed, as on a deleted topic, would block all earlier steps.
+                self.failed.emit(result)
+            self.changed.emit()
+
+        if isinstance(change, Call | Several):
+            self.is_replaying = True
+            self._gateway.do(change, finished)
+            self.changed.emit()
+        else:
+            change()
+            finished(None)

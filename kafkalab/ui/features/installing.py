@@ -1,0 +1,17 @@
+"""Finds the window's features. Each is a package here with ``install(context)`` in its module ``feature``."""
+
+from __future__ import annotations
+
+import importlib
+import importlib.util
+import pkgutil
+
+from kafkalab.ui import features
+from kafkalab.ui.panels.context import WindowContext
+
+
+def install_features(context: WindowContext) -> None:
+    """Install all features, in alphabetical order."""
+    for package in pkgutil.iter_modules(features.__path__, f"{features.__name__}."):
+        if package.ispkg and importlib.util.find_spec(name := f"{package.name}.feature") is not None:
+            importlib.import_module(name).install(context)

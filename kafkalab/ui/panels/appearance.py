@@ -1,0 +1,56 @@
+"""The user's choice of theme and motion, applied to the window and kept in its settings."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QApplication, QWidget
+
+from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.panels.style import build_panel_sheet
+from kafkalab.ui.theme.style import CHOICES, apply_theme, build_style_sheet, chosen_theme
+
+
+class Appearance(QObject):
+    """Styles the window, and follows the system's setting while the theme is ``system``."""
+
+    theme_changed = Signal(object)  # Theme
+    changed = Signal()
+
+    def __init__(self, window: QWidget, settings: WindowSettings) -> None:
+        super().__init__(window)
+        self._window = window
+        self._settings = settings
+        self.choice = settings.text("theme", "system", CHOICES)
+        self.theme = chosen_theme(self.choice)
+        self.reduced_motion = settings.flag("reduced_motion", False)
+        QGuiApplication.styleHints().colorSchemeChanged.connect(self._follow_choice)
+        self._style()
+
+    def choose_theme(self, choice: str) -> None:
+        """Switch to one of ``CHOICES``."""
+        self.choice = choice
+        self._settings.put("theme", choice)
+        self._follow_choice()
+        self.changed.emit()
+
+    def set_reduced_motion(self, reduced: bool) -> None:
+        """Switch animations off or on."""
+        self.reduced_motion = reduced
+        self._settings.put("reduced_motion", reduced)
+        self.changed.emit()
+
+    def _follow_choice(self) -> None:
+        theme = chosen_theme(self.choice)
+        if theme is not self.theme:
+            self.theme = theme
+            self._style()
+            self.theme_changed.emit(theme)
+
+    def _style(self) -> None:
+        app = QApplication.instance()
+        assert isinstance(app, QApplication)
+        # Only if needed: this restyles every widget.
+        if app.styleSheet() != build_style_sheet(self.theme):
+            apply_theme(app, self.theme)
+        self._window.setStyleSheet(build_panel_sheet(self.theme))

@@ -1,0 +1,86 @@
+"""The real window over a real cluster.
+
+Import both fixtures into a test module: ``window_lab`` is shared by the module, and ``live`` is a new window for each test. A module
+that needs another cluster defines its own ``window_lab``.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QCoreApplication, QEvent, QEventLoop, QSettings, QTimer
+from PySide6.QtWidgets import QApplication
+
+from kafkalab import Lab
+from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.bridge.event_pump import EventPump
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.workload.traffic import Workload
+
+
+@dataclass(frozen=True)
+class LiveWindow:
+    """A window that follows a cluster."""
+
+    lab: Lab
+    window: MainWindow
+    context: WindowContext
+
+    def wait(self, condition: Callable[[], object], timeout_s: float = 60.0) -> None:
+        """Run the event loop until the condition holds."""
+        deadline = time.monotonic() + timeout_s
+        loop = QEventLoop()
+        while not condition():
+            assert time.monotonic() < deadline, f"timed out; the banner says {self.window.stage.banner.text()!r}"
+            QTimer.singleShot(10, loop.quit)
+            loop.exec()
+
+    def trigger(self, action: str) -> None:
+        """Run an action as its menu item would."""
+        self.context.registry.refresh()
+        assert self.context.registry[action].isEnabled(), self.context.registry[action].toolTip()
+        self.context.registry[action].trigger()
+
+
+@contextmanager
+def open_window(lab: Lab, folder: Path) -> Iterator[LiveWindow]:
+    """Show a window of 1366 x 768 with its settings in ``folder``."""
+    model = ClusterModel()
+    gateway = CommandGateway(lab, Workload, node_name=model.node_name)
+    window = MainWindow(model, gateway, QSettings(str(folder / "window.ini"), QSettings.Format.IniFormat))
+    reader = lab.hub.open_reader()
+    pump = EventPump(reader, model, parent=window)
+    pump.changed.connect(window.apply)
+    pump.start()
+    window.resize(1366, 768)
+    window.show()
+    try:
+        shown = LiveWindow(lab, window, window.context)
+        shown.wait(lambda: model.brokers)
+        yield shown
+    finally:
+        pump.stop()
+        reader.close()
+        window.finish_closing()
+        gateway.close()
+        window.deleteLater()
+        QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
+
+
+@pytest.fixture(scope="module")
+def window_lab() -> Iterator[Lab]:
+    with Lab(brokers=3, controllers=1, port=0) as lab:
+        yield lab
+
+
+@pytest.fixture
+def live(qapp: QApplication, window_lab: Lab, tmp_path: Path) -> Iterator[LiveWindow]:
+    with open_window(window_lab, tmp_path) as shown:
+        yield shown
