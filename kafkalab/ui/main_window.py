@@ -34,7 +34,6 @@ from kafkalab.ui.panels.stage import CLIENTS, CLUSTER, TOPIC
 from kafkalab.ui.panels.standard_views import add_standard_views, facts_of
 from kafkalab.ui.panels.status import StatusLine
 from kafkalab.ui.panels.timeline import TimelinePanel
-from kafkalab.ui.panels.top_bar import TopBar
 from kafkalab.ui.scene.cluster_view import ClusterView
 from kafkalab.ui.scene.failover_view import FailoverView
 from kafkalab.ui.theme.tokens import Theme
@@ -154,7 +153,7 @@ class MainWindow(QMainWindow):
         self.timeline.activated.connect(self.show_link)
 
     def _build_bars(self) -> None:
-        self.top_bar = TopBar(self.cluster)
+        self.top_bar = self.context.top_bar
         self.top_bar.link_clicked.connect(self.show_link)
         self.top_bar.palette_requested.connect(self.open_palette)
         self.top_bar.connect_requested.connect(self.show_ways_in)

@@ -12,6 +12,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.clients import Clients, count_words
 from kafkalab.ui.model.entities import Node, Partition, Quorum, Topic, Transaction
@@ -71,6 +72,8 @@ class ClusterModel:
         self._partitions = Partitions(self._nodes, self.faults, self.failover, self._outages, self._groups, self._transactions)
         self._replicas = ReplicaReports(self._partitions, self._nodes, self._transactions)
         # The collections that the parts own: they are never replaced.
+        self.attachment: Attachment | None = None
+        """Set if the window is only a client of the cluster."""
         self.nodes: Final = self._nodes.by_id
         self.topics: Final = self._partitions.topics  # by name
         self.under_replicated: Final = self._partitions.under_replicated

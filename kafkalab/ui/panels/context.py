@@ -23,6 +23,7 @@ from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.panels.settings import WindowSettings
 from kafkalab.ui.panels.stage import OVERVIEW, Build, Page, Stage, View, view_of
 from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.panels.top_bar import TopBar
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.actions import ActionRegistry
 
@@ -62,6 +63,7 @@ class WindowContext(QObject):
         self.jobs = Jobs(self)
         self.undo = UndoStack(gateway, self)
         self.stage = Stage()
+        self.top_bar = TopBar(cluster)
         self.inspector = InspectorPanel(cluster, self.selection, self.registry)
         self.services: dict[str, object] = {}
         """What features offer to each other, by name."""

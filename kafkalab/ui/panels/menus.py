@@ -166,3 +166,4 @@ def fill_menus(bar: QMenuBar, registry: ActionRegistry, docks: Docks, parent: QW
     menus["View"].insertMenu(registry["view.reset"], theme_menu)
     for dock in docks:
         menus["Window"].addAction(dock.toggleViewAction())
+    registry.added.connect(lambda entry: entry.menu and menus[entry.menu].addAction(entry.action))

@@ -178,7 +178,7 @@ class TopBar(QWidget):
         self._keys.setToolTip("Run a command, or go to a thing, by part of its name")
         self._keys.setAccessibleName("Command palette, Ctrl+K")
         self._keys.clicked.connect(lambda *_: self.palette_requested.emit())
-        row = QHBoxLayout(self)
+        row = self._row = QHBoxLayout(self)
         row.setContentsMargins(12, 0, 14, 2)
         row.setSpacing(12)
         row.addWidget(self.pill)
@@ -208,6 +208,10 @@ class TopBar(QWidget):
         self._open.setVisible(self._is_open and width >= OPEN_FROM)
         for shown in (self._controller, self._controller_name):
             shown.setVisible(width >= CONTROLLER_FROM)
+
+    def add_widget(self, widget: QWidget) -> None:
+        """Put a widget at the left end."""
+        self._row.insertWidget(0, widget)
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""

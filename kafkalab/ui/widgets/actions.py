@@ -32,6 +32,7 @@ class ActionRegistry(QObject):
     """Every action of the window by its name, such as ``node.kill``."""
 
     refreshed = Signal()
+    added = Signal(object)  # RegisteredAction
 
     def __init__(self, owner: QWidget) -> None:
         super().__init__(owner)
@@ -72,6 +73,7 @@ class ActionRegistry(QObject):
         action.triggered.connect(lambda *_: run())
         self._owner.addAction(action)
         self._actions[name] = RegisteredAction(name, action, menu, tip, why_not, label, in_palette)
+        self.added.emit(self._actions[name])
         return action
 
     def __getitem__(self, name: str) -> QAction:
