@@ -6,9 +6,11 @@ import socket
 import struct
 import threading
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from typing import Any, Self
 
-from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.codec import decode_request, encode_response, read_request_header
 
 Answer = Callable[[Any], Mapping[str, Any] | None]
@@ -17,7 +19,8 @@ Answer = Callable[[Any], Mapping[str, Any] | None]
 class FakeBroker:
     """Listens on a free port; each API has a function from request to response body, None hangs up."""
 
-    def __init__(self, answers: Mapping[ApiKey, Answer]) -> None:
+    def __init__(self, answers: Mapping[ApiKey, Answer], versions_max: Mapping[ApiKey, int] | None = None) -> None:
+        self.versions_max = {spec.key: spec.max_version for spec in API_SPECS.values()} | dict(versions_max or {})
         self.answers = dict(answers)
         self.asked: list[ApiKey] = []
         self._listener = socket.create_server(("127.0.0.1", 0))
@@ -51,12 +54,21 @@ class FakeBroker:
             self._threads.append(thread)
             thread.start()
 
+    def _versions(self, version: int, correlation_id: int) -> bytes:
+        body: dict[str, Any] = {"api_keys": [{"api_key": key, "max_version": high} for key, high in self.versions_max.items() if high >= 0]}
+        if version > self.versions_max[ApiKey.API_VERSIONS]:
+            version, body = 0, {"error_code": Errors.UNSUPPORTED_VERSION}
+        return b"".join(encode_response(ApiKey.API_VERSIONS, version, correlation_id, body))
+
     def _serve(self, connection: socket.socket) -> None:
-        with connection, connection.makefile("rb") as stream:
+        with suppress(ConnectionError), connection, connection.makefile("rb") as stream:
             while len(head := stream.read(4)) == 4:
                 frame = stream.read(struct.unpack(">i", head)[0])
                 header = read_request_header(frame)
                 api_key = ApiKey(header.api_key)
+                if api_key is ApiKey.API_VERSIONS:
+                    connection.sendall(self._versions(header.version, header.correlation_id))
+                    continue
                 request = decode_request(api_key, header.version, frame, header.body_at)
                 self.asked.append(api_key)
                 body = self.answers[api_key](request)

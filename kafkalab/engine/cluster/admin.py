@@ -1,45 +1,29 @@
-"""A small Kafka client over blocking sockets, for the host's own requests.
+"""The host's own requests about topics, leaders and the quorum.
 
-It connects to brokers as any client does, so its requests test the whole cluster.
+The host connects to brokers as any client does, so its requests test the whole cluster.
 """
 
 from __future__ import annotations
 
 import itertools
-import socket
-import struct
 import threading
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
-from typing import Any, Final, Self
+from typing import Any, Final
 
+from kafkalab.engine.client.connection import Connection, preferred_version
+from kafkalab.engine.client.errors import ClientError, ConnectionFailed
 from kafkalab.engine.cluster.errors import HostError, RequestRefused
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.protocol.codec import DecodeError, decode_response, encode_request, make_ready, read_response_header
+from kafkalab.engine.protocol.codec import make_ready
 
 CLIENT_ID: Final = "kafkalab-host"
-RESPONSE_SIZE_MAX: Final = 64 * 1024 * 1024
 RETRY_WAIT_S: Final = 0.02
-CONNECT_TIMEOUT_S: Final = 2.0
 # A paused broker accepts connections and does not respond: after this time another one is tried.
 ANSWER_TIMEOUT_S: Final = 5.0
 
-VERSIONS: Final[Mapping[ApiKey, int]] = {
-    ApiKey.PRODUCE: 11,
-    ApiKey.METADATA: 12,
-    ApiKey.CREATE_TOPICS: 7,
-    ApiKey.DELETE_TOPICS: 6,
-    ApiKey.INCREMENTAL_ALTER_CONFIGS: 1,
-    ApiKey.DESCRIBE_CONFIGS: 4,
-    ApiKey.DESCRIBE_QUORUM: 2,
-    ApiKey.UPDATE_FEATURES: 2,
-    ApiKey.ADD_RAFT_VOTER: 1,
-    ApiKey.REMOVE_RAFT_VOTER: 0,
-    ApiKey.ELECT_LEADERS: 2,
-    ApiKey.ALTER_PARTITION_REASSIGNMENTS: 0,
-}
 _TOPIC: Final = 2
 _TOPIC_CONFIG: Final = 1
 _SET: Final = 0
@@ -53,44 +37,6 @@ _NO_SUCH_TOPIC: Final = (Errors.UNKNOWN_TOPIC_OR_PARTITION,)
 """Retriable where a broker answers, which may not know a new topic yet; final where the active controller does."""
 
 
-class _Connection:
-    """One TCP connection that sends one request at a time."""
-
-    def __init__(self, address: Address, timeout_s: float) -> None:
-        self._socket = socket.create_connection(address, timeout=min(CONNECT_TIMEOUT_S, timeout_s))
-        self._socket.settimeout(min(ANSWER_TIMEOUT_S, timeout_s))
-        self._correlation_ids = itertools.count(1)
-
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, *exc: object) -> None:
-        self._socket.close()
-
-    def call(self, api_key: ApiKey, body: Mapping[str, Any]) -> Any:
-        version = VERSIONS[api_key]
-        expected = next(self._correlation_ids)
-        self._socket.sendall(b"".join(encode_request(api_key, version, expected, CLIENT_ID, body)))
-        (size,) = struct.unpack(">i", self._read(4))
-        if not 0 < size <= RESPONSE_SIZE_MAX:
-            raise DecodeError(f"a response said to have {size} bytes")
-        frame = self._read(size)
-        correlation_id, body_at = read_response_header(api_key, version, frame)
-        if correlation_id != expected:
-            raise DecodeError(f"a response to request {correlation_id}, not {expected}")
-        return decode_response(api_key, version, frame, body_at)
-
-    def _read(self, size: int) -> bytes:
-        chunks = []
-        while size:
-            chunk = self._socket.recv(min(size, 1 << 20))
-            if not chunk:
-                raise ConnectionResetError("the broker closed the connection")
-            chunks.append(chunk)
-            size -= len(chunk)
-        return b"".join(chunks)
-
-
 def _same(told: str | None, given: str) -> bool:
     """Whether a value in a response is the one that was set: brokers drop blanks and format numbers differently."""
     told, given = (told or "").replace(" ", "").lower(), given.replace(" ", "").lower()
@@ -100,7 +46,7 @@ def _same(told: str | None, given: str) -> bool:
         return False
 
 
-def _has_configs(connection: _Connection, topic: str, configs: Mapping[str, str | None]) -> bool:
+def _has_configs(connection: Connection, topic: str, configs: Mapping[str, str | None]) -> bool:
     """Whether a topic has these settings of its own, according to a broker; None means that it must not have the setting."""
     resource = {"resource_type": _TOPIC, "resource_name": topic, "configuration_keys": list(configs)}
     result = connection.call(ApiKey.DESCRIBE_CONFIGS, {"resources": [resource], "include_synonyms": True}).results[0]
@@ -120,7 +66,10 @@ class AdminClient:
     def make_ready(self, *apis: ApiKey) -> None:
         """Compile the codecs of these APIs now, so that the first requests are fast."""
         for api_key in apis:
-            make_ready(api_key, VERSIONS[api_key])
+            make_ready(api_key, preferred_version(api_key))
+
+    def _connect(self, address: Address, timeout_s: float) -> Connection:
+        return Connection(address, CLIENT_ID, min(ANSWER_TIMEOUT_S, timeout_s), self._gone.is_set)
 
     def create_topic(self, name: str, partitions: int, replication_factor: int, configs: Mapping[str, str], *, timeout_s: float) -> None:
         """Create a topic; -1 takes the broker's default for partitions or replication factor.
@@ -139,7 +88,7 @@ class AdminClient:
         }
         body = {"topics": [topic], "timeout": int(timeout_s * 1000), "validate_only": False}
 
-        def ask(connection: _Connection) -> tuple[int, str | None]:
+        def ask(connection: Connection) -> tuple[int, str | None]:
             result = connection.call(ApiKey.CREATE_TOPICS, body).topics[0]
             return result.error_code, result.error_message
 
@@ -154,7 +103,7 @@ class AdminClient:
         """Whether an existing topic is the one that was to be created."""
         found: list[bool] = []
 
-        def look(connection: _Connection) -> tuple[int, str | None]:
+        def look(connection: Connection) -> tuple[int, str | None]:
             topic = connection.call(ApiKey.METADATA, {"topics": [{"name": name}], "allow_auto_topic_creation": False}).topics[0]
             if not topic.error_code:
                 replicas = {len(partition.replica_nodes) for partition in topic.partitions}
@@ -170,9 +119,9 @@ class AdminClient:
 
         :raises RequestRefused: when the controller refuses, or there is no such topic.
         """
-        body = {"topics": [{"name": name, "topic_id": None}], "timeout": int(timeout_s * 1000)}
+        body = {"topics": [{"name": name, "topic_id": None}], "topic_names": [name], "timeout": int(timeout_s * 1000)}
 
-        def ask(connection: _Connection) -> tuple[int, str | None]:
+        def ask(connection: Connection) -> tuple[int, str | None]:
             result = connection.call(ApiKey.DELETE_TOPICS, body).responses[0]
             # Kafka's message speaks of a partition that the server does not host.
             message = f"There is no topic {name!r}." if result.error_code in _NO_SUCH_TOPIC else result.error_message
@@ -193,7 +142,7 @@ class AdminClient:
         changes = [{"name": key, "config_operation": _DELETE if value is None else _SET, "value": value} for key, value in configs.items()]
         resource = {"resource_type": _TOPIC, "resource_name": name, "configs": changes}
 
-        def ask(connection: _Connection) -> tuple[int, str | None]:
+        def ask(connection: Connection) -> tuple[int, str | None]:
             body = {"resources": [resource], "validate_only": False}
             result = connection.call(ApiKey.INCREMENTAL_ALTER_CONFIGS, body).responses[0]
             return result.error_code, result.error_message
@@ -208,9 +157,9 @@ class AdminClient:
     def _has_applied(self, address: Address, name: str, configs: Mapping[str, str | None], timeout_s: float) -> bool:
         """Whether a broker has applied a topic's settings. One that does not respond counts as if it had."""
         try:
-            with _Connection(address, timeout_s) as connection:
+            with self._connect(address, timeout_s) as connection:
                 return _has_configs(connection, name, configs)
-        except (OSError, DecodeError):
+        except ClientError:
             return True
 
     def elect_leaders(self, partitions: Sequence[tuple[str, int]] | None, *, unclean: bool, timeout_s: float) -> None:
@@ -228,7 +177,7 @@ class AdminClient:
             "timeout": int(timeout_s * 1000),
         }
 
-        def ask(connection: _Connection) -> tuple[int, str | None]:
+        def ask(connection: Connection) -> tuple[int, str | None]:
             answer = connection.call(ApiKey.ELECT_LEADERS, body)
             if answer.error_code:
                 return answer.error_code, None
@@ -249,7 +198,7 @@ class AdminClient:
         def is_taken_back(error: Errors) -> bool:
             return replicas is None and error is Errors.NO_REASSIGNMENT_IN_PROGRESS
 
-        def ask(connection: _Connection) -> tuple[int, str | None]:
+        def ask(connection: Connection) -> tuple[int, str | None]:
             answer = connection.call(ApiKey.ALTER_PARTITION_REASSIGNMENTS, body)
             if answer.error_code:
                 return answer.error_code, answer.error_message
@@ -264,7 +213,7 @@ class AdminClient:
         :raises RequestRefused: when the leader refuses.
         """
 
-        def ask(connection: _Connection) -> tuple[int, str | None]:
+        def ask(connection: Connection) -> tuple[int, str | None]:
             body = {"topics": [{"name": topic}], "allow_auto_topic_creation": False}
             metadata = connection.call(ApiKey.METADATA, body)
             found = metadata.topics[0]
@@ -274,7 +223,7 @@ class AdminClient:
             leader = next((broker for broker in metadata.brokers if broker.node_id == leader_id), None)
             if leader is None:
                 return Errors.LEADER_NOT_AVAILABLE, None
-            with _Connection((leader.host, leader.port), timeout_s) as to_leader:
+            with self._connect((leader.host, leader.port), timeout_s) as to_leader:
                 partition = {"index": 0, "records": batch}
                 topics = [{"name": topic, "partition_data": [partition]}]
                 answer = to_leader.call(
@@ -293,7 +242,7 @@ class AdminClient:
         """
         found: list[Any] = []
 
-        def once(connection: _Connection) -> tuple[int, str | None]:
+        def once(connection: Connection) -> tuple[int, str | None]:
             answer = take(connection.call(api_key, body))
             found[:] = [answer]
             return answer.error_code, getattr(answer, "error_message", None)
@@ -304,7 +253,7 @@ class AdminClient:
     def _retry(
         self,
         what: str,
-        ask: Callable[[_Connection], tuple[int, str | None]],
+        ask: Callable[[Connection], tuple[int, str | None]],
         timeout_s: float,
         *,
         final: Collection[Errors] = (),
@@ -327,15 +276,17 @@ class AdminClient:
             if addresses:
                 host, port = addresses[turn % len(addresses)]
                 try:
-                    with _Connection((host, port), remaining_s) as connection:
+                    with self._connect((host, port), remaining_s) as connection:
                         was_in_doubt, in_doubt = in_doubt, True
                         code, message = ask(connection)
-                except (OSError, DecodeError) as e:
-                    trouble = f"{host}:{port}: {e}"
+                except ConnectionFailed as e:
+                    trouble = str(e)
+                except ClientError as e:
+                    raise HostError(f"{what}: {e}") from e
                 else:
                     if not code:
                         return
-                    error = Errors(code)
+                    error = Errors.of(code)
                     if was_in_doubt and is_done(error):
                         return
                     # Brokers know a new topic only some time after the controller has committed it.

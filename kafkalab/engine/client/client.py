@@ -1,0 +1,255 @@
+"""A blocking client for any Kafka cluster: kept connections, metadata, routing and retries.
+
+``send`` and its relatives make one attempt and return the response as it is. ``retry`` repeats an attempt with fresh
+routes while its error may pass::
+
+    def attempt() -> None:
+        response = client.send(client.coordinator("billing"), ApiKey.DELETE_GROUPS, {"groups_names": ["billing"]})
+        check(response.results[0].error_code)
+
+
+    client.retry(attempt)
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any, Final, Self, TypeVar
+
+from kafkalab.engine.client.connection import Connection
+from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, ConnectionFailed, NotKafka, TimedOut, Unreachable, check
+from kafkalab.engine.client.metadata import ClusterMetadata, TopicMetadata, parse_bootstrap_servers, read_metadata
+from kafkalab.engine.client.transport import CANCELLED
+from kafkalab.engine.common.endpoints import Address
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.codec import Body
+
+T = TypeVar("T")
+
+RETRY_BACKOFF_S: Final = 0.02
+RETRY_BACKOFF_MAX_S: Final = 0.25
+UNKNOWN_TOPIC_GRACE_S: Final = 2.0
+"""Brokers learn of a new topic at different moments. After this time an unknown topic counts as missing."""
+GROUP_KEY: Final = 0
+TRANSACTION_KEY: Final = 1
+
+
+class KafkaClient:
+    """Requests to one cluster. Threads may share a client: each request has a connection to itself.
+
+    :param bootstrap: ``host:port,host:port``, or a function that returns the present addresses.
+    :param timeout_s: how long :meth:`retry` goes on.
+    :param request_timeout_s: the wait for one response; a paused broker accepts connections and never responds.
+    :param cancel: once it is set, all calls raise :class:`Cancelled`, as they do after :meth:`close`.
+    """
+
+    def __init__(
+        self,
+        bootstrap: str | Callable[[], Sequence[Address]],
+        client_id: str,
+        *,
+        timeout_s: float = 15.0,
+        request_timeout_s: float = 5.0,
+        cancel: threading.Event | None = None,
+    ) -> None:
+        self._bootstrap = parse_bootstrap_servers(bootstrap).copy if isinstance(bootstrap, str) else bootstrap
+        self._client_id = client_id
+        self.timeout_s = timeout_s
+        self.request_timeout_s = request_timeout_s
+        self._cancel = cancel or threading.Event()
+        self._is_closed = False
+        self._lock = threading.Lock()
+        self._idle: dict[Address, list[Connection]] = {}
+        self._failed_at: dict[Address, float] = {}
+        self._addresses: dict[int, Address] = {}
+        self._topics: dict[str, TopicMetadata] = {}
+        self._coordinators: dict[tuple[int, str], int] = {}
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exc: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Close the connections and cancel the calls of other threads. It does not block."""
+        with self._lock:
+            self._is_closed = True
+            idle, self._idle = self._idle, {}
+        for connections in idle.values():
+            for connection in connections:
+                connection.close()
+
+    def is_cancelled(self) -> bool:
+        """Whether the client was cancelled or closed."""
+        return self._is_closed or self._cancel.is_set()
+
+    # --- one attempt -----------------------------------------------------------------------------
+
+    def send(
+        self, node_id: int | None, api_key: ApiKey, body: Body, *, timeout_s: float | None = None, version_max: int | None = None
+    ) -> Any:
+        """Send a request to a broker, or with None to any that can be reached, and return the response."""
+        with self._connection(node_id) as connection:
+            return connection.call(api_key, body, timeout_s=timeout_s, version_max=version_max)
+
+    def version(self, node_id: int | None, api_key: ApiKey, version_max: int | None = None) -> int | None:
+        """The version that :meth:`send` uses with a broker; None if it does not support the API."""
+        with self._connection(node_id) as connection:
+            return connection.version(api_key, version_max)
+
+    def metadata(self, topics: Iterable[str] | None = None) -> ClusterMetadata:
+        """Fresh metadata of the brokers, and of these topics or of all. It never creates a topic."""
+        with self._connection(None) as connection:
+            # Before version 4, naming a topic may create it.
+            can_name = (connection.version(ApiKey.METADATA) or 0) >= 4
+            named = [{"name": name} for name in topics] if topics is not None and can_name else None
+            metadata = read_metadata(connection.call(ApiKey.METADATA, {"topics": named, "allow_auto_topic_creation": False}))
+        with self._lock:
+            self._addresses = {node_id: broker.address for node_id, broker in metadata.brokers.items()}
+            self._topics = {**({} if named is None else self._topics), **metadata.topics}
+        return metadata
+
+    def topic(self, name: str, *, fresh: bool = False) -> TopicMetadata:
+        """A topic's metadata, from the last response that had it unless ``fresh``."""
+        topic = self._topics.get(name)
+        if fresh or topic is None or topic.error:
+            topic = self.metadata([name]).topics.get(name)
+        if topic is None or topic.error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
+            raise BrokerError(Errors.UNKNOWN_TOPIC_OR_PARTITION, f"There is no topic {name!r}.")
+        check(topic.error, name)
+        return topic
+
+    def leader(self, partition: TopicPartition) -> int:
+        """The id of a partition's leader, as last known."""
+        partitions = self.topic(partition.topic).partitions
+        if not 0 <= partition.partition < len(partitions):
+            raise BrokerError(Errors.UNKNOWN_TOPIC_OR_PARTITION, f"There is no partition {partition}.")
+        leader = partitions[partition.partition].leader
+        if leader < 0:
+            raise BrokerError(Errors.LEADER_NOT_AVAILABLE, f"{partition} has no leader.")
+        return leader
+
+    def by_leader(self, partitions: Collection[TopicPartition], *, partial: bool = False) -> dict[int, list[TopicPartition]]:
+        """Partitions by the id of their leader. ``partial`` leaves out those without one, where otherwise an error is raised."""
+        if unknown := {partition.topic for partition in partitions} - self._topics.keys():
+            self.metadata(unknown)
+        led: dict[int, list[TopicPartition]] = {}
+        for partition in partitions:
+            try:
+                led.setdefault(self.leader(partition), []).append(partition)
+            except BrokerError:
+                if not partial:
+                    raise
+        return led
+
+    def coordinator(self, key: str, key_type: int = GROUP_KEY) -> int:
+        """The id of the coordinator of a group or a transactional id, as last known."""
+        node_id = self._coordinators.get((key_type, key))
+        if node_id is None:
+            response = self.send(None, ApiKey.FIND_COORDINATOR, {"key": key, "key_type": key_type})
+            check(response.error_code, response.error_message)
+            node_id = self._coordinators[key_type, key] = int(response.node_id)
+        return node_id
+
+    def controller(self) -> int | None:
+        """The broker for requests that change metadata: a cluster with ZooKeeper takes them at its controller only."""
+        if self.version(None, ApiKey.DESCRIBE_QUORUM) is not None:
+            return None
+        controller_id = self.metadata(()).controller_id
+        return controller_id if controller_id >= 0 else None
+
+    def forget_routes(self) -> None:
+        """Have leaders and coordinators looked up again."""
+        with self._lock:
+            self._topics, self._coordinators = {}, {}
+
+    # --- retries ---------------------------------------------------------------------------------
+
+    def retry(self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:
+        """Repeat an attempt while it raises :class:`ConnectionFailed` or a retriable :class:`BrokerError`.
+
+        :param final: errors to raise although Kafka calls them retriable.
+        :raises TimedOut: when an attempt fails after the timeout.
+        """
+        timeout_s = self.timeout_s if timeout_s is None else timeout_s
+        began, backoff_s = time.monotonic(), RETRY_BACKOFF_S
+        while True:
+            try:
+                return attempt()
+            except (ConnectionFailed, BrokerError) as e:
+                self.forget_routes()
+                spent_s = time.monotonic() - began
+                if _is_final(e, final, spent_s):
+                    raise
+                if spent_s >= timeout_s:
+                    text = translatable("No success within {seconds} s: {reason}")
+                    raise TimedOut(text.format(seconds=f"{timeout_s:g}", reason=e)) from e
+            self.pause(min(backoff_s, timeout_s - spent_s))
+            backoff_s = min(2 * backoff_s, RETRY_BACKOFF_MAX_S)
+
+    def pause(self, seconds: float) -> None:
+        """Wait between two attempts; raises :class:`Cancelled` if the client is cancelled by then."""
+        if self._cancel.wait(seconds) or self._is_closed:
+            raise Cancelled(CANCELLED)
+
+    # --- connections -----------------------------------------------------------------------------
+
+    def _candidates(self, node_id: int | None) -> list[Address]:
+        if node_id is None:
+            known = dict.fromkeys([*self._bootstrap(), *self._addresses.values()])
+            return sorted(known, key=lambda address: self._failed_at.get(address, 0.0))
+        address = self._addresses.get(node_id)
+        if address is None or address in self._failed_at:
+            broker = self.metadata(()).brokers.get(node_id)
+            if broker is None:
+                raise Unreachable(translatable("Broker {broker} is not in service.").format(broker=node_id))
+            address = broker.address
+        return [address]
+
+    def _acquire(self, candidates: Sequence[Address]) -> tuple[Address, Connection]:
+        failures = []
+        for address in candidates:
+            with self._lock:
+                idle = self._idle.get(address, [])
+                while idle:
+                    if (connection := idle.pop()).is_usable:
+                        return address, connection
+                    connection.close()
+            try:
+                return address, Connection(address, self._client_id, self.request_timeout_s, self.is_cancelled)
+            except Unreachable as e:
+                self._failed_at[address] = time.monotonic()
+                failures.append(e)
+        raise failures[0] if failures else Unreachable(translatable("No broker is running."))
+
+    @contextmanager
+    def _connection(self, node_id: int | None) -> Iterator[Connection]:
+        if self.is_cancelled():
+            raise Cancelled(CANCELLED)
+        address, connection = self._acquire(self._candidates(node_id))
+        try:
+            yield connection
+            self._failed_at.pop(address, None)
+        except ConnectionFailed:
+            self._failed_at[address] = time.monotonic()
+            raise
+        finally:
+            with self._lock:
+                if self._is_closed:
+                    connection.close()
+                else:
+                    self._idle.setdefault(address, []).append(connection)
+
+
+def _is_final(failure: ClientError, final: Collection[Errors], spent_s: float) -> bool:
+    if not isinstance(failure, BrokerError):
+        return isinstance(failure, NotKafka)
+    is_missing = failure.error is Errors.UNKNOWN_TOPIC_OR_PARTITION and spent_s >= UNKNOWN_TOPIC_GRACE_S
+    return is_missing or failure.error in final or not failure.error.retriable

@@ -1,0 +1,166 @@
+"""One connection to a broker: negotiation of versions, and one request at a time."""
+
+from __future__ import annotations
+
+import io
+import socket
+import struct
+import time
+from collections.abc import Callable, Mapping
+from typing import Any, Final, Self
+
+from kafkalab.engine.client.errors import ClientError, ConnectionFailed, NotKafka, TlsRequired, Unreachable, Unsupported
+from kafkalab.engine.client.transport import Transport
+from kafkalab.engine.common.endpoints import Address, address_text
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.codec import Body, DecodeError, decode_response, encode_request, read_response_header
+from kafkalab.version import __version__
+
+RESPONSE_SIZE_MAX: Final = 256 * 1024 * 1024
+"""Below every number that four letters spell, so that the greeting of an HTTP or SSH server is refused at once."""
+CONNECT_TIMEOUT_S: Final = 5.0
+_API_VERSIONS_VERSION: Final = 3
+"""The first version that names the client's software (KIP-511, Kafka 2.4)."""
+_TLS_ALERT: Final = b"\x15\x03"
+
+_VERSIONS_MAX: Final[Mapping[ApiKey, int]] = {
+    ApiKey.PRODUCE: 11,
+    ApiKey.FETCH: 12,
+    ApiKey.OFFSET_COMMIT: 9,
+    ApiKey.OFFSET_FETCH: 7,
+    ApiKey.FIND_COORDINATOR: 3,
+}
+"""Later versions take topic ids or lists of groups, or change transactions. Up to these, one body suits all brokers."""
+
+
+def preferred_version(api_key: ApiKey) -> int:
+    """The version of an API that is used with a broker that has them all."""
+    return _VERSIONS_MAX.get(api_key, API_SPECS[api_key].max_version)
+
+
+def _describe(error: Exception, address: str) -> str:
+    if isinstance(error, ConnectionRefusedError):
+        text = translatable("Nothing listens at {address}. Check the port, and that the broker runs.")
+    elif isinstance(error, socket.gaierror | UnicodeError):
+        text = translatable("The host of {address} was not found. Check its spelling.")
+    elif isinstance(error, TimeoutError):
+        text = translatable("{address} did not respond in time.")
+    elif isinstance(error, ConnectionError):
+        text = translatable("{address} closed the connection.")
+    else:
+        text = translatable("The connection to {address} failed: {reason}")
+    return text.format(address=address, reason=error)
+
+
+class Connection:
+    """An open connection, for one thread at a time. A request that fails closes it.
+
+    :param timeout_s: the wait for each response, unless the call gives another.
+    :raises Unreachable: when no Kafka broker responds at the address.
+    """
+
+    def __init__(self, address: Address, client_id: str, timeout_s: float, is_cancelled: Callable[[], bool] = lambda: False) -> None:
+        self._name = address_text(*address)
+        self._client_id = client_id
+        self._timeout_s = timeout_s
+        self._correlation_id = 0
+        self._transport = Transport(is_cancelled)
+        # For a large read, BufferedReader has the socket fill the resulting bytes object directly.
+        self._reader = io.BufferedReader(self._transport)
+        try:
+            self.versions = self._open(address)
+            """The broker's lowest and highest version, by API key."""
+        except BaseException:
+            self.close()
+            raise
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exc: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Close the socket; calling it again does nothing."""
+        self._reader.close()
+
+    @property
+    def is_usable(self) -> bool:
+        """Whether both sides have kept the connection open."""
+        return not self._reader.closed and self._transport.is_silent()
+
+    def version(self, api_key: ApiKey, version_max: int | None = None) -> int | None:
+        """The version in which a request is sent; None if the two sides have none in common."""
+        spec = API_SPECS[api_key]
+        low, high = self.versions.get(api_key, (0, -1))
+        version = min(high, spec.max_version, preferred_version(api_key) if version_max is None else version_max)
+        return version if version >= max(low, spec.min_version) else None
+
+    def call(self, api_key: ApiKey, body: Body, *, timeout_s: float | None = None, version_max: int | None = None) -> Any:
+        """Send a request and return its response, whatever error codes are in it; None for Produce with acks=0."""
+        version = self.version(api_key, version_max)
+        name = API_SPECS[api_key].name
+        if version is None:
+            text = translatable("The broker at {address} does not support {api}, or only in versions that KafkaLab does not.")
+            raise Unsupported(text.format(address=self._name, api=name))
+        try:
+            self._send(api_key, version, body, self._timeout_s if timeout_s is None else timeout_s)
+            if api_key is ApiKey.PRODUCE and not body.get("acks"):
+                return None
+            return decode_response(api_key, version, *self._receive(api_key, version))
+        except (struct.error, UnicodeEncodeError) as e:
+            raise ClientError(translatable("A number or a text does not fit into a {api} request.").format(api=name)) from e
+        except (OSError, DecodeError) as e:
+            self.close()
+            raise ConnectionFailed(_describe(e, self._name)) from e
+        except BaseException:
+            self.close()
+            raise
+
+    def _open(self, address: Address) -> dict[int, tuple[int, int]]:
+        timeout_s = min(CONNECT_TIMEOUT_S, self._timeout_s)
+        software = {"client_software_name": "kafkalab", "client_software_version": __version__}
+        try:
+            self._transport.connect(address, timeout_s)
+            for version in (_API_VERSIONS_VERSION, 0):
+                self._send(ApiKey.API_VERSIONS, version, software, timeout_s)
+                frame, body_at = self._receive(ApiKey.API_VERSIONS, version)
+                # The error code comes first in every version; an older broker refuses in the layout of version 0.
+                if int.from_bytes(frame[body_at : body_at + 2]) != Errors.UNSUPPORTED_VERSION:
+                    break
+            response = decode_response(ApiKey.API_VERSIONS, version, frame, body_at)
+        except DecodeError as e:
+            text = translatable("The program at {address} is not a Kafka broker. Check the port.")
+            raise NotKafka(text.format(address=self._name)) from e
+        except (OSError, UnicodeError) as e:
+            raise Unreachable(_describe(e, self._name)) from e
+        return {api.api_key: (api.min_version, api.max_version) for api in response.api_keys}
+
+    def _send(self, api_key: ApiKey, version: int, body: Body, timeout_s: float) -> None:
+        self._correlation_id = (self._correlation_id + 1) % 2**31
+        chunks = encode_request(api_key, version, self._correlation_id, self._client_id, body)
+        self._transport.deadline = time.monotonic() + timeout_s
+        for chunk in chunks:
+            self._transport.send_all(chunk)
+
+    def _receive(self, api_key: ApiKey, version: int) -> tuple[bytes, int]:
+        """The next frame, and the position of its body."""
+        head = self._read(4)
+        if head.startswith(_TLS_ALERT):
+            raise TlsRequired(translatable("{address} expects TLS. Use a PLAINTEXT listener.").format(address=self._name))
+        size = int.from_bytes(head)
+        if not 0 < size <= RESPONSE_SIZE_MAX:
+            raise DecodeError(f"a response said to have {size} bytes")
+        frame = self._read(size)
+        correlation_id, body_at = read_response_header(api_key, version, frame)
+        if correlation_id != self._correlation_id:
+            raise DecodeError(f"a response to request {correlation_id}, not {self._correlation_id}")
+        return frame, body_at
+
+    def _read(self, size: int) -> bytes:
+        data = self._reader.read(size)
+        if len(data) < size:
+            raise ConnectionResetError
+        return data

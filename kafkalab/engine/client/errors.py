@@ -1,0 +1,55 @@
+"""The errors of the wire client, with messages for the user."""
+
+from __future__ import annotations
+
+from kafkalab.engine.common.errors import Errors
+
+
+class ClientError(Exception):
+    """A request has failed, or cannot be made."""
+
+
+class Cancelled(ClientError):
+    """The client was cancelled or closed. A request that was already sent may still take effect."""
+
+
+class ConnectionFailed(ClientError):
+    """A connection broke, or a response did not come in time. The request may have taken effect."""
+
+
+class Unreachable(ConnectionFailed):
+    """No connection was made, so the request was not sent."""
+
+
+class NotKafka(Unreachable):
+    """The program at an address does not speak Kafka's protocol."""
+
+
+class TlsRequired(NotKafka):
+    """The listener at an address expects TLS."""
+
+
+class Unsupported(ClientError):
+    """The broker has no version of an API in common with this client."""
+
+
+class TimedOut(ClientError):
+    """All attempts within the timeout failed. ``__cause__`` is the error of the last one."""
+
+
+class BrokerError(ClientError):
+    """A response has an error code."""
+
+    def __init__(self, error: Errors, message: str | None = None) -> None:
+        super().__init__(error, message)
+        self.error = error
+        self.message = message
+
+    def __str__(self) -> str:
+        return f"{self.error.name} ({self.error.value})" + (f": {self.message}" if self.message else "")
+
+
+def check(error_code: int, message: str | None = None) -> None:
+    """Raise :class:`BrokerError` unless the code is 0."""
+    if error_code:
+        raise BrokerError(Errors.of(error_code), message)

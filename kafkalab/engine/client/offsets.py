@@ -1,0 +1,72 @@
+"""Offsets of partitions by time, and at the ends of their logs (ListOffsets)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Final, NamedTuple
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed
+from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+
+LATEST: Final = -1
+EARLIEST: Final = -2
+MAX_TIMESTAMP: Final = -3
+"""The record with the highest timestamp (KIP-734); needs version 7, Kafka 3.0."""
+
+
+class ListedOffset(NamedTuple):
+    """``offset`` is -1 if no record is as late as the time; ``timestamp_ms`` is -1 also for the ends of the log."""
+
+    offset: int
+    timestamp_ms: int
+
+
+def list_offsets(
+    client: KafkaClient, timestamps: Mapping[TopicPartition, int], *, read_committed: bool = False, partial: bool = False
+) -> dict[TopicPartition, ListedOffset]:
+    """For each partition the first offset at or after a time in ms, or at one of this module's constants.
+
+    :param partial: make one attempt and leave out the partitions that fail, instead of retrying until all succeed.
+    """
+    found: dict[TopicPartition, ListedOffset] = {}
+    options = {"replica_id": -1, "isolation_level": int(read_committed), "timeout": int(client.request_timeout_s * 1000)}
+
+    def attempt() -> dict[TopicPartition, ListedOffset]:
+        failure: ClientError | None = None
+        for leader, led in client.by_leader([one for one in timestamps if one not in found], partial=partial).items():
+            topics = by_topic((one, {"partition_index": one.partition, "timestamp": timestamps[one]}) for one in led)
+            try:
+                response = client.send(leader, ApiKey.LIST_OFFSETS, {**options, "topics": topics})
+            except ConnectionFailed as e:
+                failure = e
+                continue
+            for topic in response.topics:
+                for result in topic.partitions:
+                    partition = TopicPartition(topic.name, result.partition_index)
+                    if result.error_code:
+                        failure = BrokerError(Errors.of(result.error_code), str(partition))
+                    else:
+                        found[partition] = ListedOffset(result.offset, result.timestamp)
+        if failure is not None and not partial:
+            raise failure
+        if len(found) < len(timestamps):
+            client.forget_routes()
+        return found
+
+    return attempt() if partial else client.retry(attempt)
+
+
+def partitions_of(client: KafkaClient, topic: str) -> list[TopicPartition]:
+    """The partitions that a topic has now."""
+    return [TopicPartition(topic, one.partition) for one in client.retry(lambda: client.topic(topic, fresh=True)).partitions]
+
+
+def log_ranges(client: KafkaClient, partitions: Iterable[TopicPartition]) -> dict[TopicPartition, range]:
+    """For each partition the offsets from its log start to its high watermark."""
+    starts = list_offsets(client, dict.fromkeys(partitions, EARLIEST))
+    ends = list_offsets(client, dict.fromkeys(starts, LATEST))
+    return {partition: range(starts[partition].offset, ends[partition].offset) for partition in sorted(starts)}
