@@ -7,9 +7,8 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from typing import Any, Final, NamedTuple
 
-from kio.index import load_response_schema
-
 from kafkalab.engine.protocol.layout import Layout, layout_of_schema
+from kafkalab.engine.protocol.schemas import response_schema
 from kafkalab.engine.telemetry.requests import ERRORS_KEPT_MAX
 
 _NAME_FIELDS: Final = ("name", "topic", "topic_name", "group_id", "transactional_id", "resource_name", "key")
@@ -42,7 +41,7 @@ def find_errors(api_key: int, version: int, response: Any) -> list[FoundError]:
 
 @cache
 def _places_in_response(api_key: int, version: int) -> _Places:
-    return _places(layout_of_schema(load_response_schema(api_key, version)))
+    return _places(layout_of_schema(response_schema(api_key, version)))
 
 
 def _places(layout: Layout) -> _Places:
