@@ -68,6 +68,6 @@ class RecordSource:
     title: str
     topic: str
     count_max: int
-    """An upper bound: compaction, transaction markers and a filter leave fewer records."""
+    """An upper bound: compaction, transaction markers and a filter leave fewer records. 0 if it is not known."""
     read: Callable[[threading.Event, Progress], Iterator[TopicRecord]]
     """Blocks, and yields each partition in the order of its offsets. Ends early when the event is set."""

@@ -1,0 +1,96 @@
+"""Decodes the keys and values of one topic: by the chosen formats, or as Kafka's own records."""
+
+from __future__ import annotations
+
+import json
+from typing import Any, Final, Literal
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.ids import METADATA_TOPIC, OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol import record_json
+from kafkalab.engine.protocol.offsets_topic import OFFSETS_TOPIC_RECORDS
+from kafkalab.engine.protocol.primitives import DecodeError
+from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
+from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
+from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
+from kafkalab.records.formats import Decoded, FormatChoice, Kind, decode_or_guess, guess, open_format
+from kafkalab.records.record import Standing, TopicRecord
+
+Side = Literal["key", "value"]
+AUTOMATIC: Final = FormatChoice()
+
+_COORDINATOR_RECORDS: Final = {
+    OFFSETS_TOPIC: OFFSETS_TOPIC_RECORDS,
+    TRANSACTIONS_TOPIC: TRANSACTIONS_TOPIC_RECORDS,
+    SHARE_GROUP_STATE_TOPIC: SHARE_STATE_TOPIC_RECORDS,
+}
+_QUORUM_MESSAGES: Final = {
+    ControlType.LEADER_CHANGE: record_json.LEADER_CHANGE,
+    ControlType.SNAPSHOT_HEADER: record_json.SNAPSHOT_HEADER,
+    ControlType.SNAPSHOT_FOOTER: record_json.SNAPSHOT_FOOTER,
+    ControlType.KRAFT_VERSION: record_json.KRAFT_VERSION,
+    ControlType.KRAFT_VOTERS: record_json.KRAFT_VOTERS,
+}
+
+
+class Decoder:
+    """Safe to share between threads."""
+
+    def __init__(self, topic: str, key_format: FormatChoice = AUTOMATIC, value_format: FormatChoice = AUTOMATIC) -> None:
+        self._formats = {"key": open_format(key_format), "value": open_format(value_format)}
+        self._is_internal = topic == METADATA_TOPIC or topic in _COORDINATOR_RECORDS
+
+    def is_verbatim(self, side: Side) -> bool:
+        """Whether a text that is shown is also in the record's bytes, so that these can be searched without decoding."""
+        choice = self._formats[side].choice
+        return choice.kind in (Kind.TEXT, Kind.JSON) or (choice.kind is Kind.AUTO and not choice.may_block and not self._is_internal)
+
+    def decode(self, record: TopicRecord, side: Side) -> Decoded | None:
+        """None for null. Bytes that do not fit are shown as what they look like, with the reason."""
+        content = record.key if side == "key" else record.value
+        if content is None:
+            return None
+        if record.standing is Standing.UNREADABLE:
+            return guess(content)
+        chosen = self._formats[side]
+        try:
+            if record.standing is Standing.CONTROL:
+                return _control(record, side)
+            if self._is_internal and chosen.choice.kind is Kind.AUTO:
+                return _internal(record, side)
+        except (ApiError, DecodeError) as error:
+            return guess(content)._replace(problem=translatable("Not a record that Kafka 4.3 knows: {reason}").format(reason=error))
+        return decode_or_guess(chosen, content)
+
+
+def compact_json(data: Any) -> str:
+    return json.dumps(data, separators=(",", ":"), ensure_ascii=False)
+
+
+def _decoded(data: Any, label: str) -> Decoded:
+    return Decoded(data, data if isinstance(data, str) else compact_json(data), FormatChoice(Kind.HEX), label)
+
+
+def _control(record: TopicRecord, side: Side) -> Decoded:
+    kind = decode_key(record.key)
+    if kind is None:
+        raise DecodeError("unknown type of control record")
+    if side == "key":
+        return _decoded(kind.name, "ControlRecordType")
+    value = record.value or b""
+    if kind in _QUORUM_MESSAGES:
+        return _decoded(record_json.decode_message(_QUORUM_MESSAGES[kind], value, int.from_bytes(value[:2])), kind.name)
+    return _decoded({"coordinatorEpoch": decode_end_transaction_marker(value)}, "EndTxnMarker")
+
+
+def _internal(record: TopicRecord, side: Side) -> Decoded:
+    if record.topic == METADATA_TOPIC:
+        shown = record_json.decode_metadata_record(record.value or b"")
+        return _decoded({"type": shown["type"], **shown["data"]}, f"{shown['type']} v{shown['version']}")
+    types = _COORDINATOR_RECORDS[record.topic]
+    key, value = record_json.decode_coordinator_record(types, record.key, record.value if side == "value" else None)
+    key_type, value_type = types[int(key["type"])]
+    if side == "key":
+        return _decoded(key["data"], key_type.__name__)
+    return _decoded(value["data"], f"{value_type.__name__} v{value['version']}")

@@ -1,0 +1,91 @@
+"""The process that reads, searches and decodes records for the window.
+
+In a thread of the window this work would hold the interpreter's lock, for which each call from Qt into Python has to wait.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any, Final
+
+from kafkalab.engine.cluster.collector import collect_rarely
+from kafkalab.engine.cluster.frames import RemoteCall
+from kafkalab.engine.cluster.parent_link import parent_link
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.decoding import Side
+from kafkalab.records.reading.listing import Listing
+from kafkalab.records.reading.previews import Detail, Row, detail_of, row_of
+from kafkalab.records.reading.query import Query
+from kafkalab.records.record import TopicRecord
+
+SWITCH_INTERVAL_S: Final = 0.0005
+ORDERED_CALLS: Final = frozenset({"open", "want", "follow", "close"})
+"""These return at once. The others may wait for a schema registry or work on a huge record, so each gets a thread."""
+ANSWER_BYTES: Final = 4 << 20
+
+
+class Reader:
+    """The open listings, by the numbers that the window gave them."""
+
+    def __init__(self, send: Callable[[str, Any], None]) -> None:
+        self._send = send
+        self._listings: dict[int, Listing] = {}
+
+    def open(self, number: int, query: Query, rows: int) -> None:
+        listing = self._listings[number] = Listing(query, lambda status: self._send("status", (number, status)))
+        listing.want(rows)
+        listing.thread.start()
+
+    def want(self, number: int, rows: int) -> None:
+        self._listing(number).want(rows)
+
+    def follow(self, number: int, is_live: bool) -> None:
+        self._listing(number).follow(is_live)
+
+    def close(self, number: int) -> None:
+        self._listing(number).close()
+        del self._listings[number]
+
+    def rows(self, number: int, rows: Sequence[int]) -> dict[int, Row]:
+        listing = self._listing(number)
+        return {row: row_of(listing.record(row), listing.decoder, listing.filter.marks if listing.filter else ()) for row in rows}
+
+    def detail(self, number: int, row: int) -> Detail:
+        listing = self._listing(number)
+        return detail_of(listing.record(row), listing.decoder)
+
+    def text(self, number: int, row: int, side: Side) -> str:
+        listing = self._listing(number)
+        decoded = listing.decoder.decode(listing.record(row), side)
+        return "" if decoded is None else decoded.text
+
+    def records(self, number: int, rows: Sequence[int]) -> list[TopicRecord]:
+        """The first of these rows' records: as many as make an answer of moderate size."""
+        found, size_bytes = [], 0
+        for record in map(self._listing(number).record, rows):
+            found.append(record)
+            size_bytes += record.size_bytes
+            if size_bytes >= ANSWER_BYTES:
+                break
+        return found
+
+    def _listing(self, number: int) -> Listing:
+        if number not in self._listings:
+            raise ValueError(translatable("The list of records has changed. Select the records again."))
+        return self._listings[number]
+
+
+def main() -> None:
+    sys.setswitchinterval(SWITCH_INTERVAL_S)
+    collect_rarely()
+    with parent_link() as link:
+        reader = Reader(link.send)
+        while isinstance(call := link.take(), RemoteCall):
+            carry_out = link.carry_out if call.name in ORDERED_CALLS else link.carry_out_in_thread
+            carry_out(call, partial(getattr(reader, call.name), *call.args))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,171 @@
+"""Turns fetched bytes into records. Records are located first and built only when they are asked for."""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Iterator, Sequence
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.record.batch import (
+    BATCH_LENGTH_MIN,
+    CODEC_MASK,
+    CONTROL_BIT,
+    HEADER_BYTES,
+    LENGTH_FIELD_END,
+    TRANSACTIONAL_BIT,
+    VARLONG_BYTES_MAX,
+    BatchHeader,
+    malformed,
+    read_header,
+    read_varint,
+    records_payload,
+    validate,
+)
+from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.search.sieves import NOWHERE, Finder, Sieve
+
+_OUTLINE: Final = struct.Struct(">qi9xhi8xqq6xi")
+"""Base offset, length, attributes, last offset delta, largest timestamp, producer id and record count of a batch."""
+
+
+class Fetched(NamedTuple):
+    """Consecutive batches of a partition; the last may be cut off."""
+
+    data: bytes
+    aborted: Sequence[tuple[int, int]] | None = ()
+    """First offset and producer id of each aborted transaction. None at and after the last stable offset."""
+
+
+class Chunk:
+    """The complete batches of one fetch that begin before ``end_offset``."""
+
+    def __init__(self, topic: str, partition: int, fetched: Fetched, end_offset: int, sieve: Sieve | None) -> None:
+        self._topic, self._partition, self._sieve = topic, partition, sieve
+        self._data = data = fetched.data
+        self._promising: list[tuple[int, Standing, list[int] | None]] = []
+        """Position and standing of each batch to be looked into, and the positions of its records where they are known."""
+        self.holes: list[tuple[int, int]] = []
+        """Ranges of offsets without a record."""
+        self.first_offset = next_offset = int.from_bytes(data[:8], "big")
+        coming_aborts = sorted(fetched.aborted or (), reverse=True)
+        aborting: set[int] = set()
+        plain, otherwise = Standing.PLAIN, Standing.UNDECIDED if fetched.aborted is None else Standing.COMMITTED
+        find: Finder | None = None
+        place = timestamp_ms = -1
+        position, size, unpack = 0, len(data), _OUTLINE.unpack_from
+        while position + HEADER_BYTES <= size:
+            base_offset, length, attributes, last_delta, max_timestamp_ms, producer_id, count = unpack(data, position)
+            end = position + LENGTH_FIELD_END + length
+            if end > size or length < BATCH_LENGTH_MIN:
+                break
+            if base_offset > next_offset:
+                self.holes.append((next_offset, base_offset))
+                next_offset = base_offset
+            if base_offset >= end_offset:
+                break
+            next_offset, timestamp_ms, standing = base_offset + last_delta + 1, max_timestamp_ms, plain
+            if count <= last_delta:
+                self._note_holes(position)
+            if attributes & (TRANSACTIONAL_BIT | CONTROL_BIT):
+                while coming_aborts and coming_aborts[-1][0] < next_offset:
+                    aborting.add(coming_aborts.pop()[1])
+                if attributes & CONTROL_BIT:
+                    standing = Standing.CONTROL
+                    aborting.discard(producer_id)
+                else:
+                    standing = Standing.ABORTED if producer_id in aborting else otherwise
+            if sieve is None or attributes & (CODEC_MASK | CONTROL_BIT):
+                self._promising.append((position, standing, None))
+            elif place < end:
+                # One pass over the whole fetch serves all of its uncompressed batches, however small they are.
+                find = find or sieve(data)
+                try:
+                    starts, place = _locate(data, position + HEADER_BYTES, end, find, place)
+                    if starts:
+                        self._promising.append((position, standing, starts))
+                except (ApiError, IndexError):
+                    self._promising.append((position, standing, None))
+            position = end
+        self.next_offset = next_offset
+        self.size_bytes = position
+        self.last_timestamp_ms = timestamp_ms
+        self.first_timestamp_ms = read_header(data).base_timestamp if position else -1
+
+    def records(self, *, backwards: bool) -> Iterator[TopicRecord]:
+        """The records that pass the sieve. A damaged batch is one record with the standing UNREADABLE."""
+        for position, standing, starts in reversed(self._promising) if backwards else self._promising:
+            header = read_header(self._data, position)
+            payload = self._data
+            try:
+                validate(payload, position, header)
+                if starts is None:
+                    payload = bytes(records_payload(payload, position, header))
+                    find = None if self._sieve is None or header.is_control else self._sieve(payload)
+                    starts, _ = _locate(payload, 0, len(payload), find)
+                for start in reversed(starts) if backwards else starts:
+                    yield self._record(payload, start, header, standing)
+            except (ApiError, IndexError) as error:
+                reason = str(error if isinstance(error, ApiError) else malformed("the records end early")).encode()
+                place = (self._topic, self._partition, header.last_offset, header.max_timestamp)
+                yield TopicRecord(*place, None, reason, (), header, Standing.UNREADABLE)
+
+    def _record(self, payload: bytes, at: int, header: BatchHeader, standing: Standing) -> TopicRecord:
+        timestamp_delta, at = read_varint(payload, at + 1, VARLONG_BYTES_MAX)
+        offset_delta, at = read_varint(payload, at)
+        key, at = _field(payload, at)
+        value, at = _field(payload, at)
+        headers = []
+        if payload[at]:
+            count, at = read_varint(payload, at)
+            for _ in range(count):
+                name, at = _field(payload, at)
+                content, at = _field(payload, at)
+                headers.append(((name or b"").decode(errors="replace"), content))
+        timestamp_ms = header.max_timestamp if header.is_log_append_time else header.base_timestamp + timestamp_delta
+        offset = header.base_offset + offset_delta
+        return TopicRecord(self._topic, self._partition, offset, timestamp_ms, key, value, tuple(headers), header, standing)
+
+    def _note_holes(self, position: int) -> None:
+        header = read_header(self._data, position)
+        try:
+            payload = bytes(records_payload(self._data, position, header)) if header.record_count else b""
+            starts, _ = _locate(payload, 0, len(payload), None)
+            deltas = [read_varint(payload, read_varint(payload, start + 1, VARLONG_BYTES_MAX)[1])[0] for start in starts]
+        except (ApiError, IndexError):
+            return  # The damage is reported in place of the records.
+        expected = 0
+        for delta in [*deltas, header.last_offset_delta + 1]:
+            if delta > expected:
+                self.holes.append((header.base_offset + expected, header.base_offset + delta))
+            expected = delta + 1
+
+
+def _locate(payload: bytes, at: int, end: int, find: Finder | None, place: int = -1) -> tuple[list[int], int]:
+    """Where the promising records begin, after their lengths, and the next promising place beyond them."""
+    starts = []
+    if find is not None and place < at:
+        place = find(at)
+    while at < end and place < end:
+        low = payload[at]
+        if low < 0x80:
+            start = at + 1
+            at = start + (low >> 1)
+        elif (high := payload[at + 1]) < 0x80:
+            start = at + 2
+            at = start + ((low & 0x7F) >> 1 | high << 6)
+        else:
+            length, start = read_varint(payload, at)
+            at = start + length if length > 0 else NOWHERE
+        if place < at:
+            if at > end:
+                raise malformed("a record is longer than its batch")
+            starts.append(start)
+            if find is not None:
+                place = find(at)
+    return starts, place
+
+
+def _field(payload: bytes, at: int) -> tuple[bytes | None, int]:
+    size, at = read_varint(payload, at)
+    return (None, at) if size < 0 else (payload[at : at + size], at + size)

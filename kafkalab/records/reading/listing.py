@@ -1,0 +1,199 @@
+"""The list of a query's records: filled on demand by a thread of its own, and at its top by the live tail."""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Final
+
+from kafkalab.engine.client.errors import Cancelled, ClientError, TimedOut
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.decoding import Decoder
+from kafkalab.records.reading.logs import NO_LEADER, Logs, covered, open_logs
+from kafkalab.records.reading.query import Query, Start, Status
+from kafkalab.records.reading.scan import Scan
+from kafkalab.records.reading.spool import Spool
+from kafkalab.records.record import TopicRecord
+from kafkalab.records.search.filters import compile_filter
+
+_log = logging.getLogger(__name__)
+
+ROWS_MAX: Final = 5_000_000
+SPOOL_BYTES_MAX: Final = 1 << 30
+BYTES_PER_WANTED_ROW: Final = 100_000
+"""A request for rows ends early where records are larger than this on average."""
+REPORT_INTERVAL_S: Final = 0.05
+TAIL_INTERVAL_S: Final = 0.25
+TAIL_ROWS_MAX: Final = 500
+TAIL_WORK_MAX_S: Final = 0.5
+"""One round of the tail takes the newest records within these limits, and counts the rest as left out."""
+
+
+class Listing:
+    """All methods may be called from any thread, and none waits for a broker.
+
+    :raises FilterError: for a mistake in the query's filter.
+    """
+
+    def __init__(self, query: Query, on_status: Callable[[Status], None]) -> None:
+        self.decoder = Decoder(query.topic, query.key_format, query.value_format)
+        self.filter = compile_filter(query.filter, self.decoder, int(time.time() * 1000))
+        self._query, self._on_status = query, on_status
+        self._rows, self._tail_rows = Spool(), Spool()
+        self._scan: Scan | None = None
+        self._ends: dict[int, int | None] = {}
+        """Where the tail goes on in each partition; None until the partition has had a leader."""
+        self._unlisted: dict[int, str] = {}
+        self._unfollowed: dict[int, str] = {}
+        self._wanted_rows = self._wanted_bytes = self._tail_passed = self._left_out = 0
+        self._elapsed_s = 0.0
+        self._has_more = True
+        self._is_live = False
+        self._waiting_for = self._error = ""
+        self._reported: Status | None = None
+        self._report_lock = threading.Lock()
+        self._closed, self._wake = threading.Event(), threading.Event()
+        self.thread = threading.Thread(target=self._run, name="kafkalab-records", daemon=True)
+
+    def want(self, rows: int) -> None:
+        """Read on until this many more rows are listed; 0 stops the reading."""
+        self._wanted_bytes = self._rows.size_bytes + rows * BYTES_PER_WANTED_ROW
+        self._wanted_rows = len(self._rows) + rows
+        self._report()
+        self._wake.set()
+
+    def follow(self, is_live: bool) -> None:
+        """Switch the live tail on or off. It goes on from where it was switched off."""
+        self._is_live = is_live
+        self._wake.set()
+
+    def record(self, row: int) -> TopicRecord:
+        return self._rows[row] if row >= 0 else self._tail_rows[-row - 1]
+
+    def close(self) -> None:
+        self._closed.set()
+        self._wake.set()
+
+    def _run(self) -> None:
+        try:
+            with open_logs(self._query, self._closed, self._note_wait) as logs:
+                self._read(logs)
+        except Cancelled:
+            pass
+        except ClientError as error:
+            self._error = str(error)
+        except OSError as error:
+            self._error = translatable("The list cannot be kept in the temporary folder: {reason}").format(reason=error)
+        except Exception as error:
+            _log.exception("reading %s", self._query.topic)
+            self._error = repr(error)
+        self._report()
+        self._closed.wait()
+        for spool in (self._rows, self._tail_rows):
+            with suppress(OSError):  # A full disk refuses the last buffered bytes too.
+                spool.close()
+
+    def _read(self, logs: Logs) -> None:
+        began = time.monotonic()
+        ranges = logs.ranges(self._query.partition)
+        self._ends = {partition: None if offsets is None else offsets.stop for partition, offsets in ranges.items()}
+        self._unlisted = {partition: NO_LEADER for partition, offsets in ranges.items() if offsets is None}
+        self._scan = Scan(logs, covered(self._query, logs, ranges), self.filter, backwards=self._query.start is Start.NEWEST)
+        self._elapsed_s = time.monotonic() - began
+        next_round = 0.0
+        while not self._closed.is_set():
+            if self._is_busy():
+                self._advance(self._scan)
+            else:
+                self._report()
+                self._wake.wait(TAIL_INTERVAL_S if self._is_live else None)
+                self._wake.clear()
+            if self._is_live and time.monotonic() >= next_round and not self._is_full():
+                next_round = time.monotonic() + TAIL_INTERVAL_S / 2
+                self._catch_up(logs)
+            self._report()
+
+    def _is_full(self) -> bool:
+        return len(self._rows) + len(self._tail_rows) >= ROWS_MAX or self._rows.size_bytes + self._tail_rows.size_bytes >= SPOOL_BYTES_MAX
+
+    def _wants_more(self) -> bool:
+        return len(self._rows) < self._wanted_rows and self._rows.size_bytes < self._wanted_bytes
+
+    def _is_busy(self) -> bool:
+        return self._has_more and self._wants_more() and not self._error and not self._is_full()
+
+    def _advance(self, scan: Scan) -> None:
+        began = time.monotonic()
+        for record in scan:
+            if record is not None:
+                self._rows.append(record)
+            if not self._wants_more() or time.monotonic() - began >= REPORT_INTERVAL_S:
+                self._has_more = scan.passed < scan.total
+                break
+        else:
+            self._has_more = False
+        self._elapsed_s += time.monotonic() - began
+
+    def _catch_up(self, logs: Logs) -> None:
+        try:
+            ranges = logs.ranges(self._query.partition)
+        except TimedOut as error:
+            self._unfollowed = dict.fromkeys(self._ends, str(error.__cause__))
+            return
+        news = {}
+        for partition, offsets in ranges.items():
+            if offsets is not None:
+                end = self._ends.get(partition, offsets.start)
+                news[partition] = range(offsets.stop if end is None else end, offsets.stop)
+                self._ends[partition] = offsets.stop
+        scan = Scan(logs, news, self.filter, backwards=True)
+        found: list[TopicRecord] = []
+        size_bytes, deadline = 0, 0.0
+        for record in scan:
+            # The time starts after the first fetches, or a distant cluster would never show more than one record.
+            deadline = deadline or time.monotonic() + TAIL_WORK_MAX_S
+            if record is not None:
+                found.append(record)
+                size_bytes += record.size_bytes
+            is_late = time.monotonic() > deadline and scan.total > TAIL_ROWS_MAX
+            if is_late or len(found) >= TAIL_ROWS_MAX or size_bytes > TAIL_ROWS_MAX * BYTES_PER_WANTED_ROW:
+                break
+        for record in reversed(found):
+            self._tail_rows.append(record)
+        passed = max(len(found), scan.passed - sum(one.deleted for one in scan.partitions))
+        self._tail_passed += passed
+        self._left_out += scan.total - passed
+        self._unfollowed = {partition: NO_LEADER for partition in ranges if partition not in news} | scan.problems
+
+    def _note_wait(self, reason: str) -> None:
+        if reason != self._waiting_for:
+            self._waiting_for = reason
+            self._report()
+
+    def _report(self) -> None:
+        with self._report_lock:
+            scan = self._scan
+            parts = scan.partitions if scan else []
+            status = Status(
+                is_busy=self._is_busy(),
+                has_more=self._has_more and not self._error,
+                is_full=self._is_full(),
+                rows=len(self._rows),
+                tail_rows=len(self._tail_rows),
+                passed=(scan.passed if scan else 0) + self._tail_passed,
+                total=(scan.total if scan else 0) + self._tail_passed + self._left_out,
+                left_out=self._left_out,
+                compacted=sum(one.compacted for one in parts),
+                deleted=sum(one.deleted for one in parts),
+                size_bytes=sum(one.size_bytes for one in parts),
+                elapsed_ms=self._elapsed_s * 1000,
+                waiting_for=self._waiting_for,
+                problems=tuple(sorted((self._unlisted | self._unfollowed | (scan.problems if scan else {})).items())),
+                error=self._error,
+            )
+            if status != self._reported and not self._closed.is_set():
+                self._reported = status
+                self._on_status(status)

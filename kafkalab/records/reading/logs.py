@@ -1,0 +1,213 @@
+"""Where batches come from: the leaders of a topic's partitions, or the files of the metadata log."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager
+from typing import Any, Final, Protocol, TypeVar
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed, TimedOut, check
+from kafkalab.engine.client.offsets import EARLIEST, LATEST, list_offsets
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import METADATA_TOPIC, TopicPartition
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.log.reader import PartitionReader
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.records.reading.batches import Fetched
+from kafkalab.records.reading.query import Query, Start
+
+T = TypeVar("T")
+
+CLIENT_ID: Final = "kafkalab-window-records"
+TIMEOUT_S: Final = 20.0
+"""Long enough for a failover with Kafka's default session timeout of 9 s."""
+NO_LEADER: Final = translatable("It has no leader. Start one of its brokers.")
+
+
+class OutOfRange(Exception):
+    """The offset is no longer in the log, which now begins at ``start_offset``."""
+
+    def __init__(self, start_offset: int) -> None:
+        self.start_offset = start_offset
+
+
+class PartitionUnavailable(ClientError):
+    """One partition cannot be read; the others may."""
+
+    @classmethod
+    def damaged(cls, offset: int) -> PartitionUnavailable:
+        return cls(translatable("At offset {offset} its log is damaged, or has a format from before Kafka 0.11.").format(offset=offset))
+
+
+class Logs(Protocol):
+    """The partitions of one topic. All methods block, and may raise :class:`ClientError`."""
+
+    topic: str
+
+    def ranges(self, partition: int | None) -> dict[int, range | None]:
+        """The readable offsets of one partition or of all; None for a partition without a leader."""
+
+    def offsets_at(self, partitions: Collection[int], timestamp_ms: int) -> dict[int, int]:
+        """The first offset at or after a time; -1 where there is none."""
+
+    def fetch(self, partition: int, offset: int, size_bytes: int) -> Fetched:
+        """Batches from the one with this offset on; at least one, unless the log ends.
+
+        :raises OutOfRange: when the offset was deleted.
+        """
+
+
+class BrokerLogs:
+    """Reads as a consumer without a group does, so no offset is committed.
+
+    :param on_wait: gets the reason when an attempt has failed and is repeated, and "" when the wait is over.
+    """
+
+    def __init__(self, client: KafkaClient, topic: str, on_wait: Callable[[str], None] = lambda _reason: None) -> None:
+        self.topic = topic
+        self._client = client
+        self._on_wait = on_wait
+        self._topic_id: object = None
+        self._has_timed_out = False
+
+    def ranges(self, partition: int | None) -> dict[int, range | None]:
+        def attempt() -> dict[int, range | None]:
+            self._client.forget_routes()
+            chosen = [one for one in self._metadata().partitions if partition in (None, one.partition)]
+            if not chosen:
+                raise BrokerError(Errors.UNKNOWN_TOPIC_OR_PARTITION)
+            led = [one.partition for one in chosen if one.leader >= 0]
+            starts, ends = self._list(led, EARLIEST), self._list(led, LATEST)
+            return {one.partition: range(starts[one.partition], ends[one.partition]) if one.leader >= 0 else None for one in chosen}
+
+        return self._retry(attempt)
+
+    def offsets_at(self, partitions: Collection[int], timestamp_ms: int) -> dict[int, int]:
+        return self._retry(lambda: self._list(partitions, timestamp_ms))
+
+    def fetch(self, partition: int, offset: int, size_bytes: int) -> Fetched:
+        def attempt() -> Fetched:
+            # Only a read of committed records names the aborted transactions, and it ends at the last stable offset.
+            result = self._fetch(partition, offset, size_bytes, read_committed=True)
+            if result.records:
+                return Fetched(bytes(result.records), [(one.first_offset, one.producer_id) for one in result.aborted_transactions or ()])
+            if offset >= result.high_watermark:
+                # A new leader's high watermark may lag behind its predecessor's for a moment.
+                raise BrokerError(Errors.OFFSET_NOT_AVAILABLE, f"{self.topic}-{partition}")
+            return Fetched(bytes(self._fetch(partition, offset, size_bytes, read_committed=False).records or b""), None)
+
+        try:
+            return self._retry(attempt)
+        except (TimedOut, BrokerError) as error:
+            raise PartitionUnavailable(str(error.__cause__ or error)) from error
+
+    def _fetch(self, partition: int, offset: int, size_bytes: int, *, read_committed: bool) -> Any:
+        self._metadata()
+        wanted = {"partition": partition, "fetch_offset": offset, "partition_max_bytes": size_bytes}
+        body = {"replica_id": -1, "max_wait": 0, "min_bytes": 0, "max_bytes": size_bytes, "isolation_level": int(read_committed)}
+        leader = self._client.leader(TopicPartition(self.topic, partition))
+        response = self._client.send(leader, ApiKey.FETCH, {**body, "topics": [{"topic": self.topic, "partitions": [wanted]}]})
+        check(response.error_code)
+        if not response.responses:
+            raise BrokerError(Errors.THROTTLING_QUOTA_EXCEEDED)
+        result = response.responses[0].partitions[0]
+        if result.error_code == Errors.OFFSET_OUT_OF_RANGE:
+            self._client.forget_routes()
+            self._metadata()
+            raise OutOfRange(self._list([partition], EARLIEST)[partition])
+        check(result.error_code, f"{self.topic}-{partition}")
+        return result
+
+    def _metadata(self) -> Any:
+        metadata = self._client.topic(self.topic)
+        if self._topic_id not in (None, metadata.topic_id):
+            raise ClientError(translatable("The topic {topic} was deleted and created again.").format(topic=self.topic))
+        self._topic_id = metadata.topic_id
+        return metadata
+
+    def _list(self, partitions: Collection[int], timestamp_ms: int) -> dict[int, int]:
+        asked = {TopicPartition(self.topic, partition): timestamp_ms for partition in partitions}
+        found = list_offsets(self._client, asked, partial=True)
+        if missing := asked.keys() - found.keys():
+            raise ConnectionFailed(translatable("The leader of {partition} does not answer.").format(partition=min(missing)))
+        return {one.partition: listed.offset for one, listed in found.items()}
+
+    def _retry(self, attempt: Callable[[], T]) -> T:
+        def watched() -> T:
+            try:
+                return attempt()
+            except (ConnectionFailed, BrokerError) as error:
+                self._on_wait(str(error))
+                raise
+
+        try:
+            # A dead broker is waited for once, not once for each of its partitions.
+            return self._client.retry(watched, timeout_s=0 if self._has_timed_out else None)
+        except TimedOut:
+            self._has_timed_out = True
+            raise
+        except BrokerError as error:
+            if error.error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
+                raise ClientError(translatable("The topic {topic} does not exist, or was deleted.").format(topic=self.topic)) from error
+            raise
+        finally:
+            self._on_wait("")
+
+
+class MetadataLog:
+    """One node's copy of ``__cluster_metadata``, which brokers do not serve to clients."""
+
+    topic = METADATA_TOPIC
+
+    def __init__(self, directory: str) -> None:
+        self._reader = PartitionReader(directory)
+
+    def ranges(self, partition: int | None) -> dict[int, range | None]:
+        with _reading_files():
+            return {0: range(self._reader.start_offset, self._reader.end_offset)}
+
+    def offsets_at(self, partitions: Collection[int], timestamp_ms: int) -> dict[int, int]:
+        with _reading_files():
+            return {0: next((one.header.base_offset for one in self._reader.batches() if one.header.max_timestamp >= timestamp_ms), -1)}
+
+    def fetch(self, partition: int, offset: int, size_bytes: int) -> Fetched:
+        data = bytearray()
+        with _reading_files():
+            if offset < (start_offset := self._reader.start_offset):
+                raise OutOfRange(start_offset)
+            for batch in self._reader.batches(offset):
+                data += batch.data
+                if len(data) >= size_bytes:
+                    break
+        return Fetched(bytes(data))
+
+
+@contextmanager
+def _reading_files() -> Iterator[None]:
+    try:
+        yield
+    except OSError as error:
+        raise ClientError(translatable("The metadata log cannot be read: {reason}").format(reason=error)) from error
+
+
+@contextmanager
+def open_logs(query: Query, cancel: threading.Event, on_wait: Callable[[str], None] = lambda _reason: None) -> Iterator[Logs]:
+    if query.directory:
+        yield MetadataLog(query.directory)
+    else:
+        with KafkaClient(query.bootstrap, CLIENT_ID, timeout_s=TIMEOUT_S, cancel=cancel) as client:
+            yield BrokerLogs(client, query.topic, on_wait)
+
+
+def covered(query: Query, logs: Logs, ranges: Mapping[int, range | None]) -> dict[int, range]:
+    """The part of each readable log that lies at or after the query's start."""
+    known = {partition: offsets for partition, offsets in ranges.items() if offsets is not None}
+    if query.start is Start.TIME:
+        firsts = {one: known[one].stop if first < 0 else first for one, first in logs.offsets_at(known, query.position).items()}
+    elif query.start is Start.OFFSET:
+        firsts = {one: query.position + (offsets.stop if query.position < 0 else 0) for one, offsets in known.items()}
+    else:
+        return known
+    return {one: range(max(offsets.start, firsts[one]), offsets.stop) for one, offsets in known.items()}

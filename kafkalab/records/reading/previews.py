@@ -1,0 +1,147 @@
+"""Records cut down to what a table's row and the detail pane show, so that the window's work does not grow with a record."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import islice
+from typing import Any, Final, NamedTuple
+
+from kafkalab.records.decoding import Decoder, Side
+from kafkalab.records.formats import guess
+from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.search.filters import unescaped
+
+CELL_CHARACTERS: Final = 240
+MARKED_CHARACTERS: Final = 1_000_000
+LEAD_CHARACTERS: Final = 12
+TEXT_CHARACTERS: Final = 20_000
+TREE_NODES: Final = 1_000
+TREE_CHILDREN: Final = 200
+TREE_DEPTH: Final = 32
+HEADERS_MAX: Final = 200
+
+Marks = Sequence[tuple[str, Any]]
+_BREAKS: Final = re.compile(r"[\x00-\x1f\x85\u2028\u2029]\s*")
+
+
+class Cell(NamedTuple):
+    """One line of text, in which ``match`` is what the filter found."""
+
+    before: str
+    match: str = ""
+    after: str = ""
+
+
+class Row(NamedTuple):
+    partition: int
+    offset: int
+    timestamp_ms: int
+    key: Cell | None
+    value: Cell | None
+    headers: Cell
+    size_bytes: int
+    standing: Standing
+    problem: str
+
+
+class Node(NamedTuple):
+    """A JSON value. An object or array has a ``size``, which may exceed the children that are listed."""
+
+    name: str | int
+    text: str
+    size: int | None = None
+    children: tuple[Node, ...] = ()
+    is_cut: bool = False
+
+
+class Content(NamedTuple):
+    """A key or value. A text longer than TEXT_CHARACTERS was cut."""
+
+    label: str
+    problem: str
+    text: str
+    pretty: str = ""
+    tree: Node | None = None
+
+
+class Detail(NamedTuple):
+    record: TopicRecord
+    key: Content | None
+    value: Content | None
+    headers: tuple[tuple[str, str | None], ...]
+
+
+def row_of(record: TopicRecord, decoder: Decoder, marks: Marks) -> Row:
+    key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
+    headers = ", ".join(name if text is None else f"{name}={text}" for name, text in _header_texts(record))
+    return Row(
+        record.partition,
+        record.offset,
+        record.timestamp_ms,
+        key and _cell(key.text, "key", marks),
+        value and _cell(value.text, "value", marks),
+        _cell(headers, "headers", marks),
+        record.size_bytes,
+        record.standing,
+        " ".join(one.problem for one in (key, value) if one and one.problem)[:TEXT_CHARACTERS],
+    )
+
+
+def detail_of(record: TopicRecord, decoder: Decoder) -> Detail:
+    return Detail(record, _content(record, decoder, "key"), _content(record, decoder, "value"), _header_texts(record))
+
+
+def _header_texts(record: TopicRecord) -> tuple[tuple[str, str | None], ...]:
+    return tuple(
+        (name[:CELL_CHARACTERS], None if content is None else guess(content).text[: CELL_CHARACTERS + 1])
+        for name, content in record.headers[:HEADERS_MAX]
+    )
+
+
+def _cell(text: str, field: str, marks: Marks) -> Cell:
+    patterns = [pattern for root, pattern in marks if root in ("", field)]
+    data = text[: MARKED_CHARACTERS if patterns else 6 * CELL_CHARACTERS].encode(errors="replace")
+    if data.startswith((b"{", b"[")) and b"\\\\u" not in data:
+        data = unescaped(data)
+    start, end = next((match.span() for pattern in patterns if (match := pattern.search(data))), (0, 0))
+    if start == end:
+        return Cell(_line(data))
+    before = _BREAKS.sub(" ", data[:start].decode(errors="replace"))
+    return Cell(before if len(before) <= CELL_CHARACTERS else "…" + before[-LEAD_CHARACTERS:], _line(data[start:end]), _line(data[end:]))
+
+
+def _line(data: bytes) -> str:
+    head = data[: 4 * CELL_CHARACTERS]
+    line = _BREAKS.sub(" ", head.decode(errors="ignore"))
+    return line if len(line) <= CELL_CHARACTERS and len(head) == len(data) else line[:CELL_CHARACTERS] + "…"
+
+
+def _content(record: TopicRecord, decoder: Decoder, side: Side) -> Content | None:
+    decoded = decoder.decode(record, side)
+    if decoded is None:
+        return None
+    content = Content(decoded.label, decoded.problem[:TEXT_CHARACTERS], decoded.text[: TEXT_CHARACTERS + 1])
+    if not isinstance(decoded.data, dict | list):
+        return content
+    pretty = ""
+    with suppress(RecursionError):
+        for piece in json.JSONEncoder(indent=2, ensure_ascii=False).iterencode(decoded.data):
+            pretty += piece
+            if len(pretty) > TEXT_CHARACTERS:
+                break
+    return content._replace(pretty=pretty[: TEXT_CHARACTERS + 1], tree=_node(side, decoded.data, iter(range(TREE_NODES)), 0))
+
+
+def _node(name: str | int, data: Any, allowance: Iterator[int], depth: int) -> Node:
+    name = name[:CELL_CHARACTERS] if isinstance(name, str) else name
+    if not isinstance(data, dict | list):
+        is_cut = isinstance(data, str) and len(data) > CELL_CHARACTERS
+        return Node(name, json.dumps(data[:CELL_CHARACTERS] + "…" if is_cut else data, ensure_ascii=False), is_cut=is_cut)
+    members = islice(data.items() if isinstance(data, dict) else enumerate(data), TREE_CHILDREN if depth < TREE_DEPTH else 0)
+    # Siblings take their share of the allowance before any of their children do.
+    listed = [member for member, _ in zip(members, allowance, strict=False)]
+    children = tuple(_node(key, child, allowance, depth + 1) for key, child in listed)
+    return Node(name, "{}" if isinstance(data, dict) else "[]", len(data), children, len(children) < len(data))

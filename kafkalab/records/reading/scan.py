@@ -1,0 +1,139 @@
+"""Goes through ranges of offsets in either direction, and accounts for every offset in them."""
+
+from __future__ import annotations
+
+import heapq
+from collections import deque
+from collections.abc import Iterator, Mapping
+from operator import itemgetter
+from typing import Final
+
+from kafkalab.records.reading.batches import Chunk
+from kafkalab.records.reading.logs import Logs, OutOfRange, PartitionUnavailable
+from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.search.filters import Filter
+
+HELD_BYTES: Final = 48 << 20
+"""Fetched bytes of all partitions together, unless single batches are larger."""
+FETCH_BYTES_MIN: Final = 16 << 10
+FETCH_BYTES_MAX: Final = 4 << 20
+GROWTH: Final = 8
+"""Fetches start small for a quick first page, and grow by this factor for a quick search."""
+MISSES_PER_STEP: Final = 500
+
+Step = tuple[int, "PartitionScan", int, TopicRecord | None]
+"""The timestamp and the position that a scan has reached, and the match there, if any."""
+
+
+class PartitionScan:
+    """The offsets from ``start`` up to ``end`` of one partition."""
+
+    def __init__(self, logs: Logs, partition: int, offsets: range, wanted: Filter | None, *, backwards: bool, fetch_bytes: int) -> None:
+        self._logs, self._wanted, self._backwards, self._fetch_bytes = logs, wanted, backwards, fetch_bytes
+        self.partition = partition
+        self.offsets = offsets
+        self.passed = 0
+        self.size_bytes = 0
+        self.compacted = 0
+        """Offsets without a record, in what was fetched."""
+        self.deleted = 0
+        """Offsets that left the log after the scan had begun."""
+        self.problem = ""
+
+    def steps(self) -> Iterator[Step]:
+        """Steps without a match let the caller stop, and let other partitions' matches out of the merge."""
+        test, backwards = self._wanted and self._wanted.test, self._backwards
+        start, stop = self.offsets.start, self.offsets.stop
+        timestamp_ms = 0
+        try:
+            for chunk, low, high in self._chunks_backwards() if backwards else self._chunks(start, stop, FETCH_BYTES_MIN):
+                if chunk is None:
+                    self.deleted += high - low
+                    continue
+                self.size_bytes += chunk.size_bytes
+                holes = [(low, chunk.first_offset), *chunk.holes] if chunk.size_bytes else [(low, high)]
+                self.compacted += sum(max(0, min(last, high) - max(first, low)) for first, last in holes)
+                for count, record in enumerate(chunk.records(backwards=backwards), 1):
+                    is_damaged = record.standing is Standing.UNREADABLE
+                    if low <= record.offset < high or is_damaged:
+                        is_match = test is None or is_damaged or test(record)
+                        if is_match or count % MISSES_PER_STEP == 0:
+                            passed = stop - record.offset if backwards else record.offset + 1 - start
+                            yield record.timestamp_ms, self, passed, record if is_match else None
+                if chunk.size_bytes:
+                    timestamp_ms = chunk.first_timestamp_ms if backwards else chunk.last_timestamp_ms
+                    yield timestamp_ms, self, stop - low if backwards else high - start, None
+        except PartitionUnavailable as error:
+            self.problem = str(error)
+        else:
+            yield timestamp_ms, self, len(self.offsets), None
+
+    def _chunks(self, low: int, high: int, size_bytes: int) -> Iterator[tuple[Chunk | None, int, int]]:
+        """Chunks with the offsets that each accounts for; None for offsets that are no longer in the log."""
+        while low < high:
+            try:
+                fetched = self._logs.fetch(self.partition, low, min(size_bytes, self._fetch_bytes))
+            except OutOfRange as error:
+                chunk, reached = None, error.start_offset
+            else:
+                chunk = Chunk(self._logs.topic, self.partition, fetched, high, self._wanted.sieve if self._wanted else None)
+                reached = chunk.next_offset
+                if fetched.data and reached <= low:
+                    raise PartitionUnavailable.damaged(low)
+            reached = min(reached, high) if reached > low else high
+            yield chunk, low, reached
+            low, size_bytes = reached, min(size_bytes * 2, FETCH_BYTES_MAX)
+
+    def _chunks_backwards(self) -> Iterator[tuple[Chunk | None, int, int]]:
+        """Kafka reads only forwards, so this reads window after window, each sized by the records of the one before."""
+        start, high = self.offsets.start, self.offsets.stop
+        span, size_bytes = 1, FETCH_BYTES_MIN
+        while high > start:
+            window: deque[tuple[Chunk | None, int, int]] = deque()
+            held_bytes = 0
+            for part in self._chunks(max(start, high - span), high, size_bytes):
+                # Records are larger here than expected: the older ones are fetched again with the next window.
+                while held_bytes > 2 * self._fetch_bytes:
+                    dropped = window.popleft()[0]
+                    held_bytes -= dropped.size_bytes if dropped else 0
+                window.append(part)
+                held_bytes += part[0].size_bytes if part[0] else 0
+            oldest, low, reached = window[0]
+            if oldest is not None and oldest.size_bytes:
+                low = max(start, min(low, oldest.first_offset))
+                window[0] = oldest, low, reached
+            while window:
+                yield window.pop()
+            size_bytes = min(size_bytes * GROWTH, self._fetch_bytes)
+            span = max(1, int((high - low) * 0.8 * size_bytes / held_bytes)) if held_bytes else span * GROWTH
+            high = low
+
+
+class Scan:
+    """Several partitions, merged by timestamp. Within a partition the order is always that of the offsets."""
+
+    def __init__(self, logs: Logs, ranges: Mapping[int, range], wanted: Filter | None = None, *, backwards: bool = False) -> None:
+        filled = {partition: offsets for partition, offsets in ranges.items() if offsets}
+        fetch_bytes = max(FETCH_BYTES_MIN, min(FETCH_BYTES_MAX, HELD_BYTES // max(1, len(filled))))
+        self.partitions = [
+            PartitionScan(logs, partition, offsets, wanted, backwards=backwards, fetch_bytes=fetch_bytes)
+            for partition, offsets in filled.items()
+        ]
+        self.total = sum(map(len, filled.values()))
+        self._steps = iter(heapq.merge(*(scan.steps() for scan in self.partitions), key=itemgetter(0), reverse=backwards))
+
+    @property
+    def passed(self) -> int:
+        """Offsets that lie behind the scan."""
+        return sum(scan.passed for scan in self.partitions)
+
+    @property
+    def problems(self) -> dict[int, str]:
+        """Why partitions were not read to the end."""
+        return {scan.partition: scan.problem for scan in self.partitions if scan.problem}
+
+    def __iter__(self) -> Iterator[TopicRecord | None]:
+        """The matches, with None now and then. A new iteration goes on where the last one stopped."""
+        for _, scan, passed, record in self._steps:
+            scan.passed = passed
+            yield record

@@ -1,0 +1,46 @@
+"""Keeps listed records in a temporary file, so that a row costs eight bytes of memory and outlives its broker."""
+
+from __future__ import annotations
+
+import marshal
+import tempfile
+import threading
+from array import array
+
+from kafkalab.engine.record.batch import BatchHeader
+from kafkalab.records.record import Standing, TopicRecord
+
+
+class Spool:
+    """A list of records that only grows. One thread may append while others read."""
+
+    def __init__(self) -> None:
+        self._file = tempfile.TemporaryFile(prefix="kafkalab-records-")  # noqa: SIM115 - open until close()
+        self._ends = array("q", [0])
+        self._lock = threading.Lock()
+
+    def __len__(self) -> int:
+        return len(self._ends) - 1
+
+    @property
+    def size_bytes(self) -> int:
+        return self._ends[-1]
+
+    def append(self, record: TopicRecord) -> None:
+        data = marshal.dumps((record[:-2], record.batch and tuple(record.batch), int(record.standing)))
+        with self._lock:
+            self._file.write(data)
+            self._ends.append(self._ends[-1] + len(data))
+
+    def __getitem__(self, index: int) -> TopicRecord:
+        with self._lock:
+            start, end = self._ends[index], self._ends[index + 1]
+            self._file.seek(start)
+            data = self._file.read(end - start)
+            self._file.seek(self._ends[-1])
+        fields, batch, standing = marshal.loads(data)
+        return TopicRecord._make((*fields, batch and BatchHeader(*batch), Standing(standing)))
+
+    def close(self) -> None:
+        with self._lock:
+            self._file.close()

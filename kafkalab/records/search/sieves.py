@@ -1,0 +1,126 @@
+"""Sieves find the places in a batch's bytes where a record may match, so that the other records are never built.
+
+A sieve may point at records that do not match, but must point into each record that does.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import sys
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any, Final
+
+NOWHERE: Final = sys.maxsize
+
+Finder = Callable[[int], int]
+"""The next promising position at or after the given one, or NOWHERE. The given positions must not decrease."""
+Sieve = Callable[[bytes], Finder]
+
+
+def spellings(text: str) -> set[bytes]:
+    """A text in UTF-8, and as the common JSON writers escape it."""
+    found = {text}
+    for escaped in (json.dumps(text)[1:-1], json.dumps(text, ensure_ascii=False)[1:-1]):
+        # PHP escapes slashes; Go and Gson escape characters that have a meaning in HTML.
+        found |= {escaped, escaped.replace("/", "\\/")}
+        found |= {re.sub(signs, lambda sign: f"\\u{ord(sign[0]):04x}", escaped) for signs in ("[<>&]", "[<>&=']")}
+    return {one.encode(errors="replace") for one in found}
+
+
+def any_text(needles: Iterable[bytes]) -> Sieve:
+    """Finds any of the needles, whatever the case of their ASCII letters."""
+    lowered = {needle.lower() for needle in needles}
+    sieve = either([exactly(needle) for needle in lowered])
+    if all(needle == needle.upper() for needle in lowered):
+        return sieve
+    return lambda data: sieve(data.lower())
+
+
+def exactly(needle: bytes) -> Sieve:
+    def sieve(data: bytes) -> Finder:
+        def find(at: int) -> int:
+            found = data.find(needle, at)
+            return NOWHERE if found < 0 else found
+
+        return find
+
+    return sieve
+
+
+ESCAPES: Final = exactly(b"\\u")
+
+
+def matching(pattern: Any) -> Sieve:
+    """Finds the matches of a compiled RE2 expression that has no anchors."""
+
+    def sieve(data: bytes) -> Finder:
+        start = end = 0
+
+        def find(at: int) -> int:
+            nonlocal start, end
+            # A match may run through several records and hide matches inside them, so all of these are promising.
+            if at >= end:
+                match = pattern.search(data, at)
+                start, end = match.span() if match else (NOWHERE, NOWHERE)
+            return max(at, start)
+
+        return find
+
+    return sieve
+
+
+def json_number(name: str, accepts: Callable[[float], bool]) -> Sieve:
+    """Finds JSON members of this name, but for those whose value is plainly a number that is not accepted."""
+    # A float holds 15 digits exactly; longer numbers are left to the test of the record.
+    pattern = re.compile(b'"' + re.escape(name.encode()) + rb'"(?:: ?(-?\d{1,15}(?:\.\d+)?)[,}\s])?')
+
+    def sieve(data: bytes) -> Finder:
+        def find(at: int) -> int:
+            for match in pattern.finditer(data, at):
+                number = match[1]
+                if number is None or accepts(float(number)):
+                    return match.start()
+            return NOWHERE
+
+        return find
+
+    return sieve
+
+
+def either(sieves: Sequence[Sieve]) -> Sieve:
+    """Finds what any of the sieves finds."""
+    if len(sieves) == 1:
+        return sieves[0]
+
+    def sieve(data: bytes) -> Finder:
+        finders = [one(data) for one in sieves]
+        places = [-1] * len(finders)
+
+        def find(at: int) -> int:
+            for index, place in enumerate(places):
+                if place < at:
+                    places[index] = finders[index](at)
+            return min(places)
+
+        return find
+
+    return sieve
+
+
+def rarest(sieves: Sequence[Sieve]) -> Sieve:
+    """For conditions that must all hold: uses the sieve whose first find comes last, which is likely to find least."""
+    if len(sieves) == 1:
+        return sieves[0]
+
+    def sieve(data: bytes) -> Finder:
+        firsts = []
+        for one in sieves:
+            finder = one(data)
+            firsts.append((finder(0), finder))
+            if firsts[-1][0] == NOWHERE:
+                break
+        first, best = max(firsts, key=lambda pair: pair[0])
+        return lambda at: first if at <= first else best(at)
+
+    return sieve

@@ -1,0 +1,152 @@
+"""Parses a filter: plain text, or conditions such as ``value.amount > 100 and key ~ "^eu-"``.
+
+The left side of a comparison is a JMESPath expression. Neither it nor the grammar around it can name Python's objects.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from dataclasses import dataclass
+from functools import cache
+from typing import TYPE_CHECKING, Any, Final
+
+from kafkalab.engine.common.texts import translatable
+
+if TYPE_CHECKING:
+    from lark import Lark, Token, Tree
+
+FIELDS: Final = ("key", "value", "headers", "partition", "offset", "timestamp", "size", "producer", "transaction")
+LENGTH_MAX: Final = 2000
+DEPTH_MAX: Final = 40
+
+QUOTED: Final = r'"(?:[^"\\]|\\.)*"'
+_PATH: Final = rf"(?:{'|'.join(FIELDS)})\b(?:\.(?:[\w-]+|\*|{QUOTED})|\[(?:[^\[\]]|\[[^\[\]]*\])*\])*"
+_FIELD: Final = rf"{_PATH}|(?!not\b)[a-z_]+\((?:[^()]|\([^()]*\))*\)"
+_OPERATOR: Final = r"==|!=|<=|>=|=~|!~|[=<>~:]|contains\b"
+_GRAMMAR: Final = rf"""
+?any_of: all_of (_OR all_of)*
+?all_of: term (_AND term)*
+?term: _NOT term -> none_of
+     | "(" any_of ")"
+     | FIELD OPERATOR (STRING | REGEX | WORD) -> comparison
+     | (STRING | REGEX) -> anywhere
+_OR: /or\b|\|\|/i
+_AND: /and\b|&&/i
+_NOT.2: /not\b|!/i
+FIELD: /{_FIELD}/
+OPERATOR: /{_OPERATOR}/
+STRING.2: /{QUOTED}|'[^']*'/
+REGEX.2: /\/(?:[^\/\\]|\\.)+\/i?(?![^\s)])/
+WORD: /[^\s()"'=<>~][^\s()]*/
+%ignore /\s+/
+"""
+_COMPARISON: Final = re.compile(rf"(?:^|[\s(!])(?:{_FIELD})\s*(?:{_OPERATOR})")
+
+
+class FilterError(ValueError):
+    """The filter cannot be used; the message says where and why."""
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    field: str
+    """Empty for key, value and headers alike."""
+    operator: str
+    """One of = < <= > >= ~ and : for "contains". Negated operators become a :class:`Junction`."""
+    text: str
+    is_quoted: bool = True
+    """Without quotes the text may be a number, true, false or null."""
+
+
+@dataclass(frozen=True, slots=True)
+class Junction:
+    kind: str
+    """all_of, any_of or none_of."""
+    parts: tuple[Comparison | Junction, ...]
+
+
+def parse(text: str) -> Comparison | Junction:
+    """Anything that does not look like a condition is a text to look for.
+
+    :raises FilterError: for a condition with a mistake.
+    """
+    text = text.strip()
+    if len(text) > LENGTH_MAX:
+        raise FilterError(translatable("The filter is too long: at most {count} characters are allowed.").format(count=LENGTH_MAX))
+    has_comparison = _COMPARISON.search(text) is not None
+    if has_comparison or re.search("[\"'/(]", text):
+        from lark import UnexpectedInput
+
+        try:
+            return _node(_parser().parse(text), 0)
+        except UnexpectedInput as error:
+            if has_comparison:
+                raise FilterError(_mistake(text, error)) from None
+    return Comparison("", ":", text)
+
+
+def quote(text: str) -> str:
+    """A text as it is written in a filter."""
+    return json.dumps(text, ensure_ascii=False)
+
+
+def member_path(path: str, name: str | int) -> str:
+    """The path of an object's member or of an array's element."""
+    if isinstance(name, int):
+        return f"{path}[{name}]"
+    return f"{path}.{name}" if re.fullmatch(r"[\w-]+", name) else f"{path}.{quote(name)}"
+
+
+def narrowed(text: str, condition: str) -> str:
+    """The filter with one more condition."""
+    text = text.strip()
+    try:
+        node = parse(text)
+    except FilterError:
+        return f"{text} and {condition}"
+    if node == Comparison("", ":", text):
+        return f"{quote(text)} and {condition}" if text else condition
+    return f"({text}) and {condition}" if isinstance(node, Junction) and node.kind == "any_of" else f"{text} and {condition}"
+
+
+@cache
+def _parser() -> Lark:
+    from lark import Lark
+
+    return Lark(_GRAMMAR, start="any_of", parser="lalr")
+
+
+def _mistake(text: str, error: Any) -> str:
+    if getattr(getattr(error, "token", None), "type", "") == "$END":
+        return translatable("The filter is not complete: a value, a condition or a closing bracket is missing at its end.")
+    return translatable(
+        'The filter is not understood from “{rest}” on. Write conditions like value.amount > 100 and key = "a b", or put a text in quotes.'
+    ).format(rest=text[error.pos_in_stream :][:24])
+
+
+def _node(tree: Tree[Any], depth: int) -> Comparison | Junction:
+    if depth > DEPTH_MAX:
+        raise FilterError(translatable("The filter is nested too deeply."))
+    children: list[Any] = tree.children
+    if tree.data == "anywhere":
+        return _comparison("", "~" if children[0].type == "REGEX" else ":", children[0])
+    if tree.data == "comparison":
+        field, operator, literal = children
+        positive = {"==": "=", "!=": "=", "=~": "~", "!~": "~", "contains": ":"}.get(operator, str(operator))
+        comparison = _comparison(str(field), positive, literal)
+        return Junction("none_of", (comparison,)) if operator.startswith("!") else comparison
+    return Junction(str(tree.data), tuple(_node(child, depth + 1) for child in children))
+
+
+def _comparison(field: str, operator: str, literal: Token) -> Comparison:
+    if literal.type == "REGEX" and operator == "~":
+        return Comparison(field, operator, "(?i)" + literal[1:-2] if literal.endswith("i") else literal[1:-1])
+    if literal.type != "STRING":
+        return Comparison(field, operator, str(literal), is_quoted=False)
+    if literal.startswith('"') and operator != "~":
+        try:
+            return Comparison(field, operator, json.loads(literal))
+        except ValueError:
+            pass  # A backslash that starts no escape stands for itself, as in a Windows path.
+    return Comparison(field, operator, literal[1:-1])

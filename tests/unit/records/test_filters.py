@@ -1,0 +1,137 @@
+import json
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from kafkalab.engine.record.batch import Record, build_batch
+from kafkalab.engine.record.compression import Codec
+from kafkalab.records.decoding import Decoder
+from kafkalab.records.formats import FormatChoice, Kind
+from kafkalab.records.reading.batches import Chunk, Fetched
+from kafkalab.records.search.filters import compile_filter
+from kafkalab.records.search.syntax import FilterError, narrowed, quote
+
+NOW_MS = 1_800_000_000_000
+RECORDS = [
+    Record(0, NOW_MS - 9_000_000, b"eu-1", b'{"amount":248.5,"paid":true,"items":[{"sku":"LAMP","qty":2},{"sku":"DESK","qty":1}]}'),
+    Record(1, NOW_MS, b"eu-12", json.dumps({"amount": 7, "city": "서울", "이름": "Müller", "a b": 1}).encode(), (("trace-id", b"a1"),)),
+    Record(2, NOW_MS, b"us-eu-1", '{ "amount" : "1000", "city": "서울", "url": "\\/api\\/v1"}'.encode(), (("try", b"1"), ("try", b"3"))),
+    Record(3, NOW_MS, (4711).to_bytes(8), b"\xff\xfe rock and roll", (("a.b", b"c"),)),
+    Record(4, NOW_MS, None, None),
+]
+
+
+def found(text, records=RECORDS, decoder=None):
+    """The matches, which must be the same with and without the sieve, compressed or not."""
+    wanted = compile_filter(text, decoder or Decoder("t"), NOW_MS)
+    layouts = [build_batch(records), build_batch(records, codec=Codec.LZ4)]
+    layouts.append(b"".join(build_batch([record], base_offset=offset) for offset, record in enumerate(records)))
+    results = {
+        tuple(record.offset for record in Chunk("t", 0, Fetched(data), 99, sieve).records(backwards=False) if wanted.test(record))
+        for data in layouts
+        for sieve in (None, wanted.sieve)
+    }
+    assert len(results) == 1
+    return list(results.pop())
+
+
+@pytest.mark.parametrize(
+    ("text", "offsets"),
+    {
+        "EU-1": [0, 1, 2],
+        "key = eu-1": [0],
+        "key != eu-1": [1, 2, 3, 4],
+        "key:-12": [1],
+        'key ~ "^eu-\\d$"': [0],
+        "/lamp|ROLL$/i": [0, 3],
+        "/eu.*1/": [0, 1, 2],
+        "rock and roll": [3],
+        '"rock" or "lamp"': [0, 3],
+        '"amount":248': [0],
+        "/api/v1": [2],
+        "value.url = /api/v1": [2],
+        "서울": [1, 2],
+        "/서.*/": [1, 2],
+        "MÜLLER": [1],
+        "value.city = 서울": [1, 2],
+        "value.이름 contains ller": [1],
+        'value."a b" == 1': [1],
+        "4711": [3],
+        "key = 4711": [3],
+        "key > 4000": [3],
+        "value.amount > 100": [0, 2],
+        'value.amount > 100 and key ~ "^eu-"': [0],
+        "value.amount=7 || value.paid=true && offset>0": [1],
+        "not (value.amount <= 7 OR value = null)": [0, 2, 3],
+        "value.items[*].sku = DESK": [0],
+        "value.items[0].qty = 1": [],
+        "value.items[?qty > `1`].sku = LAMP": [0],
+        "length(value.items) >= 2": [0],
+        "headers.trace-id = a1": [1],
+        "headers.try > 2": [2],
+        "headers.a.b = c": [3],
+        "headers:trace": [1],
+        "timestamp < -2h": [0],
+        "size = 0 and partition:0 and transaction = null": [4],
+        "value.__class__ != null": [],
+    }.items(),
+)
+def test_what_a_filter_finds(text, offsets):
+    assert found(text) == offsets
+
+
+def test_the_search_sees_what_the_chosen_format_shows():
+    assert found("fe 20 7", decoder=Decoder("t", value_format=FormatChoice(Kind.HEX))) == [3]
+
+
+def test_a_sieve_spares_the_building_of_other_records():
+    sieve = compile_filter("value.amount < 100 and key:eu", Decoder("t"), NOW_MS).sieve
+    assert [record.offset for record in Chunk("t", 0, Fetched(build_batch(RECORDS[:2])), 99, sieve).records(backwards=True)] == [1]
+
+
+TEXTS = st.text('aA1 "\\/<é서\n.', max_size=4)
+
+
+@settings(max_examples=150, deadline=None, derandomize=True)
+@given(st.lists(st.tuples(TEXTS, TEXTS | st.integers(0, 12), st.booleans()), min_size=1, max_size=5), st.data())
+def test_a_sieve_loses_no_match(contents, data):
+    records = [Record(0, 0, key.encode(), json.dumps({"x": x}, ensure_ascii=escapes).encode()) for key, x, escapes in contents]
+    texts = st.sampled_from([quote(str(part)) for content in contents for part in content[:2]] + ["1"])
+    fields = st.sampled_from(["key", "value", "value.x"])
+    conditions = st.tuples(fields, st.sampled_from(["=", ":", ">", "!="]), texts) | st.tuples(
+        fields, st.just("~"), st.sampled_from(["/^a/", "/a.*1/", "/^$/", "/a*/", "/1$|^A/", "/\\ba/", "/[^a]서/"])
+    )
+    found(data.draw(st.sampled_from([" and ", " or "])).join(" ".join(data.draw(conditions)) for _ in range(2)), records)
+
+
+def test_an_expression_that_would_backtrack_for_ever_ends():
+    assert found("/(a+)+$/", [Record(0, 0, None, b"a" * 100_000 + b"!")]) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "told"),
+    [
+        ("value.amount >", "not complete"),
+        ("key = a b", "from “b” on"),
+        ("key ~ '(?<=a)b'", "look-around"),
+        ("/" + "[a-z가-힣]{900}-" * 8 + "/", "would take too long"),
+        ("value.[a] = 1 and key = 1", "not understood"),
+        ("to_array(value|[@,@]|[@,@]) = 1", "could take too long"),
+        ("open(value) = 1", "Unknown function"),
+        ("offset > many", "with a number"),
+        ("timestamp > soon", "not a time"),
+        ("transaction = gone", "committed, aborted"),
+        ("not " * 100 + "key = 1", "nested too deeply"),
+        ("x" * 3000, "too long"),
+    ],
+    ids=lambda text: text[:20],
+)
+def test_a_mistake_is_explained(text, told):
+    with pytest.raises(FilterError, match=told):
+        compile_filter(text, Decoder("t"), NOW_MS)
+
+
+@pytest.mark.parametrize(("text", "offsets"), [("", [1, 2, 3, 4]), ("rock and roll", [3]), ("key = eu-1 or key = eu-12", [1])])
+def test_a_condition_is_added_to_any_filter(text, offsets):
+    assert found(narrowed(text, "offset > 0")) == offsets
