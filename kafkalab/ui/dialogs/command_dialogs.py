@@ -26,6 +26,7 @@ from PySide6.QtWidgets import (
 )
 
 from kafkalab.ui.bridge.calls import Call, call, party
+from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.faults import CLIENTS
 from kafkalab.ui.widgets.basic import Chooser
 
@@ -39,26 +40,36 @@ JUMP_S_MAX: Final = 10 * 365 * 86_400
 DIRECTORIES_MAX: Final = 8
 FULL: Final = "full"
 DISK_KINDS: Final = (
-    ("full: writes fail", FULL),
-    ("broken: reads and writes fail", "broken"),
-    ("read-only", "read_only"),
-    ("missing", "vanished"),
+    (translatable("full: writes fail"), FULL),
+    (translatable("broken: reads and writes fail"), "broken"),
+    (translatable("read-only"), "read_only"),
+    (translatable("missing"), "vanished"),
 )
 ISOLATE, CUT, DELAY, LOSE, SLOW = "isolate", "cut", "delay", "lose", "slow"
 TITLES: Final[Mapping[str, str]] = {
-    ISOLATE: "Isolate",
-    CUT: "Cut one direction",
-    DELAY: "Delay a link",
-    LOSE: "Lose packets on a link",
-    SLOW: "Slow down a link",
+    ISOLATE: translatable("Isolate"),
+    CUT: translatable("Cut one direction"),
+    DELAY: translatable("Delay a link"),
+    LOSE: translatable("Lose packets on a link"),
+    SLOW: translatable("Slow down a link"),
 }
-_BUTTONS: Final[Mapping[str, str]] = {ISOLATE: "Isolate", CUT: "Cut", DELAY: "Delay", LOSE: "Lose packets", SLOW: "Slow down"}
+_BUTTONS: Final[Mapping[str, str]] = {
+    ISOLATE: translatable("Isolate", "a fault of a link"),
+    CUT: translatable("Cut", "a fault of a link"),
+    DELAY: translatable("Delay", "a fault of a link"),
+    LOSE: translatable("Lose packets", "a fault of a link"),
+    SLOW: translatable("Slow down", "a fault of a link"),
+}
 _NOTES: Final[Mapping[str, str]] = {
-    ISOLATE: "Connections stay open, but nothing arrives, not even the closing of a connection. Both ends notice only by timeouts.",
-    CUT: "Nothing arrives in this direction; the other still works. No request is answered, so both ends notice by timeouts.",
-    DELAY: "All data arrives later by the delay ± jitter, in the order in which it was sent.",
-    LOSE: "As in TCP, a lost packet is sent again after 200 ms, then after 400 ms more, and so on. Later data on its connection waits.",
-    SLOW: "Limits the bytes per second of each connection.",
+    ISOLATE: translatable(
+        "Connections stay open, but nothing arrives, not even the closing of a connection. Both ends notice only by timeouts."
+    ),
+    CUT: translatable("Nothing arrives in this direction; the other still works. No request is answered, so both ends notice by timeouts."),
+    DELAY: translatable("All data arrives later by the delay ± jitter, in the order in which it was sent."),
+    LOSE: translatable(
+        "As in TCP, a lost packet is sent again after 200 ms, then after 400 ms more, and so on. Later data on its connection waits."
+    ),
+    SLOW: translatable("Limits the bytes per second of each connection."),
 }
 
 
@@ -81,7 +92,7 @@ class CommandDialog(QDialog):
         self._fault = _words("error")
         self._fault.hide()
         self._python = _words("mono-muted")
-        self._python.setAccessibleName("The same in Python")
+        self._python.setAccessibleName(tr("The same in Python"))
         self._buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
         cancel = self._buttons.button(QDialogButtonBox.StandardButton.Cancel)
         cancel.setIcon(QIcon())
@@ -152,24 +163,24 @@ class LinkFaultDialog(CommandDialog):
     """
 
     def __init__(self, parent: QWidget | None, kind: str, parties: Sequence[tuple[int, str]], a: int, b: int = ALL_OTHERS) -> None:
-        super().__init__(parent, TITLES[kind], _BUTTONS[kind], _NOTES[kind])
+        super().__init__(parent, tr(TITLES[kind]), tr(_BUTTONS[kind], "a fault of a link"), tr(_NOTES[kind]))
         self._kind = kind
-        self._parties = [*parties, (CLIENTS, "clients")]
-        self._from = chooser("From" if kind == CUT else "Between")
-        self._to = chooser("To" if kind == CUT else "And")
+        self._parties = [*parties, (CLIENTS, tr("clients"))]
+        self._from = chooser(tr("From", "sender") if kind == CUT else tr("Between"))
+        self._to = chooser(tr("To", "receiver") if kind == CUT else tr("And"))
         for node_id, name in self._parties:
             self._from.addItem(name, node_id)
-        self.form.addRow("&From" if kind == CUT else "&Isolate" if kind == ISOLATE else "&Between", self._from)
-        self.form.addRow("&To" if kind == CUT else "&from" if kind == ISOLATE else "&and", self._to)
+        self.form.addRow(tr("&From", "sender") if kind == CUT else tr("&Isolate") if kind == ISOLATE else tr("&Between"), self._from)
+        self.form.addRow(tr("&To", "receiver") if kind == CUT else tr("&from") if kind == ISOLATE else tr("&and"), self._to)
         self._figures: dict[str, QDoubleSpinBox] = {}
         if kind == DELAY:
-            self._figure("ms", "&Delay", 100, 1, DELAY_MS_MAX, " ms")
-            self._figure("jitter", "&Jitter", 0, 0, DELAY_MS_MAX, " ms")
+            self._figure("ms", tr("&Delay"), 100, 1, DELAY_MS_MAX, " ms")
+            self._figure("jitter", tr("&Jitter"), 0, 0, DELAY_MS_MAX, " ms")
         elif kind == LOSE:
-            self._figure("percent", "&Probability", 10, 0.1, 100, " %", decimals=1)
+            self._figure("percent", tr("&Probability"), 10, 0.1, 100, " %", decimals=1)
         elif kind == SLOW:
-            self._figure("rate", "&Limit", 10_000, 1, RATE_MAX, " bytes/s")
-        self._one_way = QCheckBox("Only data from the first to the second")
+            self._figure("rate", tr("&Limit"), 10_000, 1, RATE_MAX, tr(" bytes/s"))
+        self._one_way = QCheckBox(tr("Only data from the first to the second"))
         self._one_way.setVisible(kind in (DELAY, LOSE, SLOW))
         self._one_way.toggled.connect(self.check)
         if kind in (DELAY, LOSE, SLOW):
@@ -204,7 +215,7 @@ class LinkFaultDialog(CommandDialog):
 
     def fault(self) -> str:
         """The fields limit the figures, so only the second end can be missing."""
-        return "" if self._to.count() else "There is no other node."
+        return "" if self._to.count() else tr("There is no other node.")
 
     def asked(self) -> Call:
         """The command with the arguments from the fields."""
@@ -233,7 +244,7 @@ class LinkFaultDialog(CommandDialog):
         with QSignalBlocker(self._to):
             self._to.clear()
             if self._kind == ISOLATE and first != CLIENTS:
-                self._to.addItem("all other nodes", ALL_OTHERS)
+                self._to.addItem(tr("all other nodes"), ALL_OTHERS)
             for node_id, name in self._parties:
                 if node_id != first:
                     self._to.addItem(name, node_id)
@@ -245,12 +256,14 @@ class JumpClockDialog(CommandDialog):
     """Asks by how much to set a node's wall clock."""
 
     def __init__(self, parent: QWidget | None, node_id: int, name: str, offset_s: float) -> None:
-        note = "Only the wall clock jumps. Timers, sessions and timeouts are not affected."
-        super().__init__(parent, f"Set the clock of {name}", "Set the clock", note)
+        note = tr("Only the wall clock jumps. Timers, sessions and timeouts are not affected.")
+        super().__init__(parent, tr("Set the clock of {name}").format(name=name), tr("Set the clock"), note)
         self._node_id = node_id
-        self._seconds = _number("Seconds forward; negative sets the clock back", -offset_s or 3_600, -JUMP_S_MAX, JUMP_S_MAX, " s", 1)
+        self._seconds = _number(
+            tr("Seconds forward; negative sets the clock back"), -offset_s or 3_600, -JUMP_S_MAX, JUMP_S_MAX, tr(" s"), 1
+        )
         self._seconds.valueChanged.connect(self.check)
-        self.form.addRow("&Forward by", self._seconds)
+        self.form.addRow(tr("&Forward by"), self._seconds)
         self.check()
 
     def set_seconds(self, seconds: float) -> None:
@@ -259,7 +272,7 @@ class JumpClockDialog(CommandDialog):
 
     def fault(self) -> str:
         """0 would change nothing."""
-        return "" if self._seconds.value() else "Enter a number other than 0."
+        return "" if self._seconds.value() else tr("Enter a number other than 0.")
 
     def asked(self) -> Call:
         """The command."""
@@ -270,21 +283,21 @@ class DiskDialog(CommandDialog):
     """Asks what fails on a node's disk, and in which log directory."""
 
     def __init__(self, parent: QWidget | None, node_id: int, name: str) -> None:
-        note = (
-            "A log directory goes offline when a write to it fails. The node stops when none is left. "
-            "After healing the disk, restart the node to use the directory again."
+        note = tr(
+            "A log directory goes offline when a write to it fails. The node stops when none is left. After healing the "
+            "disk, restart the node to use the directory again."
         )
-        super().__init__(parent, f"Break the disk of {name}", "Break", note)
+        super().__init__(parent, tr("Break the disk of {name}").format(name=name), tr("Break"), note)
         self._node_id = node_id
-        self._kind = chooser("Fault")
+        self._kind = chooser(tr("Fault"))
         for words, kind in DISK_KINDS:
-            self._kind.addItem(words, kind)
-        self._directory = chooser("Log directory")
-        self._directory.addItem("all", 0)
+            self._kind.addItem(tr(words), kind)
+        self._directory = chooser(tr("Log directory"))
+        self._directory.addItem(tr("all"), 0)
         for number in range(1, DIRECTORIES_MAX + 1):
             self._directory.addItem(str(number), number)
-        self.form.addRow("&Fault", self._kind)
-        self.form.addRow("Log &directory", self._directory)
+        self.form.addRow(tr("&Fault"), self._kind)
+        self.form.addRow(tr("Log &directory"), self._directory)
         self._kind.currentIndexChanged.connect(self.check)
         self._directory.currentIndexChanged.connect(self.check)
         self.check()
@@ -311,18 +324,17 @@ class ReassignDialog(CommandDialog):
     """Asks for the brokers of a partition's replicas."""
 
     def __init__(self, parent: QWidget | None, topic: str, partition: int, replicas: Sequence[int], brokers: Collection[int]) -> None:
-        note = (
-            f"Brokers: {', '.join(map(str, sorted(brokers)))}. The first replica is the preferred leader. "
-            "Old replicas are removed once the new ones are in sync."
-        )
-        super().__init__(parent, f"Move replicas of {topic}-{partition}", "Move", note)
+        note = tr(
+            "Brokers: {brokers}. The first replica is the preferred leader. Old replicas are removed once the new ones are in sync."
+        ).format(brokers=", ".join(map(str, sorted(brokers))))
+        super().__init__(parent, tr("Move replicas of {topic}-{partition}").format(topic=topic, partition=partition), tr("Move"), note)
         self._topic, self._partition = topic, partition
         self._before = tuple(replicas)
         self._brokers = frozenset(brokers)
         self._field = QLineEdit(", ".join(map(str, replicas)))
-        self._field.setAccessibleName("Replicas, the preferred leader first")
+        self._field.setAccessibleName(tr("Replicas, the preferred leader first"))
         self._field.textChanged.connect(self.check)
-        self.form.addRow("&Replicas", self._field)
+        self.form.addRow(tr("&Replicas"), self._field)
         self._field.setMinimumWidth(FIELD_WIDTH)
         self._field.setFocus()
         self._field.selectAll()
@@ -336,17 +348,17 @@ class ReassignDialog(CommandDialog):
         """What the controller would refuse."""
         parts = [part for part in self._field.text().replace(",", " ").split() if part]
         if not parts:
-            return "Enter at least one broker id."
+            return tr("Enter at least one broker id.")
         wrong = next((part for part in parts if not part.isascii() or not part.isdigit()), None)
         if wrong is not None:
-            return f"{wrong} is not a broker id."
+            return tr("{wrong} is not a broker id.").format(wrong=wrong)
         ids = [int(part) for part in parts]
         unknown = next((one for one in ids if one not in self._brokers), None)
         if unknown is not None:
-            return f"There is no broker {unknown}."
+            return tr("There is no broker {id}.").format(id=unknown)
         if len(set(ids)) < len(ids):
-            return "A broker can hold only one replica."
-        return "The replicas are already there." if tuple(ids) == self._before else ""
+            return tr("A broker can hold only one replica.")
+        return tr("The replicas are already there.") if tuple(ids) == self._before else ""
 
     def is_untouched(self) -> bool:
         """Whether the field still has the present replicas."""

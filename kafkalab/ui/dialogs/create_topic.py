@@ -21,7 +21,7 @@ from PySide6.QtWidgets import (
 )
 
 from kafkalab.engine.common.topic_names import collision_key, invalid_topic_name
-from kafkalab.ui.theme.formats import plural
+from kafkalab.ui.language import tr, trn
 
 PARTITIONS_MAX: Final = 10_000
 NUMBER_WIDTH: Final = 90
@@ -36,11 +36,13 @@ def name_fault(name: str, existing: Collection[str]) -> str:
     if invalid is not None:
         return invalid
     if name in existing:
-        return f"Topic {name} already exists."
+        return tr("Topic {name} already exists.").format(name=name)
     key = collision_key(name)
     collision = next((other for other in existing if key is not None and collision_key(other) == key), None)
     if collision is not None:
-        return f"Collides with {collision}: Kafka’s metrics do not distinguish “.” from “_”, so it refuses the second name."
+        return tr("Collides with {collision}: Kafka’s metrics do not distinguish “.” from “_”, so it refuses the second name.").format(
+            collision=collision
+        )
     return ""
 
 
@@ -53,7 +55,7 @@ def parse_configs(text: str) -> tuple[dict[str, str], str]:
             continue
         key, equals, value = line.partition("=")
         if not equals or not key.strip():
-            return configs, f"Line {number} is not key=value: {line}"
+            return configs, tr("Line {number} is not key=value: {line}").format(number=number, line=line)
         configs[key.strip()] = value.strip()
     return configs, ""
 
@@ -73,7 +75,7 @@ class CreateTopicDialog(QDialog):
         name: str = "",
     ) -> None:
         super().__init__(parent)
-        self.setWindowTitle("Create topic")
+        self.setWindowTitle(tr("Create topic"))
         self.setModal(True)
         self.setMinimumWidth(480)
         self._existing = frozenset(existing)
@@ -83,18 +85,18 @@ class CreateTopicDialog(QDialog):
 
         self._name = QLineEdit(name)
         self._name.setPlaceholderText("orders")
-        self._name.setAccessibleName("Name")
+        self._name.setAccessibleName(tr("Name"))
         self._name_fault = _fault_label()
         self._partitions = QSpinBox()
         self._partitions.setRange(1, PARTITIONS_MAX)
         self._partitions.setValue(3)
-        self._partitions.setAccessibleName("Partitions")
+        self._partitions.setAccessibleName(tr("Partitions"))
         self._partitions.setFixedWidth(NUMBER_WIDTH)
         self._replication = QSpinBox()
         self._replication.setFixedWidth(NUMBER_WIDTH)
         self._replication.setRange(1, max(1, brokers))
         self._replication.setValue(min(3, max(1, brokers)))
-        self._replication.setAccessibleName("Replication factor")
+        self._replication.setAccessibleName(tr("Replication factor"))
         self._replication_note = QLabel()
         self._replication_note.setProperty("role", "muted")
         self._replication_note.setWordWrap(True)
@@ -102,7 +104,7 @@ class CreateTopicDialog(QDialog):
         self._configs.setPlaceholderText("min.insync.replicas=2\nretention.ms=86400000")
         self._configs.setFixedHeight(84)
         self._configs.setTabChangesFocus(True)
-        self._configs.setAccessibleName("Configs, one key=value per line")
+        self._configs.setAccessibleName(tr("Configs, one key=value per line"))
         self._configs_fault = _fault_label()
         self._answer = _fault_label()
 
@@ -114,17 +116,17 @@ class CreateTopicDialog(QDialog):
         # Notes take only the height they need; the configs get the rest.
         for words in (self._name_fault, self._replication_note, self._configs_fault):
             words.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
-        form.addRow("&Name", self._name)
+        form.addRow(tr("&Name"), self._name)
         form.addRow("", self._name_fault)
-        form.addRow("&Partitions", self._partitions)
-        form.addRow("&Replication factor", self._replication)
+        form.addRow(tr("&Partitions"), self._partitions)
+        form.addRow(tr("&Replication factor"), self._replication)
         form.addRow("", self._replication_note)
-        form.addRow("&Configs", self._configs)
+        form.addRow(tr("&Configs"), self._configs)
         form.addRow("", self._configs_fault)
 
         self._buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
         self._buttons.button(QDialogButtonBox.StandardButton.Cancel).setIcon(QIcon())
-        self._create = self._buttons.addButton("Create topic", QDialogButtonBox.ButtonRole.AcceptRole)
+        self._create = self._buttons.addButton(tr("Create topic"), QDialogButtonBox.ButtonRole.AcceptRole)
         self._create.setDefault(True)
         self._buttons.accepted.connect(self.submit)
         self._buttons.rejected.connect(self.reject)
@@ -160,7 +162,7 @@ class CreateTopicDialog(QDialog):
             return
         self._sent = True
         self._answer.hide()
-        self._create.setText("Creating…")
+        self._create.setText(tr("Creating…"))
         self._create.setEnabled(False)
         configs, _ = parse_configs(self._configs.toPlainText())
         self.submitted.emit(self._name.text().strip(), self._partitions.value(), self._replication.value(), configs)
@@ -168,7 +170,7 @@ class CreateTopicDialog(QDialog):
     def refused(self, reason: str) -> None:
         """Show why the cluster refused, and let the user correct the fields."""
         self._sent = False
-        self._create.setText("Create topic")
+        self._create.setText(tr("Create topic"))
         self._answer.setText(reason)
         self._answer.show()
         self._check()
@@ -187,8 +189,13 @@ class CreateTopicDialog(QDialog):
         factor = self._replication.value()
         survives = factor - 1
         self._replication_note.setText(
-            f"{plural(self._brokers, 'broker')} available. "
-            + ("With a single replica, losing its broker loses the data." if factor == 1 else f"Survives the loss of {survives}.")
+            trn("{n} broker available.", "{n} brokers available.", self._brokers)
+            + " "
+            + (
+                tr("With a single replica, losing its broker loses the data.")
+                if factor == 1
+                else tr("Survives the loss of {survives}.").format(survives=survives)
+            )
         )
         self._create.setEnabled(not name_wrong and not configs_wrong and not self._sent)
         layout = self.layout()

@@ -8,6 +8,8 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QLabel, QLineEdit, QVBoxLayout, QWidget
 
+from kafkalab.ui.language import tr
+
 
 class DeleteTopicDialog(QDialog):
     """The button is disabled until the user has typed the topic's name."""
@@ -16,7 +18,7 @@ class DeleteTopicDialog(QDialog):
 
     def __init__(self, parent: QWidget | None, topic: str, consequences: Sequence[str]) -> None:
         super().__init__(parent)
-        self.setWindowTitle(f"Delete topic {topic}")
+        self.setWindowTitle(tr("Delete topic {topic}").format(topic=topic))
         self.setModal(True)
         self.setMinimumWidth(440)
         self._topic = topic
@@ -24,15 +26,15 @@ class DeleteTopicDialog(QDialog):
         column = QVBoxLayout(self)
         column.setContentsMargins(16, 16, 16, 16)
         column.setSpacing(8)
-        heading = _plain(f"Delete {topic}?", "heading")
+        heading = _plain(tr("Delete {topic}?").format(topic=topic), "heading")
         column.addWidget(heading)
-        column.addWidget(_plain("This deletes:"))
+        column.addWidget(_plain(tr("This deletes:")))
         for consequence in consequences:
             column.addWidget(_plain(f"·  {consequence}"))
-        column.addWidget(_plain("This cannot be undone. Type the topic name to confirm.", "muted"))
+        column.addWidget(_plain(tr("This cannot be undone. Type the topic name to confirm."), "muted"))
         self._field = QLineEdit()
         self._field.setPlaceholderText(topic)
-        self._field.setAccessibleName(f"Type {topic} to confirm")
+        self._field.setAccessibleName(tr("Type {topic} to confirm").format(topic=topic))
         self._field.textChanged.connect(self._check)
         column.addWidget(self._field)
         self._answer = _plain("", "error")
@@ -40,7 +42,7 @@ class DeleteTopicDialog(QDialog):
         column.addWidget(self._answer)
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
         buttons.button(QDialogButtonBox.StandardButton.Cancel).setIcon(QIcon())
-        self._delete = buttons.addButton("Delete topic", QDialogButtonBox.ButtonRole.DestructiveRole)
+        self._delete = buttons.addButton(tr("Delete topic"), QDialogButtonBox.ButtonRole.DestructiveRole)
         self._delete.setProperty("role", "danger")
         self._delete.clicked.connect(lambda *_: self.submit())
         buttons.rejected.connect(self.reject)
@@ -58,14 +60,14 @@ class DeleteTopicDialog(QDialog):
         if self._sent or self._field.text() != self._topic:
             return
         self._sent = True
-        self._delete.setText("Deleting…")
+        self._delete.setText(tr("Deleting…"))
         self._delete.setEnabled(False)
         self.submitted.emit(self._topic)
 
     def refused(self, reason: str) -> None:
         """Show why the cluster refused."""
         self._sent = False
-        self._delete.setText("Delete topic")
+        self._delete.setText(tr("Delete topic"))
         self._answer.setText(reason)
         self._answer.show()
         self._check()

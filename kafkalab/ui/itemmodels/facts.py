@@ -9,6 +9,7 @@ from PySide6.QtCore import QObject
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.itemmodels.tables import Column, TableModel
+from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Replica
 from kafkalab.ui.model.failover import Band
@@ -34,40 +35,40 @@ class BandRow(NamedTuple):
 
 
 REPLICAS: Final[tuple[Column[ReplicaRow], ...]] = (
-    Column("Topic", lambda one: one.partition.topic),
-    Column("Partition", lambda one: str(one.partition.partition)),
-    Column("Broker", lambda one: str(one.replica.node_id)),
-    Column("Role", lambda one: REPLICA_SIGNS[one.replica.role].word),
-    Column("Leader", lambda one: str(one.partition.serving_leader)),
-    Column("Leader epoch", lambda one: str(one.partition.leader_epoch)),
+    Column(translatable("Topic"), lambda one: one.partition.topic),
+    Column(translatable("Partition"), lambda one: str(one.partition.partition)),
+    Column(translatable("Broker"), lambda one: str(one.replica.node_id)),
+    Column(translatable("Role"), lambda one: REPLICA_SIGNS[one.replica.role].word),
+    Column(translatable("Leader"), lambda one: str(one.partition.serving_leader)),
+    Column(translatable("Leader epoch"), lambda one: str(one.partition.leader_epoch)),
     Column("ISR", lambda one: " ".join(map(str, one.partition.isr))),
     Column("ELR", lambda one: " ".join(map(str, one.partition.elr))),
-    Column("Elected", lambda one: one.partition.election.method if one.partition.election is not None else ""),
-    Column("Log start offset", lambda one: str(one.replica.log_start_offset)),
-    Column("Log end offset", lambda one: str(one.replica.log_end_offset)),
-    Column("High watermark", lambda one: str(one.partition.high_watermark)),
-    Column("Lag", lambda one: str(one.replica.lag)),
-    Column("Size bytes", lambda one: str(one.replica.size_bytes)),
-    Column("Segments", lambda one: str(one.replica.segments)),
+    Column(translatable("Elected"), lambda one: one.partition.election.method if one.partition.election is not None else ""),
+    Column(translatable("Log start offset"), lambda one: str(one.replica.log_start_offset)),
+    Column(translatable("Log end offset"), lambda one: str(one.replica.log_end_offset)),
+    Column(translatable("High watermark"), lambda one: str(one.partition.high_watermark)),
+    Column(translatable("Lag"), lambda one: str(one.replica.lag)),
+    Column(translatable("Size bytes"), lambda one: str(one.replica.size_bytes)),
+    Column(translatable("Segments"), lambda one: str(one.replica.segments)),
 )
 
 GROUP_PARTITIONS: Final[tuple[Column[GroupPartition], ...]] = (
-    Column("Topic", lambda one: one.topic),
-    Column("Partition", lambda one: str(one.partition)),
-    Column("Member", lambda one: one.member_id),
-    Column("Committed offset", lambda one: str(one.committed)),
-    Column("Committed at", lambda one: format_date(one.commit_ms) if one.commit_ms > 0 else ""),
-    Column("Lag records", lambda one: str(one.lag)),
-    Column("Lag ms", lambda one: f"{one.lag_ms:.0f}"),
+    Column(translatable("Topic"), lambda one: one.topic),
+    Column(translatable("Partition"), lambda one: str(one.partition)),
+    Column(translatable("Member"), lambda one: one.member_id),
+    Column(translatable("Committed offset"), lambda one: str(one.committed)),
+    Column(translatable("Committed at"), lambda one: format_date(one.commit_ms) if one.commit_ms > 0 else ""),
+    Column(translatable("Lag records"), lambda one: str(one.lag)),
+    Column(translatable("Lag ms"), lambda one: f"{one.lag_ms:.0f}"),
 )
 
 BANDS: Final[tuple[Column[BandRow], ...]] = (
-    Column("Row", lambda one: one.row),
-    Column("Leader", lambda one: "none" if one.band.is_gap else str(one.band.leader)),
-    Column("Epoch", lambda one: str(one.band.epoch)),
-    Column("From", lambda one: format_date(one.band.start_ms)),
-    Column("To", lambda one: format_date(one.band.end_ms) if one.band.end_ms >= 0 else ""),
-    Column("Length ms", lambda one: f"{one.band.length_ms(one.now_ms):.1f}"),
+    Column(translatable("Row"), lambda one: one.row),
+    Column(translatable("Leader"), lambda one: tr("none") if one.band.is_gap else str(one.band.leader)),
+    Column(translatable("Epoch"), lambda one: str(one.band.epoch)),
+    Column(translatable("From"), lambda one: format_date(one.band.start_ms)),
+    Column(translatable("To"), lambda one: format_date(one.band.end_ms) if one.band.end_ms >= 0 else ""),
+    Column(translatable("Length ms"), lambda one: f"{one.band.length_ms(one.now_ms):.1f}"),
 )
 
 
@@ -108,7 +109,7 @@ def group_table(group: Group, parent: QObject | None = None) -> TableModel[Group
 
 def band_table(cluster: ClusterModel, parent: QObject | None = None) -> TableModel[BandRow]:
     """Leadership over time, the quorum first."""
-    rows = [BandRow("quorum", None, band, cluster.now_ms) for band in cluster.failover.quorum]
+    rows = [BandRow(tr("quorum"), None, band, cluster.now_ms) for band in cluster.failover.quorum]
     for tp, bands in sorted(cluster.failover.bands.items()):
         rows += [BandRow(str(tp), tp, band, cluster.now_ms) for band in bands]
     model: TableModel[BandRow] = TableModel(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalab.ui.itemmodels.inspected import Fact, Inspection
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.faults import TroubledLink, describe_direction, describe_offset, pair_of, party_name
@@ -15,18 +16,18 @@ def fault_facts(model: ClusterModel, node: Node) -> list[Fact]:
     """A row for each faulty link of a node, and one for a clock that was set."""
     facts = [
         Fact(
-            f"link to {party_name(link.other(node.node_id), model.node_name)}",
+            tr("link to {node}").format(node=party_name(link.other(node.node_id), model.node_name)),
             _marked(link, link.short(node.node_id)),
             Tone.ERROR if link.is_cut else Tone.WARN,
             link.link,
             tip=link.words(model.node_name),
             prose=True,
-            action=NoticeAction("Heal", "heal", link.link),
+            action=NoticeAction(tr("Heal"), "heal", link.link),
         )
         for link in model.faults.of(node.node_id)
     ]
     if node.clock_offset_s:
-        facts.append(Fact("clock", f"▲ {describe_offset(node.clock_offset_s)}", Tone.WARN, prose=True))
+        facts.append(Fact(tr("clock"), f"▲ {describe_offset(node.clock_offset_s)}", Tone.WARN, prose=True))
     return facts
 
 
@@ -39,25 +40,25 @@ def inspect_link(model: ClusterModel, link: Link) -> Inspection | None:
     found = model.faults.between(a, b)
     shown = Inspection(f"{names[0]} – {names[1]}")
     if found is None:
-        shown.badge, shown.badge_tone = "● no fault", Tone.OK
+        shown.badge, shown.badge_tone = tr("● no fault"), Tone.OK
     elif found.is_cut:
-        shown.badge, shown.badge_tone = "✕ cut", Tone.ERROR
+        shown.badge, shown.badge_tone = tr("✕ cut"), Tone.ERROR
     else:
-        shown.badge, shown.badge_tone = "▲ impaired", Tone.WARN
+        shown.badge, shown.badge_tone = tr("▲ impaired"), Tone.WARN
     ways = (None, None) if found is None else (found.forth, found.back)
     for state, source, target in zip(ways, names, reversed(names), strict=True):
-        words = "normal" if state is None else describe_direction(state)
+        words = tr("normal") if state is None else describe_direction(state)
         tone = Tone.TEXT if state is None else Tone.ERROR if state.is_cut else Tone.WARN
         shown.facts.append(Fact(f"{source} → {target}", words, tone, prose=True))
-    shown.facts.append(Fact("ends", names[0], link=Link.node(a)))
+    shown.facts.append(Fact(tr("ends"), names[0], link=Link.node(a)))
     if b >= 0:
         shown.facts.append(Fact("", names[1], link=Link.node(b)))
     shown.actions = [
-        ("link.heal", "Heal"),
-        ("link.cut", "Cut one way…"),
-        ("link.delay", "Delay…"),
-        ("link.slow", "Slow…"),
-        ("link.lose", "Lose…"),
+        ("link.heal", tr("Heal")),
+        ("link.cut", tr("Cut one way…")),
+        ("link.delay", tr("Delay…")),
+        ("link.slow", tr("Slow…")),
+        ("link.lose", tr("Lose…")),
     ]
     return shown
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from kafkalab.ui.itemmodels.inspected import ROWS_LISTED_MAX, Fact, Inspection
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Transaction
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.formats import format_ago, format_clock, format_count, format_offset, format_span, plural
+from kafkalab.ui.theme.formats import format_ago, format_clock, format_count, format_offset, format_span
 
 
 def inspect_transaction(model: ClusterModel, transaction: Transaction, now_ms: float) -> Inspection:
@@ -17,31 +18,33 @@ def inspect_transaction(model: ClusterModel, transaction: Transaction, now_ms: f
     coordinator = model.nodes.get(transaction.coordinator_id)
     is_away = coordinator is None or coordinator.is_down
     shown.facts = [
-        Fact("state", transaction.state),
-        Fact("since", f"{format_clock(transaction.changed_ms)} · {format_ago(now_ms - transaction.changed_ms)}"),
+        Fact(tr("state"), transaction.state),
+        Fact(tr("since"), f"{format_clock(transaction.changed_ms)} · {format_ago(now_ms - transaction.changed_ms)}"),
     ]
     if transaction.is_open:
-        shown.facts.append(Fact("open for", format_span(now_ms - transaction.started_ms)))
+        shown.facts.append(Fact(tr("open for"), format_span(now_ms - transaction.started_ms)))
     shown.facts += [
-        Fact("aborted after", format_span(transaction.timeout_ms), tip="transaction.timeout.ms of its producer"),
-        Fact("producer id", str(transaction.producer_id)),
-        Fact("producer epoch", str(transaction.producer_epoch), tip="Producers with an earlier epoch are fenced"),
+        Fact(tr("aborted after"), format_span(transaction.timeout_ms), tip=tr("transaction.timeout.ms of its producer")),
+        Fact(tr("producer id"), str(transaction.producer_id)),
+        Fact(tr("producer epoch"), str(transaction.producer_epoch), tip=tr("Producers with an earlier epoch are fenced")),
         Fact(
-            "coordinator",
-            f"broker {transaction.coordinator_id}{', away' if is_away else ''}",
+            tr("coordinator"),
+            tr("broker {id}, away").format(id=transaction.coordinator_id)
+            if is_away
+            else tr("broker {id}").format(id=transaction.coordinator_id),
             Tone.WARN if is_away else Tone.TEXT,
             Link.node(transaction.coordinator_id),
         ),
     ]
     held = {one.topic_partition: one for one in model.held_back_by(transaction)}
     listed = dict.fromkeys((*held, *transaction.partitions))
-    shown.more_title = "Partitions" if listed else ""
+    shown.more_title = tr("Partitions") if listed else ""
     for tp in list(listed)[:ROWS_LISTED_MAX]:
         waits = _waiting(held[tp]) if tp in held else ""
-        shown.more.append(Fact(str(tp), waits or "nothing waits", Tone.WARN if waits else Tone.MUTED, Link.of_partition(*tp)))
+        shown.more.append(Fact(str(tp), waits or tr("nothing waits"), Tone.WARN if waits else Tone.MUTED, Link.of_partition(*tp)))
     if len(listed) > ROWS_LISTED_MAX:
-        shown.more.append(Fact(f"and {format_count(len(listed) - ROWS_LISTED_MAX)} more", "", Tone.MUTED))
-    shown.actions = [("transactions.show", "Transactions")]
+        shown.more.append(Fact(tr("and {count} more").format(count=format_count(len(listed) - ROWS_LISTED_MAX)), "", Tone.MUTED))
+    shown.actions = [("transactions.show", tr("Transactions"))]
     return shown
 
 
@@ -52,25 +55,47 @@ def stable_offset_facts(model: ClusterModel, partition: Partition, now_ms: float
     tone = Tone.WARN if partition.is_held_long else Tone.TEXT
     facts = [
         Fact(
-            "last stable offset",
+            tr("last stable offset"),
             f"{format_offset(partition.last_stable_offset)} (−{format_count(partition.high_watermark - partition.last_stable_offset)})",
             tone,
-            tip="READ_COMMITTED consumers read up to it",
+            tip=tr("READ_COMMITTED consumers read up to it"),
         )
     ]
     holder = model.transaction_of(partition)
     span = format_span(now_ms - partition.held_since_ms)
     if holder is None:
-        tip = "No coordinator knows its transaction. kafka-transactions find-hanging and abort end it."
-        facts.append(Fact("held back by", f"producer {partition.open_producer_id} for {span}", tone, tip=tip))
+        tip = tr("No coordinator knows its transaction. kafka-transactions find-hanging and abort end it.")
+        facts.append(
+            Fact(
+                tr("held back by"),
+                tr("producer {open_producer_id} for {span}").format(open_producer_id=partition.open_producer_id, span=span),
+                tone,
+                tip=tip,
+            )
+        )
     elif holder.is_open:
-        facts.append(Fact("held back by", f"{holder.transactional_id} for {span}", tone, holder.link))
+        facts.append(
+            Fact(
+                tr("held back by"),
+                tr("{transactional_id} for {span}").format(transactional_id=holder.transactional_id, span=span),
+                tone,
+                holder.link,
+            )
+        )
     else:
-        tip = "Its coordinator has ended the transaction, but this partition has no marker. kafka-transactions abort writes one."
-        facts.append(Fact("held back by", f"{holder.transactional_id}, hanging for {span}", tone, holder.link, tip=tip))
+        tip = tr("Its coordinator has ended the transaction, but this partition has no marker. kafka-transactions abort writes one.")
+        facts.append(
+            Fact(
+                tr("held back by"),
+                tr("{transactional_id}, hanging for {span}").format(transactional_id=holder.transactional_id, span=span),
+                tone,
+                holder.link,
+                tip=tip,
+            )
+        )
     return facts
 
 
 def _waiting(partition: Partition) -> str:
     records = partition.high_watermark - partition.last_stable_offset
-    return f"{plural(records, 'record')} wait" if records > 1 else "1 record waits"
+    return trn("{n} record waits", "{n} records wait", max(records, 1))

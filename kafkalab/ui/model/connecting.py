@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from kafkalab.engine.common.endpoints import ListenerReach, is_loopback
+from kafkalab.ui.language import tr, translatable
 
 NAMES_IN_CONTAINERS: Final = ("host.docker.internal", "gateway.docker.internal", "host.containers.internal", "host.lima.internal")
 """Names that container runtimes give to their host. They are rarely known outside of containers."""
@@ -14,8 +15,7 @@ DOCKER: Final = NAMES_IN_CONTAINERS[0]
 LINUX: Final = "linux"
 OWN_LISTENER: Final = "KAFKALAB"
 START: Final = "kafkalab app"
-REMEDY: Final = "Start with:"
-OPEN_TIP: Final = "▲ Any machine that can reach this one can connect, without authentication or encryption."
+OPEN_TIP: Final = translatable("▲ Any machine that can reach this one can connect, without authentication or encryption.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,50 +37,52 @@ def ways_in(listeners: Sequence[ListenerReach], *, network_address: str | None, 
     """
     if not listeners:
         return ()
-    here = WayIn("This machine", listeners[0].bootstrap_servers, "Any client, in any language.")
+    here = WayIn(tr("This machine"), listeners[0].bootstrap_servers, tr("Any client, in any language."))
     # The command line options are for a single listener; several are configured in the settings.
     has_options = sum(listener.name != OWN_LISTENER for listener in listeners) == 1
     ways = (here, _container(listeners, platform), _other_machine(listeners, network_address))
-    return ways if has_options else tuple(_in_settings(way) for way in ways)
+    return tuple(_with_remedy(way, has_options) for way in ways)
 
 
 def _container(listeners: Sequence[ListenerReach], platform: str) -> WayIn:
-    origin = "A container on this machine"
+    origin = tr("A container on this machine")
     by_name = next((one for one in listeners if _host(one) in NAMES_IN_CONTAINERS), None)
     if by_name is not None and (by_name.is_wide or platform != LINUX):
         name = _host(by_name)
         if name == DOCKER and platform == LINUX:
-            note = "On Linux a container knows that name if it is started with:"
+            note = tr("On Linux a container knows that name if it is started with:")
             return WayIn(origin, by_name.bootstrap_servers, note, f"--add-host={DOCKER}:host-gateway")
-        return WayIn(origin, by_name.bootstrap_servers, "Containers know this machine by that name.")
+        return WayIn(origin, by_name.bootstrap_servers, tr("Containers know this machine by that name."))
     if by_name is not None:
-        note = f"Brokers advertise {_host(by_name)}, but only accept connections from this machine. {REMEDY}"
+        note = tr("Brokers advertise {host}, but only accept connections from this machine.").format(host=_host(by_name))
         return WayIn(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {_host(by_name)}")
     if (open_one := _open(listeners)) is not None:
         return WayIn(
-            origin, open_one.bootstrap_servers, "Containers reach this machine as other machines do, unless a firewall blocks them."
+            origin, open_one.bootstrap_servers, tr("Containers reach this machine as other machines do, unless a firewall blocks them.")
         )
-    note = f"Brokers advertise {_host(listeners[0])}, which inside a container is the container itself. {REMEDY}"
+    note = tr("Brokers advertise {host}, which inside a container is the container itself.").format(host=_host(listeners[0]))
     return WayIn(origin, "", note, f"{START} --host 0.0.0.0" if platform == LINUX else f"{START} --advertised-host {DOCKER}")
 
 
 def _other_machine(listeners: Sequence[ListenerReach], network_address: str | None) -> WayIn:
-    origin = "Another machine, a virtual machine or WSL"
+    origin = tr("Another machine, a virtual machine or WSL")
     if (open_one := _open(listeners)) is not None:
-        return WayIn(origin, open_one.bootstrap_servers, "A firewall on this machine may have to allow it.")
+        return WayIn(origin, open_one.bootstrap_servers, tr("A firewall on this machine may have to allow it."))
     wide = next((one for one in listeners if one.is_wide), None)
     if wide is None:
-        return WayIn(origin, "", f"Brokers only accept connections from this machine. {REMEDY}", f"{START} --host 0.0.0.0")
-    note = f"They reach the brokers, which then advertise {_host(wide) or 'no address'}."
+        return WayIn(origin, "", tr("Brokers only accept connections from this machine."), f"{START} --host 0.0.0.0")
+    note = tr("They reach the brokers, which then advertise {host}.").format(host=_host(wide) or tr("no address"))
     if network_address is None:
-        return WayIn(origin, "", f"{note} This machine is not on a network.")
-    return WayIn(origin, "", f"{note} {REMEDY}", f"{START} --host 0.0.0.0 --advertised-host {network_address}")
+        return WayIn(origin, "", tr("{note} This machine is not on a network.").format(note=note))
+    return WayIn(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {network_address}")
 
 
-def _in_settings(way: WayIn) -> WayIn:
+def _with_remedy(way: WayIn, has_options: bool) -> WayIn:
     if way.address or not way.command:
         return way
-    return WayIn(way.origin, "", f"{way.note.removesuffix(REMEDY)}Add a listener for them to listeners and advertised.listeners.")
+    if has_options:
+        return WayIn(way.origin, "", tr("{note} Start with:").format(note=way.note), way.command)
+    return WayIn(way.origin, "", tr("{note} Add a listener for them to listeners and advertised.listeners.").format(note=way.note))
 
 
 def _open(listeners: Sequence[ListenerReach]) -> ListenerReach | None:

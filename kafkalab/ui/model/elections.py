@@ -7,28 +7,50 @@ from dataclasses import dataclass, replace
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.formats import plural
 
 
 class Method(NamedTuple):
     """How a leader was chosen."""
 
-    words: str
+    english: str
     tone: Tone
+
+    @property
+    def words(self) -> str:
+        """In the user's language."""
+        return tr(self.english)
 
 
 METHODS: Final[Mapping[str, Method]] = MappingProxyType(
     {
-        "isr": Method("in sync", Tone.TEXT),
-        "preferred": Method("preferred", Tone.TEXT),
-        "elr": Method("eligible (ELR)", Tone.TEXT),
-        "last known leader": Method("last known leader", Tone.WARN),
-        "unclean": Method("unclean", Tone.ERROR),
-        "none": Method("no eligible replica", Tone.ERROR),
+        "isr": Method(translatable("in sync"), Tone.TEXT),
+        "preferred": Method(translatable("preferred"), Tone.TEXT),
+        "elr": Method(translatable("eligible (ELR)"), Tone.TEXT),
+        "last known leader": Method(translatable("last known leader"), Tone.WARN),
+        "unclean": Method(translatable("unclean"), Tone.ERROR),
+        "none": Method(translatable("no eligible replica"), Tone.ERROR),
     }
 )
 """By the controller's name for them, in the order in which it tries them (KIP-966)."""
+_RAFT_STATES: Final = frozenset(
+    {
+        translatable("unattached"),
+        translatable("prospective"),
+        translatable("candidate"),
+        translatable("leader"),
+        translatable("follower"),
+        translatable("resigned"),
+        translatable("observer"),
+        translatable("voted"),
+    }
+)
+
+
+def raft_state(state: str) -> str:
+    """The state of a member of the quorum, in the user's language."""
+    return tr(state) if state in _RAFT_STATES else state
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +69,7 @@ class LeaderElection:
     @property
     def sign(self) -> Method:
         """How the leader was chosen, in words and with a tone."""
-        return METHODS.get(self.method, Method("elected", Tone.TEXT))
+        return METHODS.get(self.method, Method(translatable("elected"), Tone.TEXT))
 
     @property
     def may_lose(self) -> bool:
@@ -64,8 +86,8 @@ class LeaderElection:
         if not self.may_lose:
             return ""
         if self.lost < 0:
-            return "records may be lost"
-        return f"{plural(self.lost, 'committed record')} lost" if self.lost else "no committed record lost"
+            return tr("records may be lost")
+        return trn("{n} committed record lost", "{n} committed records lost", self.lost) if self.lost else tr("no committed record lost")
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,9 +12,10 @@ from dataclasses import dataclass
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.formats import format_ms, plural
+from kafkalab.ui.theme.formats import format_ms
 
 BANDS_PER_ROW_MAX: Final = 128
 MARKS_MAX: Final = 256
@@ -205,10 +206,14 @@ class FailoverHistory:
             self._describe_fencing(mark)
 
     def _describe_fencing(self, mark: Mark) -> None:
-        label = f"{self._fencing_words}, {plural(self._elections, 'election')}"
+        label = f"{self._fencing_words}, {trn('{n} election', '{n} elections', self._elections)}"
         if self._written is not None:
             first, last = (format_ms(at_ms - mark.at_ms) for at_ms in self._written)
-            label += f", writes again +{first}" + (f" to +{last}" if last != first else "")
+            label += ", " + (
+                tr("writes again +{first} to +{last}").format(first=first, last=last)
+                if last != first
+                else tr("writes again +{first}").format(first=first)
+            )
         self.relabel(mark, label)
 
 

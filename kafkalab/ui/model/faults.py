@@ -11,12 +11,12 @@ from dataclasses import dataclass
 from typing import Final
 
 from kafkalab.engine.telemetry.levels import LinkState
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.theme.formats import and_list, format_byte_rate, format_span
 
 CLIENTS: Final = -1
 """The party that stands for all clients."""
-CLIENTS_WORD: Final = "clients"
 
 NameOf = Callable[[int], str]
 
@@ -24,13 +24,13 @@ NameOf = Callable[[int], str]
 def describe_direction(state: LinkState) -> str:
     """What is wrong with what one party sends to another: ``cut``, ``100 ms ± 20 ms late``, ``10 % lost``, ``1.00 kB/s``."""
     if state.is_cut:
-        return "cut"
+        return tr("cut")
     parts = []
     if state.delay_ms or state.jitter_ms:
         jitter = f" ± {state.jitter_ms:g} ms" if state.jitter_ms else ""
-        parts.append(f"{state.delay_ms:g} ms{jitter} late")
+        parts.append(tr("{delay} late").format(delay=f"{state.delay_ms:g} ms{jitter}"))
     if state.loss:
-        parts.append(f"{state.loss * 100:g} % lost")
+        parts.append(tr("{loss:g} % lost").format(loss=state.loss * 100))
     if state.bytes_per_second:
         parts.append(format_byte_rate(state.bytes_per_second))
     return ", ".join(parts)
@@ -39,8 +39,8 @@ def describe_direction(state: LinkState) -> str:
 def describe_offset(seconds: float) -> str:
     """How far a clock is off: ``1 h 00 min ahead``, ``2.5 s behind``."""
     size = abs(seconds)
-    words = f"{size:g} s" if size < 60 else format_span(size * 1000)
-    return f"{words} {'ahead' if seconds > 0 else 'behind'}"
+    span = tr("{seconds} s").format(seconds=f"{size:g}") if size < 60 else format_span(size * 1000)
+    return tr("{span} ahead").format(span=span) if seconds > 0 else tr("{span} behind").format(span=span)
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,20 +103,19 @@ class TroubledLink:
 
 def party_name(party: int, name_of: NameOf) -> str:
     """ "broker 2", or "clients"."""
-    return CLIENTS_WORD if party == CLIENTS else name_of(party)
+    return tr("clients") if party == CLIENTS else name_of(party)
 
 
 def party_list(parties: Sequence[int], name_of: NameOf) -> str:
     """ "controllers 101, 103 and brokers 1, 2": parties of one kind share their noun."""
-    by_noun: dict[str, list[str]] = {}
+    plurals = {tr("broker {id}"): tr("brokers {ids}"), tr("controller {id}"): tr("controllers {ids}"), tr("node {id}"): tr("nodes {ids}")}
+    kinds: dict[str, list[int]] = {}
     for party in dict.fromkeys(parties):
-        noun, _, number = party_name(party, name_of).rpartition(" ")
-        by_noun.setdefault(noun or CLIENTS_WORD, []).append(number)
-    groups = [
-        noun if noun == CLIENTS_WORD else f"{noun}{'s' if len(numbers) > 1 else ''} {', '.join(numbers)}"
-        for noun, numbers in by_noun.items()
-    ]
-    return and_list(groups)
+        name = party_name(party, name_of)
+        kinds.setdefault(next((many for one, many in plurals.items() if one.format(id=party) == name), name), []).append(party)
+    return and_list(
+        many.format(ids=", ".join(map(str, ids))) if len(ids) > 1 else party_name(ids[0], name_of) for many, ids in kinds.items()
+    )
 
 
 def pair_of(one: int, other: int) -> tuple[int, int]:

@@ -6,11 +6,12 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.progress import logs_under_way, logs_words
-from kafkalab.ui.model.states import HealthLevel, NodeState
-from kafkalab.ui.theme.formats import format_count, plural
+from kafkalab.ui.model.states import NODE_SIGNS, HealthLevel, NodeState
+from kafkalab.ui.theme.formats import format_count
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,7 +19,7 @@ class Health:
     """The state of the cluster in one word and a reason, as the pill in the top bar shows it."""
 
     level: HealthLevel = HealthLevel.STARTING
-    text: str = "Starting"  # "Degraded · 9 under-replicated"
+    text: str = field(default_factory=lambda: tr("Starting"))  # "Degraded · 9 under-replicated"
     link: Link = field(default_factory=Link.cluster)  # to the cause
     under_replicated: int = 0
     leaderless: int = 0
@@ -50,42 +51,55 @@ def judge(
         return Health(HealthLevel.STARTING, _starting_words(nodes), starting[0].link, **counts)
     if quorum_leader < 0:
         if not had_quorum:
-            return Health(HealthLevel.STARTING, "Starting" if starting or not trouble else "Not started", Link.cluster(), **counts)
-        return Health(HealthLevel.NO_QUORUM, "No quorum", Link.quorum(), **counts)
+            return Health(HealthLevel.STARTING, tr("Starting") if starting or not trouble else tr("Not started"), Link.cluster(), **counts)
+        return Health(HealthLevel.NO_QUORUM, tr("No quorum"), Link.quorum(), **counts)
     culprit = trouble[0].link if trouble else None
     if leaderless:
-        verb = "has" if len(leaderless) == 1 else "have"
-        text = f"Offline · {plural(len(leaderless), 'partition')} {verb} no leader"
+        text = trn("Offline · {n} partition has no leader", "Offline · {n} partitions have no leader", len(leaderless))
         return Health(HealthLevel.OFFLINE, text, culprit or Link.of_partition(*min(leaderless)), **counts)
     if waiting:
-        why = f", {plural(cuts, 'link')} cut" if cuts and not trouble else _for_brokers(awaited)
-        return Health(HealthLevel.DEGRADED, f"Degraded · acks=all waits{why}", culprit or Link.of_partition(*min(waiting)), **counts)
+        text = (
+            trn("Degraded · acks=all waits, {n} link cut", "Degraded · acks=all waits, {n} links cut", cuts)
+            if cuts and not trouble
+            else _waits_for(awaited)
+        )
+        return Health(HealthLevel.DEGRADED, text, culprit or Link.of_partition(*min(waiting)), **counts)
     if under_replicated:
-        text = f"Degraded · {format_count(len(under_replicated))} under-replicated"
+        text = tr("Degraded · {count} under-replicated").format(count=format_count(len(under_replicated)))
         return Health(HealthLevel.DEGRADED, text, culprit or Link.of_partition(*min(under_replicated)), **counts)
     if trouble:
         node = trouble[0]
-        word = "down" if node.is_down else node.state.value
-        text = f"Degraded · {node.name} {word}" if len(trouble) == 1 else f"Degraded · {len(trouble)} nodes out of service"
+        state = tr("down") if node.is_down else NODE_SIGNS[node.state].word
+        text = (
+            tr("Degraded · {node} {state}").format(node=node.name, state=state)
+            if len(trouble) == 1
+            else tr("Degraded · {count} nodes out of service").format(count=len(trouble))
+        )
         return Health(HealthLevel.DEGRADED, text, node.link, **counts)
     if starting:
         return Health(HealthLevel.STARTING, _starting_words(nodes), starting[0].link, **counts)
     if cuts:
-        return Health(HealthLevel.DEGRADED, f"Degraded · {plural(cuts, 'link')} cut", Link.cluster(), **counts)
-    return Health(HealthLevel.HEALTHY, "Healthy", Link.cluster(), **counts)
+        return Health(HealthLevel.DEGRADED, trn("Degraded · {n} link cut", "Degraded · {n} links cut", cuts), Link.cluster(), **counts)
+    return Health(HealthLevel.HEALTHY, tr("Healthy"), Link.cluster(), **counts)
 
 
 def _starting_words(nodes: Sequence[Node]) -> str:
     """The progress: of opening logs, which can take minutes, else of brokers."""
     logs = logs_under_way(nodes)
     if logs is not None:
-        return f"Starting · {logs_words(logs)}"
+        return tr("Starting · {progress}").format(progress=logs_words(logs))
     brokers = [node for node in nodes if node.is_broker]
     served = sum(node.state is NodeState.IN_SERVICE for node in brokers)
-    return f"Starting · {served} of {plural(len(brokers), 'broker')} in service" if served else "Starting"
+    return (
+        trn("Starting · {served} of {n} broker in service", "Starting · {served} of {n} brokers in service", len(brokers), served=served)
+        if served
+        else tr("Starting")
+    )
 
 
-def _for_brokers(broker_ids: Sequence[int]) -> str:
+def _waits_for(broker_ids: Sequence[int]) -> str:
     if not broker_ids:
-        return ""
-    return f" for broker {broker_ids[0]}" if len(broker_ids) == 1 else f" for {len(broker_ids)} brokers"
+        return tr("Degraded · acks=all waits")
+    if len(broker_ids) == 1:
+        return tr("Degraded · acks=all waits for broker {id}").format(id=broker_ids[0])
+    return tr("Degraded · acks=all waits for {count} brokers").format(count=len(broker_ids))

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Node, Quorum
 from kafkalab.ui.model.faults import CLIENTS, Faults, NameOf, TroubledLink, party_list
 from kafkalab.ui.model.health import Health
@@ -14,7 +15,7 @@ from kafkalab.ui.model.outages import Outage
 from kafkalab.ui.model.progress import logs_words
 from kafkalab.ui.model.states import HealthLevel, NodeState, Tone
 from kafkalab.ui.model.trouble import Costs
-from kafkalab.ui.theme.formats import and_list, format_seconds, plural
+from kafkalab.ui.theme.formats import and_list, format_seconds
 
 TOGETHER_MS: Final = 100.0
 """Clients that could write again within this time of each other are told as one."""
@@ -63,14 +64,28 @@ def compose_notice(
     cost = _worst(health, costs)
     if out:
         controllers = [node for node in nodes if node.is_controller]
-        held = f"{len(controllers) - len(out)} of {plural(len(controllers), 'controller')} still form a quorum."
-        return Notice(" ".join(filter(None, (f"{_state_words(out)}.", held, cost))), actions)
+        held = trn(
+            "{count} of {n} controller still form a quorum.",
+            "{count} of {n} controllers still form a quorum.",
+            len(controllers),
+            count=len(controllers) - len(out),
+        )
+        return Notice(" ".join(filter(None, (_state_words(out), held, cost))), actions)
     if cuts:
         return Notice(f"{_cut_words(cuts, name_of)} {cost or _nothing_worse(cuts, quorum, name_of)}", actions)
-    coming = [f"{_names([node])} is starting{f': {logs_words(node.logs)}' if node.logs else ''}." for node in nodes if _is_starting(node)]
+    coming = [_starting_words(node) for node in nodes if _is_starting(node)]
     return Notice(
         " ".join((*coming[:1], cost)),
-        (NoticeAction("Show it", "show", health.link), NoticeAction("Show the failover", "show", Link.failover())),
+        (NoticeAction(tr("Show it"), "show", health.link), NoticeAction(tr("Show the failover"), "show", Link.failover())),
+    )
+
+
+def _starting_words(node: Node) -> str:
+    name = _names([node])
+    return (
+        tr("{name} is starting: {progress}.").format(name=name, progress=logs_words(node.logs))
+        if node.logs
+        else tr("{name} is starting.").format(name=name)
     )
 
 
@@ -88,17 +103,15 @@ def _without_brokers(
     actions: tuple[NoticeAction, ...],
 ) -> Notice:
     """Some brokers are out of service."""
-    state = _state_words(brokers)
-    if all(any(cut.touches(node.node_id) for cut in cuts) and not node.is_down for node in brokers):
-        verb = "is" if len(brokers) == 1 else "are"
-        state = state.replace(f" {verb} ", f" {verb} cut off and ", 1)
+    is_cut_off = all(any(cut.touches(node.node_id) for cut in cuts) and not node.is_down for node in brokers)
+    state = _state_words(brokers, is_cut_off=is_cut_off)
     if health.leaderless and not any(node.is_broker and node.state is NodeState.IN_SERVICE for node in nodes):
-        return Notice(f"{state}. No broker is in service: nothing can be read or written.", actions, Tone.ERROR)
+        return Notice(tr("{state} No broker is in service: nothing can be read or written.").format(state=state), actions, Tone.ERROR)
     stale = [node for node in brokers if node.node_id in costs.stale_leads]
     if stale:
-        return Notice(f"{state}. {_stale_words(stale, health)}", actions)
+        return Notice(f"{state} {_stale_words(stale, health)}", actions)
     known = [outages[node.node_id] for node in brokers if node.node_id in outages]
-    return Notice(f"{state}. {_worst(health, costs, include_under_replicated=False) or _recovery_words(known)}", actions)
+    return Notice(f"{state} {_worst(health, costs, include_under_replicated=False) or _recovery_words(known)}", actions)
 
 
 def _worst(health: Health, costs: Costs, *, include_under_replicated: bool = True) -> str:
@@ -107,130 +120,188 @@ def _worst(health: Health, costs: Costs, *, include_under_replicated: bool = Tru
     :param include_under_replicated: mention under-replicated partitions if there is nothing worse. Clients do not notice them.
     """
     if health.leaderless:
-        them = "it" if health.leaderless == 1 else "them"
-        elsewhere = ", and so do acks=all writes elsewhere until the ISR shrinks" if health.waiting else ""
-        return f"{_partitions_have(health.leaderless)} no leader: writes to {them} wait{elsewhere}."
+        if health.waiting:
+            return trn(
+                "{n} partition has no leader: writes to it wait, and so do acks=all writes elsewhere until the ISR shrinks.",
+                "{n} partitions have no leader: writes to them wait, and so do acks=all writes elsewhere until the ISR shrinks.",
+                health.leaderless,
+            )
+        return trn(
+            "{n} partition has no leader: writes to it wait.", "{n} partitions have no leader: writes to them wait.", health.leaderless
+        )
     if costs.unreached:
-        return f"No client can reach the leader of {plural(costs.unreached, 'partition')}: reads and writes there time out."
+        return trn(
+            "No client can reach the leader of {n} partition: reads and writes there time out.",
+            "No client can reach the leader of {n} partitions: reads and writes there time out.",
+            costs.unreached,
+        )
     if costs.below_min_isr:
-        return f"{_partitions_have(costs.below_min_isr)} fewer in-sync replicas than min.insync.replicas: acks=all writes fail."
+        return trn(
+            "{n} partition has fewer in-sync replicas than min.insync.replicas: acks=all writes fail.",
+            "{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.",
+            costs.below_min_isr,
+        )
     if health.waiting:
-        writes = f"acks=all writes to {plural(health.waiting, 'partition')} wait"
         if not costs.awaited:
-            return f"{writes}: the followers cannot keep up with the leader."
+            return trn(
+                "acks=all writes to {n} partition wait: the followers cannot keep up with the leader.",
+                "acks=all writes to {n} partitions wait: the followers cannot keep up with the leader.",
+                health.waiting,
+            )
         if len(costs.awaited) == 1:
-            return f"{writes} until broker {costs.awaited[0]} answers or leaves the ISR."
-        return f"{writes} until brokers {and_list(costs.awaited)} answer or leave the ISR."
+            return trn(
+                "acks=all writes to {n} partition wait until broker {id} answers or leaves the ISR.",
+                "acks=all writes to {n} partitions wait until broker {id} answers or leaves the ISR.",
+                health.waiting,
+                id=costs.awaited[0],
+            )
+        return trn(
+            "acks=all writes to {n} partition wait until brokers {ids} answer or leave the ISR.",
+            "acks=all writes to {n} partitions wait until brokers {ids} answer or leave the ISR.",
+            health.waiting,
+            ids=and_list(costs.awaited),
+        )
     if health.under_replicated and include_under_replicated:
-        are = "is" if health.under_replicated == 1 else "are"
-        return f"{plural(health.under_replicated, 'partition')} {are} under-replicated: reads and writes continue."
+        return trn(
+            "{n} partition is under-replicated: reads and writes continue.",
+            "{n} partitions are under-replicated: reads and writes continue.",
+            health.under_replicated,
+        )
     return ""
-
-
-def _partitions_have(count: int) -> str:
-    return f"{plural(count, 'partition')} {'has' if count == 1 else 'have'}"
 
 
 def _nothing_worse(cuts: Sequence[TroubledLink], quorum: Quorum, name_of: NameOf) -> str:
     """Links are cut, and no client notices."""
-    unharmed = "every partition has a leader and all its replicas in sync."
     if any(cut.touches(member.node_id) for cut in cuts for member in quorum.voters):
-        return f"{name_of(quorum.leader_id).capitalize()} leads the quorum, epoch {quorum.epoch}; {unharmed}"
-    return unharmed.capitalize()
+        return tr("{node} leads the quorum, epoch {epoch}; every partition has a leader and all its replicas in sync.").format(
+            node=name_of(quorum.leader_id).capitalize(), epoch=quorum.epoch
+        )
+    return tr("Every partition has a leader and all its replicas in sync.")
 
 
 def _recovery_words(outages: Sequence[Outage]) -> str:
     """Brokers are out of service, and clients can read and write again: how long that took."""
     ended = [outage for outage in outages if outage.led_after_ms >= 0]
     if not ended:
-        return "Every partition has a leader: writes continue."
+        return tr("Every partition has a leader: writes continue.")
     worst = max(ended, key=lambda outage: (outage.led_after_ms, outage.last_written_after_ms))
-    led = f"New leaders were elected after {format_seconds(worst.led_after_ms)}"
+    span = format_seconds(worst.led_after_ms)
     if worst.written_after_ms < 0:
-        return f"{led}: writes can continue."
+        return tr("New leaders were elected after {span}: writes can continue.").format(span=span)
     first, last = format_seconds(worst.written_after_ms), format_seconds(worst.last_written_after_ms)
     if worst.last_written_after_ms - worst.written_after_ms < TOGETHER_MS:
-        return f"{led}; writes resumed after {last}."
+        return tr("New leaders were elected after {span}; writes resumed after {last}.").format(span=span, last=last)
     if worst.first_client == worst.last_client:
-        return f"{led}; {worst.first_client or 'a client'} wrote again after {first}, to the last of its partitions after {last}."
-    return f"{led}; the first client wrote again after {first}, the last ({worst.last_client or 'unnamed'}) after {last}."
+        return tr(
+            "New leaders were elected after {span}; {first_client} wrote again after {first}, to the last of its partitions after {last}."
+        ).format(span=span, first_client=worst.first_client or tr("a client"), first=first, last=last)
+    return tr(
+        "New leaders were elected after {span}; the first client wrote again after {first}, the last ({last_client}) after {last}."
+    ).format(span=span, first=first, last_client=worst.last_client or tr("unnamed"), last=last)
 
 
 def _stale_words(stale: Sequence[Node], health: Health) -> str:
     """Brokers that are cut off still act as leaders."""
-    its, does, serves = ("Its", "does", "serves") if len(stale) == 1 else ("Their", "do", "serve")
-    still = f"{_names(stale)} {does} not know and still {serves} clients with old metadata"
+    names = _names(stale)
     if not health.leaderless:
-        return f"{its} partitions have new leaders. {still}: their writes without acks=all will be lost."
-    return f"{_partitions_have(health.leaderless)} no leader. {still}."
+        return trn(
+            "Its partitions have new leaders. {nodes} does not know and still serves clients with old metadata: "
+            "their writes without acks=all will be lost.",
+            "Their partitions have new leaders. {nodes} do not know and still serve clients with old metadata: "
+            "their writes without acks=all will be lost.",
+            len(stale),
+            nodes=names,
+        )
+    leaderless = trn("{n} partition has no leader.", "{n} partitions have no leader.", health.leaderless)
+    still = trn(
+        "{nodes} does not know and still serves clients with old metadata.",
+        "{nodes} do not know and still serve clients with old metadata.",
+        len(stale),
+        nodes=names,
+    )
+    return f"{leaderless} {still}"
 
 
 def _without_quorum(nodes: Sequence[Node], health: Health, costs: Costs) -> str:
     """What still works while no controller leads."""
-    lost = "No controller leads the quorum"
+    lost = tr("No controller leads the quorum.")
     if not any(node.is_broker and not node.is_down and node.state is not NodeState.PAUSED for node in nodes):
-        return f"{lost} and no broker is up: nothing can be read or written."
+        return tr("No controller leads the quorum and no broker is up: nothing can be read or written.")
     if health.leaderless:
-        others = "acks=all writes to the others wait" if health.waiting else "the others are not affected"
-        return f"{lost}. {_partitions_have(health.leaderless)} no leader, and none can be elected; {others}."
+        others = tr("acks=all writes to the others wait") if health.waiting else tr("the others are not affected")
+        return f"{lost} " + trn(
+            "{n} partition has no leader, and none can be elected; {others}.",
+            "{n} partitions have no leader, and none can be elected; {others}.",
+            health.leaderless,
+            others=others,
+        )
     if health.waiting:
-        writes = f"acks=all writes to {plural(health.waiting, 'partition')} wait"
-        return f"{lost}. {writes}: replicas that do not answer stay in the ISR until there is an active controller."
-    worst = (
-        _worst(health, costs, include_under_replicated=False)
-        or "Reads and writes continue, but no leader can be elected and no topic created."
+        return f"{lost} " + trn(
+            "acks=all writes to {n} partition wait: replicas that do not answer stay in the ISR until there is an active controller.",
+            "acks=all writes to {n} partitions wait: replicas that do not answer stay in the ISR until there is an active controller.",
+            health.waiting,
+        )
+    worst = _worst(health, costs, include_under_replicated=False) or tr(
+        "Reads and writes continue, but no leader can be elected and no topic created."
     )
-    return f"{lost}. {worst}"
+    return f"{lost} {worst}"
 
 
 def _names(nodes: Sequence[Node]) -> str:
     if len(nodes) == 1:
         return nodes[0].name.capitalize()
-    kind = "Brokers" if all(node.is_broker for node in nodes) else "Controllers" if all(node.is_controller for node in nodes) else "Nodes"
-    return f"{kind} {and_list([node.node_id for node in nodes])}"
+    ids = and_list(node.node_id for node in nodes)
+    if all(node.is_broker for node in nodes):
+        return tr("Brokers {ids}").format(ids=ids)
+    return tr("Controllers {ids}").format(ids=ids) if all(node.is_controller for node in nodes) else tr("Nodes {ids}").format(ids=ids)
 
 
-def _state_words(nodes: Sequence[Node]) -> str:
-    verb = "is" if len(nodes) == 1 else "are"
+def _state_words(nodes: Sequence[Node], *, is_cut_off: bool = False) -> str:
+    count, names = len(nodes), _names(nodes)
     if all(node.state is NodeState.PAUSED for node in nodes):
-        return f"{_names(nodes)} {verb} paused"
+        if is_cut_off:
+            return trn("{nodes} is cut off and paused.", "{nodes} are cut off and paused.", count, nodes=names)
+        return trn("{nodes} is paused.", "{nodes} are paused.", count, nodes=names)
     if all(node.state is NodeState.STOPPED for node in nodes):
-        return f"{_names(nodes)} {verb} stopped"
+        return trn("{nodes} is stopped.", "{nodes} are stopped.", count, nodes=names)
     if all(node.is_down for node in nodes):
-        return f"{_names(nodes)} {verb} down"
-    return f"{_names(nodes)} {verb} out of service"
+        return trn("{nodes} is down.", "{nodes} are down.", count, nodes=names)
+    if is_cut_off:
+        return trn("{nodes} is cut off and out of service.", "{nodes} are cut off and out of service.", count, nodes=names)
+    return trn("{nodes} is out of service.", "{nodes} are out of service.", count, nodes=names)
 
 
 def _cut_words(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
     """ "Broker 2 is cut off from controllers 101, 102, 103." """
     common = set.intersection(*({cut.a, cut.b} for cut in cuts)) - {CLIENTS}
     if not common:
-        return f"{plural(len(cuts), 'link')} are cut."
+        return trn("{n} link are cut.", "{n} links are cut.", len(cuts))
     party = min(common)
     name = name_of(party)
     others = [cut.other(party) for cut in cuts]
-    names = party_list(others, name_of) if len(others) <= NAMED_MAX else f"{len(others)} others"
+    names = party_list(others, name_of) if len(others) <= NAMED_MAX else tr("{count} others", "nodes").format(count=len(others))
     if all(cut.is_unheard(party) for cut in cuts):
-        verb = "receives" if len(others) == 1 and others != [CLIENTS] else "receive"
-        return f"{names[:1].upper()}{names[1:]} {verb} nothing from {name}."
+        is_one = len(others) == 1 and others != [CLIENTS]
+        text = tr("{target} receives nothing from {source}.") if is_one else tr("{target} receive nothing from {source}.")
+        return text.format(target=names[:1].upper() + names[1:], source=name)
     name = f"{name[:1].upper()}{name[1:]}"
     if all(cut.is_unheard(other) for cut, other in zip(cuts, others, strict=True)):
-        return f"{name} receives nothing from {names}."
-    return f"{name} is cut off from {names}."
+        return tr("{target} receives nothing from {source}.").format(target=name, source=names)
+    return tr("{name} is cut off from {names}.").format(name=name, names=names)
 
 
 def _actions(out: Sequence[Node], cuts: Sequence[TroubledLink]) -> tuple[NoticeAction, ...]:
     actions: list[NoticeAction] = []
     if cuts:
-        actions.append(NoticeAction("Heal all links", "heal", Link.cluster()))
+        actions.append(NoticeAction(tr("Heal all links"), "heal", Link.cluster()))
     if out:
         node = out[0]
         if node.state is NodeState.PAUSED:
-            actions.append(NoticeAction(f"Resume {node.name}", "resume", node.link))
+            actions.append(NoticeAction(tr("Resume {node}").format(node=node.name), "resume", node.link))
         elif node.is_down:
-            actions.append(NoticeAction(f"Restart {node.name}", "restart", node.link))
-    actions.append(NoticeAction("Show the failover", "show", Link.failover()))
-    actions.append(NoticeAction("Why?", "why", out[0].link if out else _culprit(cuts)))
+            actions.append(NoticeAction(tr("Restart {node}").format(node=node.name), "restart", node.link))
+    actions.append(NoticeAction(tr("Show the failover"), "show", Link.failover()))
+    actions.append(NoticeAction(tr("Why?"), "why", out[0].link if out else _culprit(cuts)))
     return tuple(actions)
 
 

@@ -5,14 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from kafkalab.engine.telemetry.levels import LogsLevel
+from kafkalab.ui.language import trn
 from kafkalab.ui.model.entities import Node
-from kafkalab.ui.theme.formats import format_count, plural
+from kafkalab.ui.theme.formats import format_count
 
 
 def logs_words(logs: LogsLevel) -> str:
     """ "1 204 of 3 000 logs recovered"."""
-    done = {"opening": "opened", "recovering": "recovered", "closing": "closed"}[logs.work]
-    return f"{format_count(logs.done)} of {plural(logs.total, 'log')} {done}"
+    done = format_count(logs.done)
+    if logs.work == "opening":
+        return trn("{done} of {n} log opened", "{done} of {n} logs opened", logs.total, done=done)
+    if logs.work == "recovering":
+        return trn("{done} of {n} log recovered", "{done} of {n} logs recovered", logs.total, done=done)
+    return trn("{done} of {n} log closed", "{done} of {n} logs closed", logs.total, done=done)
 
 
 def logs_under_way(nodes: Iterable[Node]) -> LogsLevel | None:

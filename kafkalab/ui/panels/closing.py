@@ -6,6 +6,7 @@ from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QColor, QPainter, QPaintEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QProgressBar, QPushButton, QVBoxLayout, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.widgets.basic import label
 
@@ -24,13 +25,13 @@ class ClosingOverlay(QWidget):
         self._card = QFrame()
         self._card.setProperty("role", "card")
         self._card.setFixedWidth(CARD_WIDTH)
-        self._text = label("Stopping the cluster", "heading")
+        self._text = label(tr("Stopping the cluster"), "heading")
         self._detail = label("", "muted", wrap=True)
         self._bar = QProgressBar()
         self._bar.setTextVisible(False)
         self._bar.setFixedHeight(6)
-        self._now = QPushButton("Quit now")
-        self._now.setToolTip("Kills the nodes that are still running. No acknowledged record is lost, but the next start takes longer.")
+        self._now = QPushButton(tr("Quit now"))
+        self._now.setToolTip(tr("Kills the nodes that are still running. No acknowledged record is lost, but the next start takes longer."))
         self._now.clicked.connect(self._give_up)
         column = QVBoxLayout(self._card)
         column.setContentsMargins(18, 16, 18, 16)
@@ -61,7 +62,9 @@ class ClosingOverlay(QWidget):
         left = sorted(node.name for node in nodes if not node.is_down)
         self._bar.setRange(0, max(1, len(nodes)))
         self._bar.setValue(len(nodes) - len(left))
-        self._detail.setText(f"Still running: {', '.join(left)}." if left else "All nodes have stopped. Closing files.")
+        self._detail.setText(
+            tr("Still running: {left}.").format(left=", ".join(left)) if left else tr("All nodes have stopped. Closing files.")
+        )
         self._card.setAccessibleName(self._detail.text())
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
@@ -75,5 +78,5 @@ class ClosingOverlay(QWidget):
 
     def _give_up(self) -> None:
         self._now.setEnabled(False)
-        self._text.setText("Killing the remaining nodes")
+        self._text.setText(tr("Killing the remaining nodes"))
         self.quit_now.emit()

@@ -9,6 +9,7 @@ from PySide6.QtGui import QPainter
 from PySide6.QtSvg import QSvgGenerator
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.scene.painted_view import PaintedView
 
 PICTURE_FILTERS = "PNG (*.png);;SVG (*.svg)"
@@ -20,7 +21,7 @@ def write_picture(view: QWidget, path: Path, title: str) -> None:
     if path.suffix.lower() == ".svg":
         _write_svg(view, path, title)
     elif not view.grab().toImage().save(str(path)):
-        raise OSError(f"{path} could not be written as an image")
+        raise OSError(tr("{path} could not be written as an image").format(path=path))
 
 
 def _write_svg(view: QWidget, path: Path, title: str) -> None:

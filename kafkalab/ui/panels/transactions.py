@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QStackedLayout, QTableView, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Transaction
@@ -19,7 +20,7 @@ from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.panels.table_selection import TableSelection
 from kafkalab.ui.plots.state_diagram import StateDiagram
-from kafkalab.ui.theme.formats import format_clock, format_count, format_span, plural
+from kafkalab.ui.theme.formats import format_clock, format_count, format_span
 from kafkalab.ui.theme.tokens import DARK, Theme
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState
 
@@ -46,23 +47,34 @@ def _state(row: TransactionRow) -> str:
 
 
 COLUMNS: Final[tuple[Column[TransactionRow], ...]] = (
-    Column("Transactional id", lambda row: row.transaction.transactional_id, name=True),
-    Column("State", _state, tone=lambda row: row.transaction.sign.tone),
-    Column("Open for", lambda row: format_span(row.open_ms) if row.open_ms >= 0 else "", lambda row: row.open_ms, mono=True),
-    Column("Partitions", lambda row: format_count(len(row.transaction.partitions)), lambda row: len(row.transaction.partitions), mono=True),
+    Column(translatable("Transactional id"), lambda row: row.transaction.transactional_id, name=True),
+    Column(translatable("State"), _state, tone=lambda row: row.transaction.sign.tone),
+    Column(translatable("Open for"), lambda row: format_span(row.open_ms) if row.open_ms >= 0 else "", lambda row: row.open_ms, mono=True),
     Column(
-        "Holds back",
-        lambda row: plural(row.held_records, "record") if row.held_records else "",
+        translatable("Partitions"),
+        lambda row: format_count(len(row.transaction.partitions)),
+        lambda row: len(row.transaction.partitions),
+        mono=True,
+    ),
+    Column(
+        translatable("Holds back"),
+        lambda row: trn("{n} record", "{n} records", row.held_records) if row.held_records else "",
         lambda row: row.held_records,
         mono=True,
         tone=lambda row: Tone.WARN if row.is_held_long else Tone.TEXT,
-        tip="Records that READ_COMMITTED consumers get only when the transaction ends",
+        tip=translatable("Records that READ_COMMITTED consumers get only when the transaction ends"),
     ),
-    Column("Producer id", lambda row: str(row.transaction.producer_id), lambda row: row.transaction.producer_id, mono=True),
-    Column("Epoch", lambda row: str(row.transaction.producer_epoch), lambda row: row.transaction.producer_epoch, mono=True),
-    Column("Timeout", lambda row: format_span(row.transaction.timeout_ms), lambda row: row.transaction.timeout_ms, mono=True),
-    Column("Coordinator", lambda row: f"broker {row.transaction.coordinator_id}", lambda row: row.transaction.coordinator_id),
-    Column("Last change", lambda row: format_clock(row.transaction.changed_ms), lambda row: row.transaction.changed_ms, mono=True),
+    Column(translatable("Producer id"), lambda row: str(row.transaction.producer_id), lambda row: row.transaction.producer_id, mono=True),
+    Column(translatable("Epoch"), lambda row: str(row.transaction.producer_epoch), lambda row: row.transaction.producer_epoch, mono=True),
+    Column(translatable("Timeout"), lambda row: format_span(row.transaction.timeout_ms), lambda row: row.transaction.timeout_ms, mono=True),
+    Column(
+        translatable("Coordinator"),
+        lambda row: tr("broker {id}").format(id=row.transaction.coordinator_id),
+        lambda row: row.transaction.coordinator_id,
+    ),
+    Column(
+        translatable("Last change"), lambda row: format_clock(row.transaction.changed_ms), lambda row: row.transaction.changed_ms, mono=True
+    ),
 )
 WIDTHS: Final = (190, 104, 76, 80, 124, 90, 56, 96, 90, 110)
 
@@ -82,18 +94,18 @@ class TransactionsView(StageView):
             COLUMNS, lambda row: row.transaction.transactional_id, lambda row: row.transaction.link, self
         )
         self._model = SortedTable(self._source, self)
-        self._table = RowTable(self._model, "Transactions", widths=WIDTHS)
+        self._table = RowTable(self._model, tr("Transactions"), widths=WIDTHS)
         self._table.setSortingEnabled(True)
         self._table.sortByColumn(0, Qt.SortOrder.AscendingOrder)
         TableSelection(self._table, selection, LinkKind.TRANSACTION, self.context_requested.emit)
 
         self._filter = QLineEdit()
-        self._filter.setPlaceholderText("Filter…")
+        self._filter.setPlaceholderText(tr("Filter…"))
         self._filter.setClearButtonEnabled(True)
-        self._filter.setAccessibleName("Filter transactions")
+        self._filter.setAccessibleName(tr("Filter transactions"))
         self._filter.setFixedWidth(200)
         self._filter.textChanged.connect(self._model.set_filter)
-        self._only_open = QCheckBox("Only open ones")
+        self._only_open = QCheckBox(tr("Only open ones"))
         self._only_open.toggled.connect(lambda _: self.refresh())
         self._count = ElidedLabel("", "muted")
         head = QHBoxLayout()
@@ -104,7 +116,7 @@ class TransactionsView(StageView):
         head.addWidget(self._count, 1)
         self._diagram_place = QVBoxLayout()
         self._empty = EmptyState(
-            "Transactions appear here with their state and partitions. There are none yet: connect a producer with a transactional.id."
+            tr("Transactions appear here with their state and partitions. There are none yet: connect a producer with a transactional.id.")
         )
         page = QWidget()
         column = QVBoxLayout(page)
@@ -148,7 +160,9 @@ class TransactionsView(StageView):
         self._source.set_rows(rows)
         self._stack.setCurrentWidget(self._page if known else self._empty)
         open_count = sum(one.is_open for one in known)
-        self._count.set_text(f"{plural(len(known), 'transactional id')} · {format_count(open_count)} open")
+        self._count.set_text(
+            trn("{n} transactional id · {count} open", "{n} transactional ids · {count} open", len(known), count=format_count(open_count))
+        )
         self._show_state()
 
     def _row(self, transaction: Transaction) -> TransactionRow:

@@ -10,6 +10,7 @@ from PySide6.QtCore import QPointF, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QPainter, QPainterPath, QPaintEvent, QPen, QPolygonF
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import DARK, Theme
 
@@ -66,7 +67,7 @@ class StateDiagram(QWidget):
         """Highlight a state."""
         if state != self._state or not self.accessibleName():
             self._state = state
-            self.setAccessibleName(f"State diagram: now {spaced(state)}" if state else "State diagram")
+            self.setAccessibleName(tr("State diagram: now {state}").format(state=spaced(state)) if state else tr("State diagram"))
             self.update()
 
     def state(self) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QPainter
 
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.scene.layout import CARD_PADDING, CLIENT, ClientPlace, StageLayout
@@ -13,7 +14,6 @@ from kafkalab.ui.scene.regions import HitRegion, Shape
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.eliding import FACT_SEPARATOR
 from kafkalab.ui.theme.fonts import ui_font
-from kafkalab.ui.theme.formats import plural
 from kafkalab.ui.theme.tokens import Theme
 
 _GLYPHS = {"producer": "▸ ", "group": "◂ ", "consumer": "◂ "}
@@ -30,7 +30,7 @@ def draw_client(painter: QPainter, place: ClientPlace, theme: Theme) -> None:
     draw_name(painter, title_rect, title, ui_font(tokens.FONT_UI_PX, semibold=True), tone)
     if rect.height() < CLIENT[1]:
         return
-    facts = (client.subtitle or client.software or "connected") if client.connections else "✕ not connected"
+    facts = (client.subtitle or client.software or tr("connected")) if client.connections else tr("✕ not connected")
     font = ui_font(tokens.FONT_SECONDARY_PX)
     # A fact is shown whole or not at all; the tooltip has them all.
     while text_width(facts, font) > inner and FACT_SEPARATOR in facts:
@@ -41,16 +41,16 @@ def draw_client(painter: QPainter, place: ClientPlace, theme: Theme) -> None:
 def draw_more_clients(painter: QPainter, layout: StageLayout, theme: Theme) -> HitRegion:
     """In place of the last card: how many clients have none. A click leads to the table of all."""
     rounded(painter, layout.more_rect, tokens.RADIUS_CARD, None, pen(theme.line, tokens.STROKE_CARD, (4.0, 3.0)))
-    action = NoticeAction(f"and {plural(layout.more_clients, 'more client')}", "clients", Link.cluster())
+    action = NoticeAction(trn("and {n} more client", "and {n} more clients", layout.more_clients), "clients", Link.cluster())
     draw_text(painter, layout.more_rect, action.label, ui_font(), theme.accent, CENTRE)
-    return HitRegion(layout.more_rect, action.link, Shape.CARD, action.label, lambda: "Click to see all connections.", action)
+    return HitRegion(layout.more_rect, action.link, Shape.CARD, action.label, lambda: tr("Click to see all connections."), action)
 
 
 def draw_no_clients(painter: QPainter, zone: QRectF, theme: Theme) -> HitRegion:
     """In place of the cards: what appears here, and a button for the sample traffic."""
     sentence = QRectF(zone.left(), zone.top() + 4, zone.width(), 20)
-    draw_text(painter, sentence, "Clients appear here when they connect.", ui_font(), theme.muted, CENTRE)
-    action = NoticeAction("Start sample traffic", "start_workload", Link.cluster())
+    draw_text(painter, sentence, tr("Clients appear here when they connect."), ui_font(), theme.muted, CENTRE)
+    action = NoticeAction(tr("Start sample traffic"), "start_workload", Link.cluster())
     width = text_width(action.label, ui_font()) + 28
     button = QRectF(round(zone.center().x() - width / 2), sentence.bottom() + 6, round(width), tokens.BUTTON_HEIGHT)
     rounded(painter, button, tokens.RADIUS_FIELD, theme.raised, pen(theme.line))

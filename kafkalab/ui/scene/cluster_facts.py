@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.elections import raft_state
 from kafkalab.ui.model.states import NODE_SIGNS, REPLICA_SIGNS
-from kafkalab.ui.theme.formats import format_count, format_offset, plural
+from kafkalab.ui.theme.formats import format_count, format_offset
 
 
 def cluster_summary(model: ClusterModel) -> str:
     """Health and size of the cluster in two sentences."""
-    return (
-        f"{model.health.text}. {plural(len(model.brokers), 'broker')}, {plural(len(model.controllers), 'controller')}, "
-        f"{plural(len(model.topics), 'topic')}, {plural(model.partition_count, 'partition')}."
+    counts = (
+        trn("{n} broker", "{n} brokers", len(model.brokers)),
+        trn("{n} controller", "{n} controllers", len(model.controllers)),
+        trn("{n} topic", "{n} topics", len(model.topics)),
+        trn("{n} partition", "{n} partitions", model.partition_count),
     )
+    return f"{model.health.text}. {', '.join(counts)}."
 
 
 def cluster_facts(model: ClusterModel) -> tuple[list[str], list[list[str]]]:
@@ -20,10 +25,13 @@ def cluster_facts(model: ClusterModel) -> tuple[list[str], list[list[str]]]:
     rows = [
         *_node_rows(model),
         *_replica_rows(model),
-        *([model.name_of(one.link), "cut" if one.is_cut else "impaired", one.words(model.node_name), ""] for one in model.faults.links),
+        *(
+            [model.name_of(one.link), tr("cut") if one.is_cut else tr("impaired"), one.words(model.node_name), ""]
+            for one in model.faults.links
+        ),
         *_client_rows(model),
     ]
-    return ["thing", "state", "where", "more"], rows
+    return [tr("thing"), tr("state"), tr("where"), tr("more")], rows
 
 
 def _node_rows(model: ClusterModel) -> list[list[str]]:
@@ -32,7 +40,9 @@ def _node_rows(model: ClusterModel) -> list[list[str]]:
             node.name,
             NODE_SIGNS[node.state].word,
             node.address,
-            f"leads {node.leads} of {node.hosts}" if node.is_broker else _member_words(model, node.node_id),
+            tr("leads {leads} of {hosts}").format(leads=node.leads, hosts=node.hosts)
+            if node.is_broker
+            else _member_words(model, node.node_id),
         ]
         for node in [*model.controllers, *model.brokers]
     ]
@@ -40,16 +50,22 @@ def _node_rows(model: ClusterModel) -> list[list[str]]:
 
 def _member_words(model: ClusterModel, node_id: int) -> str:
     member = model.quorum.members.get(node_id)
-    return "" if member is None else f"{member.state}, epoch {member.epoch}, high watermark {format_offset(member.high_watermark)}"
+    return (
+        ""
+        if member is None
+        else tr("{state}, epoch {epoch}, high watermark {high_watermark}").format(
+            state=raft_state(member.state), epoch=member.epoch, high_watermark=format_offset(member.high_watermark)
+        )
+    )
 
 
 def _replica_rows(model: ClusterModel) -> list[list[str]]:
     return [
         [
-            f"{topic.name}-{partition.partition} on broker {node_id}",
+            tr("{topic}-{partition} on broker {id}").format(topic=topic.name, partition=partition.partition, id=node_id),
             REPLICA_SIGNS[replica.role].word,
-            f"log end {format_offset(replica.log_end_offset)}",
-            f"behind by {format_count(replica.lag)}",
+            tr("log end {log_end_offset}").format(log_end_offset=format_offset(replica.log_end_offset)),
+            tr("behind by {count}").format(count=format_count(replica.lag)),
         ]
         for topic in model.sorted_topics
         for partition in topic.sorted_partitions
@@ -60,6 +76,9 @@ def _replica_rows(model: ClusterModel) -> list[list[str]]:
 def _client_rows(model: ClusterModel) -> list[list[str]]:
     rows: list[list[str]] = []
     for client in model.clients.values():
-        nodes = ", ".join(f"broker {node_id}{' (broken)' if link.broken else ''}" for node_id, link in sorted(client.links.items()))
-        rows.append([client.title, client.kind, client.subtitle, nodes])
+        nodes = ", ".join(
+            tr("broker {id} (broken)").format(id=node_id) if link.broken else tr("broker {id}").format(id=node_id)
+            for node_id, link in sorted(client.links.items())
+        )
+        rows.append([client.title, tr(client.kind), client.subtitle, nodes])
     return rows

@@ -8,6 +8,7 @@ from typing import Final
 
 from PySide6.QtCore import QPointF, QRectF
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
@@ -32,12 +33,16 @@ def hexagon_region(place: HexPlace, model: ClusterModel) -> HitRegion:
 def card_regions(card: CardPlace, model: ClusterModel) -> Iterator[HitRegion]:
     """A broker, and the replicas and topics on its card."""
     node = card.node
-    name = f"{node.name}, {NODE_SIGNS[node.state].word}, leads {node.leads} of {node.hosts}"
+    name = tr("{node}, {state}, leads {leads} of {hosts}").format(
+        node=node.name, state=NODE_SIGNS[node.state].word, leads=node.leads, hosts=node.hosts
+    )
     yield HitRegion(card.rect, node.link, Shape.CARD, name, partial(broker_tip, model, node.node_id))
     for row in card.rows:
         if row.mode is RowMode.COUNTS:
             rect = QRectF(card.rect.left() + 8, row.top, card.rect.width() - 16, row.height)
-            yield HitRegion(rect, row.topic.link, Shape.TEXT, f"topic {row.topic.name}", partial(topic_tip, row.topic))
+            yield HitRegion(
+                rect, row.topic.link, Shape.TEXT, tr("topic {topic}").format(topic=row.topic.name), partial(topic_tip, row.topic)
+            )
         else:
             yield from _replica_regions(card, row)
     if card.hidden_topics:
@@ -53,7 +58,9 @@ def _replica_regions(card: CardPlace, row: RowPlace) -> Iterator[HitRegion]:
     for partition, rect in row.chips:
         link = Link.replica(partition.topic, partition.partition, node.node_id)
         role = REPLICA_SIGNS[partition.replicas[node.node_id].role].word
-        name = f"{partition.topic}-{partition.partition} on {node.name}, {role}"
+        name = tr("{topic}-{partition} on {node}, {role}").format(
+            topic=partition.topic, partition=partition.partition, node=node.name, role=role
+        )
         yield HitRegion(rect, link, shape, name, partial(partition_tip, partition))
 
 

@@ -13,6 +13,7 @@ from PySide6.QtCore import QPointF, QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QHideEvent, QPainter, QPaintEvent, QPixmap, QShowEvent
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.states import ReplicaRole
@@ -63,7 +64,7 @@ class ClusterView(PaintedView):
 
     def __init__(self, model: ClusterModel, parent: QWidget | None = None) -> None:
         super().__init__(model, parent)
-        self.setAccessibleName("Cluster")
+        self.setAccessibleName(tr("Cluster"))
         self.setMinimumSize(420, 320)
         self.places = StageLayout((0, 0))
         self.traffic = TrafficWires()
@@ -212,7 +213,7 @@ class ClusterView(PaintedView):
 
     def _draw_empty(self, painter: QPainter) -> None:
         middle = QRectF(0, self.height() / 2 - 40, self.width(), 24)
-        words = "Controllers, brokers and clients appear here when they start."
+        words = tr("Controllers, brokers and clients appear here when they start.")
         draw_text(painter, middle, words, ui_font(), self.theme.muted, CENTRE)
 
     def _draw_clients(self, painter: QPainter) -> None:

@@ -8,7 +8,9 @@ from typing import Final
 from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QPainter
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.elections import raft_state
 from kafkalab.ui.model.entities import QuorumMember
 from kafkalab.ui.model.states import NODE_SIGNS, NodeState, Tone
 from kafkalab.ui.scene.layout import HexPlace, StageLayout
@@ -73,9 +75,9 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
         sign = NODE_SIGNS[node.state]
         draw_text(painter, below, f"{sign.glyph} {sign.word}", small, theme.tone(sign.tone), CENTRE)
         return
-    words, tone = (f"leader ♛ epoch {model.quorum.epoch}", Tone.ACCENT) if is_leader else _role_words(model, member)
+    words, tone = (tr("leader ♛ epoch {epoch}").format(epoch=model.quorum.epoch), Tone.ACCENT) if is_leader else _role_words(model, member)
     if node.clock_offset_s:
-        words, tone = f"{words} · ▲ clock", Tone.WARN
+        words, tone = tr("{words} · ▲ clock").format(words=words), Tone.WARN
     # At the edge of the view, move the text inwards so that it is not cut off.
     half = text_width(words, small) / 2 + 4
     below.moveCenter(QPointF(min(max(centre.x(), half), max(stage_width - half, half)), below.center().y()))
@@ -94,9 +96,14 @@ def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMembe
 
 def _role_words(model: ClusterModel, member: QuorumMember) -> tuple[str, Tone]:
     """The role that a controller other than the leader claims, with its epoch if that is behind or there is no leader."""
+    state = raft_state(member.state)
     if member.epoch < model.quorum.epoch:
-        return f"▲ {member.state} in epoch {member.epoch}", Tone.WARN
+        return tr("▲ {state} in epoch {epoch}").format(state=state, epoch=member.epoch), Tone.WARN
     if model.quorum.leader_id < 0:
-        return f"{member.state}, epoch {member.epoch}", Tone.WARN
+        return tr("{state}, epoch {epoch}").format(state=state, epoch=member.epoch), Tone.WARN
     lag = model.quorum.lag_of(member.node_id)
-    return (f"{member.state}, {format_count(lag)} behind", Tone.WARN) if lag > LAG_SHOWN_MIN else (member.state, Tone.MUTED)
+    return (
+        (tr("{state}, {count} behind").format(state=state, count=format_count(lag)), Tone.WARN)
+        if lag > LAG_SHOWN_MIN
+        else (state, Tone.MUTED)
+    )

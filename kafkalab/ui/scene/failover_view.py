@@ -17,6 +17,7 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.failover import Band, Mark, Wait
@@ -30,7 +31,7 @@ from kafkalab.ui.scene.regions import HitRegion, Shape
 from kafkalab.ui.scene.time_view import LABELS_WIDTH, RIGHT_MARGIN, TimeView
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import mono_font, ui_font
-from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count, format_ms, format_seconds, format_span, plural
+from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count, format_ms, format_seconds, format_span
 from kafkalab.ui.theme.tokens import DARK_INK, broker_colour
 
 LABELS_MARGIN: Final = 34.0
@@ -56,7 +57,7 @@ class FailoverView(TimeView):
 
     def __init__(self, model: ClusterModel, parent: QWidget | None = None) -> None:
         super().__init__(model, parent)
-        self.setAccessibleName("Failover")
+        self.setAccessibleName(tr("Failover"))
         self.setMinimumSize(420, 240)
         self.show_internal = False
         self._first_row = 0
@@ -175,7 +176,7 @@ class FailoverView(TimeView):
             draw_text(
                 painter,
                 middle,
-                "Leaders and leaderless gaps appear here once there is a topic.",
+                tr("Leaders and leaderless gaps appear here once there is a topic."),
                 ui_font(),
                 theme.muted,
                 CENTRE,
@@ -188,8 +189,11 @@ class FailoverView(TimeView):
     def _draw_head(self, painter: QPainter) -> None:
         theme = self.theme
         span = format_span(self.span_ms)
-        until = "" if self.follows else f" until {format_clock_second(self.right_ms)}"
-        title = f"Partition leadership, {'last ' if self.follows else ''}{span}{until}"
+        title = (
+            tr("Partition leadership, last {span}").format(span=span)
+            if self.follows
+            else tr("Partition leadership, {span} until {time}").format(span=span, time=format_clock_second(self.right_ms))
+        )
         words, is_bad = self._gap_words()
         font = ui_font(semibold=is_bad)
         width = text_width(words, font) + 2
@@ -202,13 +206,13 @@ class FailoverView(TimeView):
     def _draw_links(self, painter: QPainter, left: float, right: float) -> None:
         """Links that move through time, as many as fit."""
         font = ui_font(tokens.FONT_SECONDARY_PX)
-        links = [("Latest trouble", "latest")] if self._trouble() else []
+        links = [(tr("Latest trouble"), "latest")] if self._trouble() else []
         if self._rests:
-            links.append(("All partitions", "all"))
+            links.append((tr("All partitions"), "all"))
         elif self._shows_all:
-            links.append(("Affected first", "affected"))
-        links += [] if self.follows else [("Now", "now")]
-        links += [("Earlier", "earlier"), ("Zoom out", "wider"), ("Zoom in", "closer")]
+            links.append((tr("Affected first"), "affected"))
+        links += [] if self.follows else [(tr("Now"), "now")]
+        links += [(tr("Earlier"), "earlier"), (tr("Zoom out"), "wider"), (tr("Zoom in"), "closer")]
         for words, action in links:
             width = text_width(words, font) + 1
             if left + width > right:
@@ -241,13 +245,13 @@ class FailoverView(TimeView):
         """The worst interruption in view, and whether there was one."""
         gap, where = self._longest_gap()
         if where is not None:
-            return f"longest leaderless gap {format_seconds(gap)}", True
+            return tr("longest leaderless gap {span}").format(span=format_seconds(gap)), True
         right = self.right_ms
         gap = self.model.failover.longest_quorum_gap(right - self.span_ms, right)
         if gap > 0:
-            return f"no active controller for {format_seconds(gap)}", True
+            return tr("no active controller for {span}").format(span=format_seconds(gap)), True
         wait = self.model.failover.longest_wait(right - self.span_ms, right, self._partitions)
-        return (f"acks=all waited {format_seconds(wait)}", True) if wait > 0 else ("no leaderless gap", False)
+        return (tr("acks=all waited {span}").format(span=format_seconds(wait)), True) if wait > 0 else (tr("no leaderless gap"), False)
 
     def _draw_grid(self, painter: QPainter) -> None:
         theme = self.theme
@@ -277,17 +281,21 @@ class FailoverView(TimeView):
         room = self.rows_shown() - len(self._rests)
         if self._first_row == 0:
             room -= 1
-            self._note_row(QRectF(0, y, self.width(), height), Link.quorum(), "quorum")
-            labels.append((y, "quorum", False))
+            self._note_row(QRectF(0, y, self.width(), height), Link.quorum(), tr("quorum"))
+            labels.append((y, tr("quorum"), False))
             self._lay_quorum(sheet, y)
             y += pitch
         first = max(self._first_row - 1, 0)
         shown = self._rows[first : first + max(room, 0)]
         if len(shown) < len(self._rows):
             where = line_rect(23, self.height() - AXIS_HEIGHT + 15, self.labels_width - 31)
-            words = f"{format_count(first + 1)} – {format_count(first + len(shown))} of {format_count(len(self._rows))}"
+            words = tr("{first} – {last} of {total}").format(
+                first=format_count(first + 1), last=format_count(first + len(shown)), total=format_count(len(self._rows))
+            )
             draw_text(painter, where, words, ui_font(tokens.FONT_SECONDARY_PX), self.theme.muted)
-            self.regions.add(HitRegion(where, Link.failover(), Shape.TEXT, words, partial(str, "Scroll, or press Page Down, for more.")))
+            self.regions.add(
+                HitRegion(where, Link.failover(), Shape.TEXT, words, partial(str, tr("Scroll, or press Page Down, for more.")))
+            )
         for tp in shown:
             chosen = self._is_chosen(tp)
             if chosen:
@@ -297,7 +305,11 @@ class FailoverView(TimeView):
             self._lay_partition(sheet, tp, y)
             y += pitch
         for rest in self._rests:
-            name = f"{format_count(len(rest.partitions))} others" if self._rows else plural(len(rest.partitions), "partition")
+            name = (
+                tr("{count} others").format(count=format_count(len(rest.partitions)))
+                if self._rows
+                else trn("{n} partition", "{n} partitions", len(rest.partitions))
+            )
             labels.append((y, name, False))
             self._lay_rest(sheet, rest, y, height)
             y += pitch
@@ -338,7 +350,7 @@ class FailoverView(TimeView):
             if band.is_gap:
                 sheet.add_gap(rect, band.length_ms(now))
             else:
-                texts = (f"♛ {band.leader} · epoch {band.epoch}", str(band.leader))
+                texts = (tr("♛ {leader} · epoch {epoch}").format(leader=band.leader, epoch=band.epoch), str(band.leader))
                 sheet.add_led(rect, self.theme.accent, self.theme.text, texts, is_quorum=True)
             self._note_band(rect, band, None)
 
@@ -357,36 +369,41 @@ class FailoverView(TimeView):
                 rect = self._lay_section(sheet, band.leader, part, y)
                 if rect is not None and part.wait is not None:
                     tip = partial(wait_tip, part.wait, str(tp), now)
-                    self.regions.add(HitRegion(rect, Link.of_partition(*tp), Shape.TEXT, f"{tp}: acks=all waits", tip))
+                    self.regions.add(HitRegion(rect, Link.of_partition(*tp), Shape.TEXT, tr("{tp}: acks=all waits").format(tp=tp), tip))
 
     def _lay_rest(self, sheet: LeadershipBands, rest: Rest, y: float, height: float) -> None:
         """Sum up many partitions in one row. A click gives each its own."""
         now = self.model.now_ms
         start_ms = min(self.model.failover.bands[tp][0].start_ms for tp in rest.partitions)
-        where = f" on {format_count(rest.waiting)}" if rest.waiting < len(rest.partitions) else ""
+        affected = rest.waiting if rest.waiting < len(rest.partitions) else 0
         for part in sections(start_ms, now, rest.waits, now):
-            self._lay_section(sheet, rest.leader, part, y, where)
-        name = f"{plural(len(rest.partitions), 'partition')} led by broker {rest.leader} throughout"
+            self._lay_section(sheet, rest.leader, part, y, affected)
+        name = trn(
+            "{n} partition led by broker {id} throughout",
+            "{n} partitions led by broker {id} throughout",
+            len(rest.partitions),
+            id=rest.leader,
+        )
         lines = [
             name,
-            *(f"acks=all waited on {plural(rest.waiting, 'partition')}" for _ in rest.waits[:1]),
-            "Click to give each its own row.",
+            *(trn("acks=all waited on {n} partition", "acks=all waited on {n} partitions", rest.waiting) for _ in rest.waits[:1]),
+            tr("Click to give each its own row."),
         ]
-        action = NoticeAction("All partitions", "all", Link.failover())
+        action = NoticeAction(tr("All partitions"), "all", Link.failover())
         self.regions.add(
             HitRegion(QRectF(0, y, self.width(), height), Link.failover(), Shape.TEXT, name, partial(str, "\n".join(lines)), action=action)
         )
 
-    def _lay_section(self, sheet: LeadershipBands, leader: int, part: Section, y: float, where: str = "") -> QRectF | None:
+    def _lay_section(self, sheet: LeadershipBands, leader: int, part: Section, y: float, affected: int = 0) -> QRectF | None:
         """Add a section of a band, in which acks=all writes were either acknowledged or waiting."""
         rect = sheet.place(part.start_ms, part.end_ms, y)
         if rect is not None:
             place = next((at for at, node in enumerate(self.model.brokers) if node.node_id == leader), 0)
             if part.wait is None:
-                sheet.add_led(rect, broker_colour(place), DARK_INK, (f"★ broker {leader}", str(leader)))
+                sheet.add_led(rect, broker_colour(place), DARK_INK, (tr("★ broker {id}").format(id=leader), str(leader)))
             else:
                 length_ms = part.end_ms - part.start_ms
-                sheet.add_held(rect, broker_colour(place), length_ms, where, is_over=part.wait.end_ms >= 0)
+                sheet.add_held(rect, broker_colour(place), length_ms, affected, is_over=part.wait.end_ms >= 0)
         return rect
 
     def _note_row(self, rect: QRectF, link: Link, name: str) -> None:
@@ -394,15 +411,17 @@ class FailoverView(TimeView):
 
     def _note_band(self, rect: QRectF, band: Band, tp: TopicPartition | None) -> None:
         link = Link.quorum() if tp is None else Link.of_partition(tp.topic, tp.partition)
-        what = "the quorum" if tp is None else str(tp)
-        leader = f"{'Controller' if tp is None else 'Broker'} {band.leader}"
-        state = f"{what}: no leader" if band.is_gap else f"{what}: {leader} leads"
+        what = tr("the quorum") if tp is None else str(tp)
+        leader = tr("Controller {id}").format(id=band.leader) if tp is None else tr("Broker {id}").format(id=band.leader)
+        state = tr("{what}: no leader").format(what=what) if band.is_gap else tr("{what}: {leader} leads").format(what=what, leader=leader)
 
         def tip() -> str:
             now = self.model.now_ms
-            span = f"from {format_clock(band.start_ms)} until {'now' if band.end_ms < 0 else format_clock(band.end_ms)}"
-            subject = f"No leader for {what}" if band.is_gap else f"{leader} led {what}"
-            return f"{subject} {span}\n{format_ms(band.length_ms(now))} · epoch {band.epoch}"
+            text = (
+                tr("No leader for {what} from {start} until {end}") if band.is_gap else tr("{leader} led {what} from {start} until {end}")
+            )
+            headline = text.format(leader=leader, what=what, start=format_clock(band.start_ms), end=_end(band))
+            return f"{headline}\n{format_ms(band.length_ms(now))} · " + tr("epoch {epoch}").format(epoch=band.epoch)
 
         self.regions.add(HitRegion(rect, link, Shape.TEXT, state, tip))
 
@@ -446,26 +465,28 @@ class FailoverView(TimeView):
         """A row for each band, and for each time in which acks=all writes waited."""
         now = self.model.now_ms
         rows: list[list[str]] = []
-        everything: list[tuple[str, list[Band]]] = [("quorum", self.model.failover.quorum)]
+        everything: list[tuple[str, list[Band]]] = [(tr("quorum"), self.model.failover.quorum)]
         everything += [(str(tp), bands) for tp, bands in sorted(self.model.failover.bands.items())]
         for name, bands in everything:
             for band in bands:
                 rows.append(
                     [
                         name,
-                        "none" if band.is_gap else str(band.leader),
+                        tr("none") if band.is_gap else str(band.leader),
                         str(band.epoch),
                         format_clock(band.start_ms),
-                        "now" if band.end_ms < 0 else format_clock(band.end_ms),
+                        _end(band),
                         format_ms(band.length_ms(now)),
                     ]
                 )
         for tp, waits in sorted(self.model.failover.waits.items()):
             for wait in waits:
-                until = "now" if wait.end_ms < 0 else format_clock(wait.end_ms)
+                until = _end(wait)
                 length = format_ms(wait.until(now) - wait.start_ms)
-                rows.append([str(tp), f"acks=all waits for {_ids(wait)}", "", format_clock(wait.start_ms), until, length])
-        return ["row", "leader", "epoch", "from", "to", "length"], rows
+                rows.append(
+                    [str(tp), tr("acks=all waits for {ids}").format(ids=_ids(wait)), "", format_clock(wait.start_ms), until, length]
+                )
+        return [tr("row"), tr("leader"), tr("epoch"), tr("from", "time"), tr("to", "time"), tr("length")], rows
 
 
 def _mark_tip(mark: Mark) -> str:
@@ -473,11 +494,15 @@ def _mark_tip(mark: Mark) -> str:
 
 
 def _ids(wait: Wait) -> str:
-    return ", ".join(map(str, wait.silent)) or "followers"
+    return ", ".join(map(str, wait.silent)) or tr("followers")
+
+
+def _end(span: Band | Wait) -> str:
+    return tr("now") if span.end_ms < 0 else format_clock(span.end_ms)
 
 
 def wait_tip(wait: Wait, name: str, now_ms: float) -> str:
     """Why acks=all writes were not acknowledged, and for how long."""
-    until = "until now" if wait.end_ms < 0 else f"until {format_clock(wait.end_ms)}"
-    why = f"in the ISR but not fetching: broker {_ids(wait)}" if wait.silent else "its followers did not keep up"
-    return f"acks=all waited on {name} from {format_clock(wait.start_ms)} {until}\n{format_ms(wait.until(now_ms) - wait.start_ms)} · {why}"
+    headline = tr("acks=all waited on {name} from {time} until {end}").format(name=name, time=format_clock(wait.start_ms), end=_end(wait))
+    why = tr("in the ISR but not fetching: broker {ids}").format(ids=_ids(wait)) if wait.silent else tr("its followers did not keep up")
+    return f"{headline}\n{format_ms(wait.until(now_ms) - wait.start_ms)} · {why}"

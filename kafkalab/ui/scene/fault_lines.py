@@ -13,6 +13,7 @@ from typing import Final
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QPainter, QPolygonF
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.faults import CLIENTS, Faults, TroubledLink
 from kafkalab.ui.scene.layout import CardPlace, HexPlace, StageLayout
 from kafkalab.ui.scene.painting import CENTRE, colour, draw_text, pen, rounded, text_width
@@ -118,11 +119,11 @@ def _label(trouble: TroubledLink, course: Course) -> tuple[str, int]:
     arrow = 0 if forth is not None and back is not None else 1 if forth is not None else -1
     if trouble.is_alike or None in (forth, back):
         words = trouble.short(trouble.a).removeprefix("→ ").removeprefix("← ")
-        words = "✕" if words == "cut" else words
+        words = "✕" if trouble.is_cut else words
         if trouble.b == CLIENTS:
-            words += " clients"
+            words += " " + tr("clients")
         return (_pointing(words, course, arrow) if arrow else words), arrow
-    return ("✕ …" if trouble.is_cut else "differs"), 0
+    return ("✕ …" if trouble.is_cut else tr("differs")), 0
 
 
 def _pointing(words: str, course: Course, arrow: int) -> str:

@@ -8,9 +8,11 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import QLineF, QRectF, Qt
 from PySide6.QtGui import QBrush, QFont, QPainter, QPainterPath
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.scene.painting import CENTRE, LEFT, colour, draw_text, pen, text_width
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.theme.tokens import Theme
 
 RADIUS: Final = 3.0
@@ -63,11 +65,17 @@ class LeadershipBands:
         if text:
             self._words.append(_Words(rect.adjusted(8, 0, -4, 0), text, ink, self._font, LEFT))
 
-    def add_held(self, rect: QRectF, fill: str, length_ms: float, where: str, *, is_over: bool) -> None:
-        """Add a time with a leader in which acks=all writes waited."""
+    def add_held(self, rect: QRectF, fill: str, length_ms: float, affected: int, *, is_over: bool) -> None:
+        """Add a time with a leader in which acks=all writes waited, on ``affected`` partitions of its row (0: on all)."""
         self._held.setdefault(fill, []).append(rect)
-        verb, seconds = "waited" if is_over else "waits", _seconds(length_ms)
-        self._add_figures(rect, (f"acks=all {verb}{where} {seconds} s", f"{verb} {seconds} s", seconds), self._theme.warn, self._small)
+        if affected:
+            long = tr("acks=all waited on {count} {seconds} s") if is_over else tr("acks=all waits on {count} {seconds} s")
+        else:
+            long = tr("acks=all waited {seconds} s") if is_over else tr("acks=all waits {seconds} s")
+        short = tr("waited {seconds} s") if is_over else tr("waits {seconds} s")
+        seconds = _seconds(length_ms)
+        texts = (long.format(count=format_count(affected), seconds=seconds), short.format(seconds=seconds), seconds)
+        self._add_figures(rect, texts, self._theme.warn, self._small)
 
     def add_gap(self, rect: QRectF, length_ms: float) -> None:
         """Add a leaderless gap."""

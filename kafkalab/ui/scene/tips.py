@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.elections import raft_state
 from kafkalab.ui.model.entities import Partition, Topic
 from kafkalab.ui.model.faults import describe_offset, party_name
 from kafkalab.ui.model.progress import logs_words
 from kafkalab.ui.model.states import NODE_SIGNS, REPLICA_SIGNS, ReplicaRole
-from kafkalab.ui.theme.formats import format_byte_rate, format_bytes, format_count, format_offset, plural
+from kafkalab.ui.theme.formats import format_byte_rate, format_bytes, format_count, format_offset
 
 
 def controller_tip(model: ClusterModel, node_id: int) -> str:
@@ -15,16 +17,24 @@ def controller_tip(model: ClusterModel, node_id: int) -> str:
     node, member = model.nodes.get(node_id), model.quorum.members.get(node_id)
     if node is None:
         return ""
-    lines = [f"controller {node_id} · {NODE_SIGNS[node.state].word}", node.address]
+    lines = [tr("controller {id} · {state}").format(id=node_id, state=NODE_SIGNS[node.state].word), node.address]
     if member is not None:
-        lines.append(f"{member.state} in epoch {member.epoch}")
+        lines.append(tr("{state} in epoch {epoch}").format(state=raft_state(member.state), epoch=member.epoch))
         lag = model.quorum.lag_of(node_id)
-        behind = f", {format_count(lag)} behind" if lag else ""
-        lines.append(f"log end {format_offset(member.log_end_offset)}{behind} · high watermark {format_offset(member.high_watermark)}")
+        behind = ", " + tr("{count} behind").format(count=format_count(lag)) if lag else ""
+        lines.append(
+            tr("log end {log_end_offset}{behind} · high watermark {high_watermark}").format(
+                log_end_offset=format_offset(member.log_end_offset), behind=behind, high_watermark=format_offset(member.high_watermark)
+            )
+        )
         if member.snapshot_end_offset >= 0:
-            lines.append(f"newest snapshot ends at {format_offset(member.snapshot_end_offset)}, epoch {member.snapshot_epoch}")
+            lines.append(
+                tr("newest snapshot ends at {snapshot_end_offset}, epoch {snapshot_epoch}").format(
+                    snapshot_end_offset=format_offset(member.snapshot_end_offset), snapshot_epoch=member.snapshot_epoch
+                )
+            )
         if member.cause:
-            lines.append(f"because {member.cause}")
+            lines.append(tr("because {cause}").format(cause=tr_message(member.cause)))
     lines += _fault_lines(model, node_id)
     return "\n".join(line for line in lines if line)
 
@@ -35,11 +45,19 @@ def broker_tip(model: ClusterModel, node_id: int) -> str:
     if node is None:
         return ""
     lines = [
-        f"{node.name} · {NODE_SIGNS[node.state].word}" + (f" · {node.cause}" if node.cause else ""),
+        f"{node.name} · {NODE_SIGNS[node.state].word}" + (f" · {tr_message(node.cause)}" if node.cause else ""),
         node.address,
         logs_words(node.logs) if node.logs is not None else "",
-        f"leads {format_count(node.leads)}, in the ISR of {format_count(node.in_sync)} of {plural(node.hosts, 'replica')}",
-        f"in {format_byte_rate(node.produced.rate)} · out {format_byte_rate(node.fetched.rate)}",
+        trn(
+            "leads {count}, in the ISR of {total} of {n} replica",
+            "leads {count}, in the ISR of {total} of {n} replicas",
+            node.hosts,
+            count=format_count(node.leads),
+            total=format_count(node.in_sync),
+        ),
+        tr("in {produced} · out {fetched}").format(
+            produced=format_byte_rate(node.produced.rate), fetched=format_byte_rate(node.fetched.rate)
+        ),
         *_fault_lines(model, node_id),
     ]
     return "\n".join(line for line in lines if line)
@@ -47,37 +65,58 @@ def broker_tip(model: ClusterModel, node_id: int) -> str:
 
 def _fault_lines(model: ClusterModel, node_id: int) -> list[str]:
     """Injected faults of a node's links and clock."""
-    lines = [f"link to {party_name(one.other(node_id), model.node_name)}: {one.words(model.node_name)}" for one in model.faults.of(node_id)]
+    lines = [
+        tr("link to {node}: {fault}").format(node=party_name(one.other(node_id), model.node_name), fault=one.words(model.node_name))
+        for one in model.faults.of(node_id)
+    ]
     offset_s = model.nodes[node_id].clock_offset_s
-    return [*lines, f"its clock is {describe_offset(offset_s)}"] if offset_s else lines
+    return [*lines, tr("its clock is {offset}").format(offset=describe_offset(offset_s))] if offset_s else lines
 
 
 def topic_tip(topic: Topic) -> str:
     """A topic's name, which the card may have shortened, and its size."""
-    return f"{topic.name} · {plural(len(topic.partitions), 'partition')}"
+    return f"{topic.name} · {trn('{n} partition', '{n} partitions', len(topic.partitions))}"
 
 
 def partition_tip(partition: Partition) -> str:
     """A partition and each of its replicas."""
-    leader = f"leader {partition.serving_leader}" if not partition.is_leaderless else "no leader"
-    lines = [f"{partition.topic}-{partition.partition} · {leader} · epoch {partition.leader_epoch}"]
+    leader = (
+        tr("leader {serving_leader}").format(serving_leader=partition.serving_leader) if not partition.is_leaderless else tr("no leader")
+    )
+    lines = [
+        tr("{topic}-{partition} · {leader} · epoch {leader_epoch}").format(
+            topic=partition.topic, partition=partition.partition, leader=leader, leader_epoch=partition.leader_epoch
+        )
+    ]
     if partition.election is not None:
         election = partition.election
-        lines.append(" · ".join(filter(None, (election.sign.words, election.cause, election.loss_words))))
+        lines.append(" · ".join(filter(None, (election.sign.words, tr_message(election.cause), election.loss_words))))
     if partition.is_held_long:
         waiting = partition.high_watermark - partition.last_stable_offset
-        lines.append(f"T {plural(waiting, 'record')} above the last stable offset wait for an open transaction")
-    for words, ids in (("eligible to lead (ELR)", partition.elr), ("adding", partition.adding), ("removing", partition.removing)):
+        lines.append(
+            trn(
+                "T {n} record above the last stable offset wait for an open transaction",
+                "T {n} records above the last stable offset wait for an open transaction",
+                waiting,
+            )
+        )
+    for words, ids in (
+        (tr("eligible to lead (ELR)"), partition.elr),
+        (tr("adding"), partition.adding),
+        (tr("removing"), partition.removing),
+    ):
         if ids:
             lines.append(f"{words}: {', '.join(map(str, ids))}")
     for node_id, replica in partition.replicas.items():
         sign = REPLICA_SIGNS[replica.role]
-        still = ", but in the ISR" if replica.role is ReplicaRole.OFFLINE and replica.in_isr else ""
+        role = (
+            tr("{state}, but in the ISR").format(state=sign.word) if replica.role is ReplicaRole.OFFLINE and replica.in_isr else sign.word
+        )
         parts = [
-            f"{sign.glyph} broker {node_id} {sign.word}{still}",
+            tr("{glyph} broker {id} {role}").format(glyph=sign.glyph, id=node_id, role=role),
             f"LEO {format_offset(replica.log_end_offset)}",
-            f"high watermark {format_offset(replica.high_watermark)}",
-            f"lag {format_count(replica.lag)}",
+            tr("high watermark {high_watermark}").format(high_watermark=format_offset(replica.high_watermark)),
+            tr("lag {count}").format(count=format_count(replica.lag)),
             format_bytes(replica.size_bytes),
         ]
         lines.append(" · ".join(parts))
@@ -94,8 +133,11 @@ def client_tip(model: ClusterModel, key: str) -> str:
         client.title,
         client.subtitle,
         client.software,
-        f"{plural(len(client.connections), 'connection')} · client id {', '.join(ids[:4])}{' …' if len(ids) > 4 else ''}",
-        f"produces {format_byte_rate(client.produce_rate)} · fetches {format_byte_rate(client.fetch_rate)}",
-        f"last error: {client.last_error}" if client.last_error else "",
+        trn("{n} connection · client id {ids}", "{n} connections · client id {ids}", len(client.connections), ids=", ".join(ids[:4]))
+        + (" …" if len(ids) > 4 else ""),
+        tr("produces {produce_rate} · fetches {fetch_rate}").format(
+            produce_rate=format_byte_rate(client.produce_rate), fetch_rate=format_byte_rate(client.fetch_rate)
+        ),
+        tr("last error: {last_error}").format(last_error=client.last_error) if client.last_error else "",
     ]
     return "\n".join(dict.fromkeys(line for line in lines if line))

@@ -8,6 +8,7 @@ from PySide6.QtCore import QPoint, QRectF, QSize, Qt, QTimer
 from PySide6.QtGui import QColor, QGuiApplication, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.tokens import DARK, FIELD_HEIGHT, RADIUS_FIELD, Theme
 
@@ -77,7 +78,7 @@ class CopyBox(QAbstractButton):
         inner = QRectF(self.rect()).adjusted(10, 0, -32, 0)
         painter.setFont(mono_font())
         painter.setPen(QColor(theme.text if self._words and not self._copied else theme.ok if self._copied else theme.muted))
-        words = "✓ copied" if self._copied else self._words or self._empty
+        words = tr("✓ copied") if self._copied else self._words or self._empty
         shown = painter.fontMetrics().elidedText(words, Qt.TextElideMode.ElideRight, int(inner.width()))
         painter.drawText(inner, int(Qt.AlignmentFlag.AlignVCenter), shown)
         # The copy symbol: two overlapping sheets.

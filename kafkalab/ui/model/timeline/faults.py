@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.failover import FailoverHistory, Mark
 from kafkalab.ui.model.faults import CLIENTS, NameOf, describe_offset, pair_of, party_list, party_name
 from kafkalab.ui.model.links import Link
@@ -47,24 +48,36 @@ class FaultNarrator:
         source = self._party(event.source)
         if command is None:
             target = self._party(event.target)
-            one_way = f"{target} receives nothing from {source}"
-            headline = f"{source} and {target} are cut off from each other" if event.both_ways else one_way
+            one_way = tr("{target} receives nothing from {source}").format(target=target, source=source)
+            headline = (
+                tr("{source} and {target} are cut off from each other").format(source=source, target=target) if event.both_ways else one_way
+            )
             link = _link(event.source, event.target)
             row = self._timeline.add(event, "⊘", Tone.ERROR, headline, by(event.cause), link)
             sign = "–" if event.both_ways else "→"
-            mark = self._failover.mark(event.at_ms, f"{source} {sign} {target} cut", Tone.ERROR, link)
+            mark = self._failover.mark(
+                event.at_ms, tr("{source} {sign} {target} cut").format(source=source, sign=sign, target=target), Tone.ERROR, link
+            )
             self._keep(("cut", event.source, event.both_ways, event.cause), row, mark, event)
             return
         command.pairs.append((event.source, event.target))
         others = party_list([target for _, target in command.pairs], self._name_of)
-        headline = f"{source} is cut off from {others}" if event.both_ways else f"{others} receive nothing from {source}"
+        headline = (
+            tr("{source} is cut off from {others}").format(source=source, others=others)
+            if event.both_ways
+            else tr("{others} receive nothing from {source}").format(others=others, source=source)
+        )
         self._timeline.rewrite(command.row, headline, by(event.cause))
         command.row.link = Link.node(event.source)
-        self._failover.relabel(command.mark, f"{source} cut off" if event.both_ways else f"{source} cannot send", command.row.link)
+        self._failover.relabel(
+            command.mark,
+            tr("{source} cut off").format(source=source) if event.both_ways else tr("{source} cannot send").format(source=source),
+            command.row.link,
+        )
 
     def _link_impaired(self, event: ev.LinkImpaired) -> None:
-        ways = "between {} and {}" if event.both_ways else "from {} to {}"
-        headline = f"link {ways.format(self._party(event.source), self._party(event.target))}: {event.detail}"
+        text = tr("link between {source} and {target}: {fault}") if event.both_ways else tr("link from {source} to {target}: {fault}")
+        headline = text.format(source=self._party(event.source), target=self._party(event.target), fault=tr_message(event.detail))
         self._timeline.add(event, "▲", Tone.WARN, headline, by(event.cause), _link(event.source, event.target))
 
     def _link_healed(self, event: ev.LinkHealed) -> None:
@@ -73,8 +86,15 @@ class FaultNarrator:
         if command is None:
             link = _link(event.source, event.target)
             source, target = (self._party(party) for party in pair_of(event.source, event.target))
-            row = self._timeline.add(event, "✓", Tone.OK, f"link between {source} and {target} healed", by(event.cause), link)
-            mark = self._failover.mark(event.at_ms, f"{source} – {target} healed", Tone.OK, link)
+            row = self._timeline.add(
+                event,
+                "✓",
+                Tone.OK,
+                tr("link between {source} and {target} healed").format(source=source, target=target),
+                by(event.cause),
+                link,
+            )
+            mark = self._failover.mark(event.at_ms, tr("{source} – {target} healed").format(source=source, target=target), Tone.OK, link)
             self._keep(key, row, mark, event)
             return
         command.pairs.append((event.source, event.target))
@@ -82,21 +102,23 @@ class FaultNarrator:
         if common:
             party = common.pop()
             others = [one if other == party else other for one, other in command.pairs]
-            headline = f"{self._party(party)} is connected to {party_list(others, self._name_of)} again"
-            command.row.link, label = Link.node(party), f"{self._party(party)} healed"
+            headline = tr("{node} is connected to {others} again").format(node=self._party(party), others=party_list(others, self._name_of))
+            command.row.link, label = Link.node(party), tr("{node} healed").format(node=self._party(party))
         else:
-            headline = label = f"{len(command.pairs)} links healed"
+            headline = label = tr("{count} links healed").format(count=len(command.pairs))
             command.row.link = Link.cluster()
         self._timeline.rewrite(command.row, headline, by(event.cause))
         self._failover.relabel(command.mark, label, command.row.link)
 
     def _clock_jumped(self, event: ev.ClockJumped) -> None:
         name = self._name_of(event.node)
-        now = f"now {describe_offset(event.offset_seconds)}" if event.offset_seconds else "now correct"
+        now = tr("now {offset}").format(offset=describe_offset(event.offset_seconds)) if event.offset_seconds else tr("now correct")
         detail = dots(now, by(event.cause))
         link = Link.node(event.node)
-        self._timeline.add(event, "▲", Tone.WARN, f"clock of {name} jumped by {event.seconds:+g} s", detail, link)
-        self._failover.mark(event.at_ms, f"clock of {name} {event.seconds:+g} s", Tone.WARN, link)
+        self._timeline.add(
+            event, "▲", Tone.WARN, tr("clock of {name} jumped by {seconds:+g} s").format(name=name, seconds=event.seconds), detail, link
+        )
+        self._failover.mark(event.at_ms, tr("clock of {name} {seconds:+g} s").format(name=name, seconds=event.seconds), Tone.WARN, link)
 
     def _party(self, party: int) -> str:
         return party_name(party, self._name_of)

@@ -6,11 +6,12 @@ import re
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.faults import NameOf
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import REBALANCING, Tone
 from kafkalab.ui.model.timeline.rows import EventWriters, JoinedRow, TimelineRows, dots
-from kafkalab.ui.theme.formats import format_ms, join_names, plural
+from kafkalab.ui.theme.formats import format_ms, join_names
 
 CAUSES_SHOWN_MAX: Final = 3
 REBALANCES_MAX: Final = 256
@@ -36,29 +37,31 @@ class GroupNarrator:
         self._rebalances.pop(event.group_id, None)
         is_stable = event.new_state == "Stable"
         headline = f"{event.group_id} {event.old_state} → {event.new_state}, {_epoch(event)}"
-        measure = f"rebalance took {format_ms(took_ms)}" if took_ms >= 0 else ""
+        measure = tr("rebalance took {span}").format(span=format_ms(took_ms)) if took_ms >= 0 else ""
         self._timeline.add(
             event,
             "●" if is_stable else "◌",
             Tone.OK if is_stable else Tone.MUTED,
             headline,
-            dots(_short_ids(event.cause), plural(event.members, "member"), measure),
+            dots(_cause(event), trn("{n} member", "{n} members", event.members), measure),
             Link.group(event.group_id),
         )
 
     def group_state_held(self, event: ev.GroupStateChanged) -> None:
         """A broker that is no longer the coordinator, but does not know, changed the state that it keeps of a group."""
         name = self._name_of(event.node_id)
-        headline = f"{name} sees {event.group_id} as {event.new_state}, generation {event.generation}, but is no longer its coordinator"
-        self._timeline.add(event, "▲", Tone.MUTED, headline, _short_ids(event.cause), Link.node(event.node_id))
+        headline = tr("{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator").format(
+            name=name, group_id=event.group_id, new_state=event.new_state, generation=event.generation
+        )
+        self._timeline.add(event, "▲", Tone.MUTED, headline, _cause(event), Link.node(event.node_id))
 
     def _rebalance_goes_on(self, event: ev.GroupStateChanged) -> None:
         """A rebalance has one row for its course, however many members join meanwhile, and one for its end."""
-        cause = _short_ids(event.cause)
+        cause = _cause(event)
         course = self._rebalances.get(event.group_id)
         if course is None:
             headline = f"{event.group_id} {event.old_state} → {event.new_state}, {_epoch(event)}"
-            detail = dots(cause, plural(event.members, "member"))
+            detail = dots(cause, trn("{n} member", "{n} members", event.members))
             row = self._timeline.add(event, "◌", Tone.TEXT, headline, detail, Link.group(event.group_id))
             if len(self._rebalances) >= REBALANCES_MAX:
                 self._rebalances.pop(next(iter(self._rebalances)))
@@ -68,20 +71,26 @@ class GroupNarrator:
         if event.new_state in ("PreparingRebalance", "Assigning") and cause and cause not in course.names:
             course.names.append(cause)
         generations = f"{course.total} → {event.generation}" if event.generation != course.total else f"{event.generation}"
-        detail = dots(join_names(course.names, CAUSES_SHOWN_MAX), plural(event.members, "member"))
-        self._timeline.rewrite(course.row, f"{event.group_id} rebalancing, {_epoch_word(event)} {generations}", detail)
+        detail = dots(join_names(course.names, CAUSES_SHOWN_MAX), trn("{n} member", "{n} members", event.members))
+        self._timeline.rewrite(
+            course.row, tr("{group_id} rebalancing, {epoch}").format(group_id=event.group_id, epoch=_epoch(event, generations)), detail
+        )
 
     def _coordinator_loaded(self, event: ev.CoordinatorLoaded) -> None:
         key: tuple[object, ...] = ("coordinator", event.node_id)
         name = self._name_of(event.node_id)
         joined = self._timeline.joinable(key, event)
         if joined is None:
-            contents = f"{plural(event.groups, 'group')}, {plural(event.offsets, 'offset')} loaded in {format_ms(event.took_ms)}"
+            contents = tr("{groups}, {offsets} loaded in {span}").format(
+                groups=trn("{n} group", "{n} groups", event.groups),
+                offsets=trn("{n} offset", "{n} offsets", event.offsets),
+                span=format_ms(event.took_ms),
+            )
             row = self._timeline.add(
                 event,
                 "✓",
                 Tone.MUTED,
-                f"{name} is the coordinator for __consumer_offsets-{event.partition}",
+                tr("{name} is the coordinator for __consumer_offsets-{partition}").format(name=name, partition=event.partition),
                 contents,
                 Link.of_partition("__consumer_offsets", event.partition),
             )
@@ -89,18 +98,15 @@ class GroupNarrator:
             return
         joined.names.append(str(event.partition))
         joined.total += event.groups
-        headline = f"{name} is the coordinator for {len(joined.names)} partitions of __consumer_offsets"
-        self._timeline.rewrite(joined.row, headline, plural(joined.total, "group"))
+        headline = tr("{name} is the coordinator for {count} partitions of __consumer_offsets").format(name=name, count=len(joined.names))
+        self._timeline.rewrite(joined.row, headline, trn("{n} group", "{n} groups", joined.total))
 
 
-def _epoch_word(event: ev.GroupStateChanged) -> str:
-    return "epoch" if event.group_type == "consumer" else "generation"
+def _epoch(event: ev.GroupStateChanged, span: str = "") -> str:
+    number = span or event.generation
+    return tr("epoch {number}").format(number=number) if event.group_type == "consumer" else tr("generation {number}").format(number=number)
 
 
-def _epoch(event: ev.GroupStateChanged) -> str:
-    return f"{_epoch_word(event)} {event.generation}"
-
-
-def _short_ids(cause: str) -> str:
-    """Without the UUIDs at the end of member ids."""
-    return _UUID_TAIL.sub("", cause)
+def _cause(event: ev.GroupStateChanged) -> str:
+    """In the user's language, and without the UUIDs at the end of member ids."""
+    return tr_message(_UUID_TAIL.sub("", event.cause))

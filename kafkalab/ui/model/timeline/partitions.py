@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.elections import METHODS, LeaderElection
 from kafkalab.ui.model.failover import FailoverHistory
 from kafkalab.ui.model.faults import NameOf
@@ -12,16 +13,16 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.partitions import OWN_PREFIX, Partitions
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.model.timeline.rows import NAMES_SHOWN_MAX, EventWriters, JoinedRow, TimelineRows, dots, id_set, partition_names
-from kafkalab.ui.theme.formats import format_count, format_ms, format_offset, join_names, plural
+from kafkalab.ui.theme.formats import format_count, format_ms, format_offset, join_names
 
 _ELECTED: Final = {
-    "isr": "elected from the ISR",
-    "elr": "elected from the ELR: no committed record lost",
-    "last known leader": "last known leader, no other replica is known to have more records: ",
-    "unclean": "unclean: ",
-    "preferred": "preferred replica",
+    "isr": translatable("elected from the ISR"),
+    "elr": translatable("elected from the ELR: no committed record lost"),
+    "last known leader": translatable("last known leader, no other replica is known to have more records: {loss}"),
+    "unclean": translatable("unclean: {loss}"),
+    "preferred": translatable("preferred replica"),
 }
-"""How a leader was elected. After a colon that ends the words, the loss follows."""
+"""How a leader was elected."""
 
 
 class PartitionNarrator:
@@ -42,42 +43,61 @@ class PartitionNarrator:
         }
 
     def _topic_created(self, event: ev.TopicCreated) -> None:
-        shape = f"{plural(event.partitions, 'partition')} × {plural(event.replication_factor, 'replica')}"
-        self._timeline.add(event, "✓", Tone.TEXT, f"topic {event.topic} created", shape, Link.topic(event.topic))
+        shape = (
+            f"{trn('{n} partition', '{n} partitions', event.partitions)} × {trn('{n} replica', '{n} replicas', event.replication_factor)}"
+        )
+        self._timeline.add(event, "✓", Tone.TEXT, tr("topic {topic} created").format(topic=event.topic), shape, Link.topic(event.topic))
 
     def _topic_creation_failed(self, event: ev.TopicCreationFailed) -> None:
         # Clients may ask several brokers for the same topic, and one cause may concern many topics.
         key: tuple[object, ...] = ("not created", event.cause)
         joined = self._timeline.joinable(key, event)
         if joined is None:
-            headline = f"topic {event.topic}, requested by a client, cannot be created"
-            row = self._timeline.add(event, "✕", Tone.WARN, headline, event.cause, Link.node(event.node_id))
+            headline = tr("topic {topic}, requested by a client, cannot be created").format(topic=event.topic)
+            row = self._timeline.add(event, "✕", Tone.WARN, headline, tr_message(event.cause), Link.node(event.node_id))
             self._timeline.keep_joinable(key, row, event.topic)
         elif event.topic not in joined.names:
             joined.names.append(event.topic)
-            headline = f"topics {join_names(joined.names, NAMES_SHOWN_MAX)}, requested by clients, cannot be created"
-            self._timeline.rewrite(joined.row, headline, event.cause)
+            headline = tr("topics {names}, requested by clients, cannot be created").format(names=join_names(joined.names, NAMES_SHOWN_MAX))
+            self._timeline.rewrite(joined.row, headline, tr_message(event.cause))
 
     def _topic_deleted(self, event: ev.TopicDeleted) -> None:
-        self._timeline.add(event, "✕", Tone.TEXT, f"topic {event.topic} deleted", "", Link.topic(event.topic))
+        self._timeline.add(event, "✕", Tone.TEXT, tr("topic {topic} deleted").format(topic=event.topic), "", Link.topic(event.topic))
 
     def _partitions_added(self, event: ev.PartitionsAdded) -> None:
-        headline = f"topic {event.topic}: {format_count(event.old_count)} → {plural(event.new_count, 'partition')}"
+        headline = trn(
+            "topic {topic}: {count} → {n} partition",
+            "topic {topic}: {count} → {n} partitions",
+            event.new_count,
+            topic=event.topic,
+            count=format_count(event.old_count),
+        )
         self._timeline.add(event, "✓", Tone.TEXT, headline, "", Link.topic(event.topic))
 
     def _reassignment_changed(self, event: ev.ReassignmentChanged) -> None:
         name = f"{event.topic}-{event.partition}"
         link = Link.of_partition(event.topic, event.partition)
         if event.state in ("started", "changed"):
-            moves = []
-            if event.adding:
-                moves.append(f"to {join_names([self._name_of(node_id) for node_id in event.adding], NAMES_SHOWN_MAX)}")
-            if event.removing:
-                moves.append(f"away from {join_names([self._name_of(node_id) for node_id in event.removing], NAMES_SHOWN_MAX)}")
-            self._timeline.add(event, "⇄", Tone.ACCENT, f"{name} is moving {', '.join(moves)}", event.cause, link)
+            new, old = (join_names(list(map(self._name_of, ids)), NAMES_SHOWN_MAX) for ids in (event.adding, event.removing))
+            if new and old:
+                text = tr("{partition} is moving to {new}, away from {old}")
+            else:
+                text = tr("{partition} is moving to {new}") if new else tr("{partition} is moving away from {old}")
+            self._timeline.add(event, "⇄", Tone.ACCENT, text.format(partition=name, new=new, old=old), tr_message(event.cause), link)
             return
-        headline = f"reassignment of {name} cancelled" if event.state == "taken back" else f"{name} has moved"
-        self._timeline.add(event, "⇄", Tone.TEXT, f"{headline}: replicas {id_set(event.new_replicas)}", event.cause, link)
+        headline = (
+            tr("reassignment of {name} cancelled").format(name=name)
+            if event.state == "taken back"
+            else tr("{name} has moved").format(name=name)
+        )
+        self._timeline.add(
+            event,
+            "⇄",
+            Tone.TEXT,
+            tr("{headline}: replicas {ids}").format(headline=headline, ids=id_set(event.new_replicas)),
+            tr_message(event.cause),
+            link,
+        )
 
     def partition_changed(self, event: ev.PartitionChanged, election: LeaderElection | None) -> None:
         """A leader, ISR or ELR changed. ``election`` is None if the leader did not, or if a later one is known already."""
@@ -110,22 +130,25 @@ class PartitionNarrator:
             self._more_leaders_changed(event, name, first)
             return
         isr = f", ISR {id_set(event.old_isr)} → {id_set(event.new_isr)}" if event.old_isr != event.new_isr else ""
-        epochs = f"epoch {event.old_leader_epoch} → {event.new_leader_epoch}"
+        epochs = tr("epoch {old_leader_epoch} → {new_leader_epoch}").format(
+            old_leader_epoch=event.old_leader_epoch, new_leader_epoch=event.new_leader_epoch
+        )
         if lost:
-            headline = f"{name} has no leader, {epochs}{isr}"
+            headline = tr("{name} has no leader, {epochs}{isr}").format(name=name, epochs=epochs, isr=isr)
         else:
-            headline = f"{name} leader {_leader(event.old_leader)} → {event.new_leader}, {epochs}{isr}"
-        gap = f"leaderless for {format_ms(election.gap_ms)}" if election is not None and election.gap_ms >= 0 else ""
-        method = _ELECTED.get(event.election, "")
-        if method.endswith(": "):
-            method += "records may be lost" if election is None else election.loss_words
+            headline = tr("{name} leader {old_leader} → {new_leader}, {epochs}{isr}").format(
+                name=name, old_leader=_leader(event.old_leader), new_leader=event.new_leader, epochs=epochs, isr=isr
+            )
+        gap = tr("leaderless for {span}").format(span=format_ms(election.gap_ms)) if election is not None and election.gap_ms >= 0 else ""
+        loss = tr("records may be lost") if election is None else election.loss_words
+        method = tr(_ELECTED.get(event.election, "")).format(loss=loss)
         tone = METHODS[event.election].tone if event.election in METHODS else Tone.TEXT
         row = self._timeline.add(
             event,
             "✕" if lost else "★",
             Tone.ERROR if lost else tone,
             headline,
-            dots(event.cause, gap, method, _eligible(event)),
+            dots(tr_message(event.cause), gap, method, _eligible(event)),
             Link.of_partition(event.topic, event.partition),
         )
         self._timeline.keep_joinable(key, row, name)
@@ -143,13 +166,15 @@ class PartitionNarrator:
         more.total += 1
         names = partition_names(more.names)
         if event.new_leader < 0:
-            headline = f"{names}: no leader"
+            headline = tr("{names}: no leader").format(names=names)
         elif len(more.names) <= NAMES_SHOWN_MAX:
-            headline = f"{names}: new {'leaders' if more.total > 1 else 'leader'} {', '.join(more.others)}"
+            headline = trn("{names}: new leader {ids}", "{names}: new leaders {ids}", more.total, names=names, ids=", ".join(more.others))
         else:
-            headline = f"{names}: new leaders"
-        count = plural(more.total, "partition" if event.new_leader < 0 else "election")
-        self._timeline.rewrite(more.row, headline, f"same cause · {count}")
+            headline = tr("{names}: new leaders").format(names=names)
+        count = (
+            trn("{n} partition", "{n} partitions", more.total) if event.new_leader < 0 else trn("{n} election", "{n} elections", more.total)
+        )
+        self._timeline.rewrite(more.row, headline, tr("same cause · {count}").format(count=count))
 
     def _isr_changed(self, event: ev.PartitionChanged) -> None:
         name = f"{event.topic}-{event.partition}"
@@ -164,7 +189,7 @@ class PartitionNarrator:
                 "●" if grew else "○",
                 Tone.OK if grew else Tone.WARN,
                 f"{name} ISR {id_set(event.old_isr)} → {id_set(event.new_isr)}",
-                dots(event.cause, _eligible(event)),
+                dots(tr_message(event.cause), _eligible(event)),
                 Link.of_partition(event.topic, event.partition),
             )
             self._timeline.keep_joinable(key, row, name)
@@ -172,11 +197,13 @@ class PartitionNarrator:
         joined.names.append(name)
         moves = []
         if came:
-            moves.append(f"{', '.join(map(self._name_of, came))} joined the ISR")
+            moves.append(tr("{came} joined the ISR").format(came=", ".join(map(self._name_of, came))))
         if left:
-            moves.append(f"{', '.join(map(self._name_of, left))} left the ISR")
+            moves.append(tr("{left} left the ISR").format(left=", ".join(map(self._name_of, left))))
         headline = f"{partition_names(joined.names)}: {', '.join(moves)}"
-        self._timeline.rewrite(joined.row, headline, dots(event.cause, plural(len(joined.names), "partition")))
+        self._timeline.rewrite(
+            joined.row, headline, dots(tr_message(event.cause), trn("{n} partition", "{n} partitions", len(joined.names)))
+        )
 
     def _elr_changed(self, event: ev.PartitionChanged) -> None:
         """Only the eligible leader replicas changed."""
@@ -187,24 +214,24 @@ class PartitionNarrator:
             "▲" if shrank else "●",
             Tone.WARN if shrank else Tone.TEXT,
             f"{name} ELR {id_set(event.old_elr)} → {id_set(event.new_elr)}",
-            event.cause,
+            tr_message(event.cause),
             Link.of_partition(event.topic, event.partition),
         )
 
     def _first_write(self, event: ev.FirstWriteAcknowledged) -> None:
-        client = event.client_id or "a client"
+        client = event.client_id or tr("a client")
         key: tuple[object, ...] = ("first write", client)
         place = f"{event.topic}-{event.partition} @ {format_offset(event.offset)}"
         joined = self._timeline.joinable(key, event)
         if joined is None:
             partition = self._partitions.find(event.topic, event.partition)
             since = -1.0 if partition is None else partition.elected_at_ms
-            after = f"{format_ms(event.at_ms - since)} after the election" if 0 <= since <= event.at_ms else ""
+            after = tr("{span} after the election").format(span=format_ms(event.at_ms - since)) if 0 <= since <= event.at_ms else ""
             row = self._timeline.add(
                 event,
                 "✓",
                 Tone.OK,
-                f"{client}: first write acknowledged",
+                tr("{client}: first write acknowledged").format(client=client),
                 dots(place, after),
                 Link.of_partition(event.topic, event.partition),
             )
@@ -212,12 +239,21 @@ class PartitionNarrator:
             return
         joined.names.append(place)
         detail = join_names(joined.names, 3)
-        self._timeline.rewrite(joined.row, f"{client}: first writes to {plural(len(joined.names), 'partition')} acknowledged", detail)
+        self._timeline.rewrite(
+            joined.row,
+            trn(
+                "{client}: first writes to {n} partition acknowledged",
+                "{client}: first writes to {n} partitions acknowledged",
+                len(joined.names),
+                client=client,
+            ),
+            detail,
+        )
 
 
 def _leader(node_id: int) -> str:
-    return "none" if node_id < 0 else str(node_id)
+    return tr("none") if node_id < 0 else str(node_id)
 
 
 def _eligible(event: ev.PartitionChanged) -> str:
-    return f"still eligible to lead: {id_set(event.new_elr)}" if event.new_elr and event.new_elr != event.old_elr else ""
+    return tr("still eligible to lead: {ids}").format(ids=id_set(event.new_elr)) if event.new_elr and event.new_elr != event.old_elr else ""

@@ -7,9 +7,10 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.formats import join_names, plural
+from kafkalab.ui.theme.formats import join_names
 
 ROWS_MAX: Final = 200_000
 ROWS_REMOVED_AT_ONCE: Final = 10_000
@@ -125,13 +126,13 @@ def partition_names(names: list[str]) -> str:
     """``orders-0, orders-1``; for many of one topic only how many there are."""
     topics = {name.rpartition("-")[0] for name in names}
     if len(names) > NAMES_SHOWN_MAX and len(topics) == 1:
-        return f"{plural(len(names), 'partition')} of {topics.pop()}"
+        return trn("{n} partition of {topic}", "{n} partitions of {topic}", len(names), topic=topics.pop())
     return join_names(names, NAMES_SHOWN_MAX)
 
 
 def by(cause: str) -> str:
     """The cause of what was done to the cluster: ``by you``, or ``by signal 9`` when another program killed a process."""
-    return f"by {cause}" if cause else ""
+    return tr("by {cause}").format(cause=tr_message(cause)) if cause else ""
 
 
 def dots(*parts: str) -> str:
