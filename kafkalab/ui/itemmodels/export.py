@@ -1,50 +1,87 @@
-"""Tables as CSV or JSON, with the texts and the order that are shown."""
+"""Tables as text, CSV, JSON or Markdown, with the texts and the order that are shown."""
 
 from __future__ import annotations
 
 import csv
 import io
 import json
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
+from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel, QModelIndex, Qt
+from PySide6.QtCore import QAbstractItemModel, QSaveFile, Qt
 
-TABLE_FILTERS = "CSV (*.csv);;JSON (*.json)"
+TABLE_FILTERS: Final = "CSV (*.csv);;JSON (*.json);;JSON Lines (*.jsonl);;Markdown (*.md)"
 # Thousands are separated by a thin space, units by a narrow no-break space.
-_TYPOGRAPHIC_SPACES = {ord("\u2009"): None, ord("\u202f"): None}
+_TYPOGRAPHIC_SPACES: Final = {ord("\u2009"): None, ord("\u202f"): None}
+_FORMULA: Final = re.compile(r"(?![-+]\d+(\.\d+)?\Z)(\s*[-+=@]|[\t\r])")
+
+Rows = list[list[str]]
+Format = Callable[[list[str], Rows], str]
 
 
-def table_of(model: QAbstractItemModel) -> tuple[list[str], list[list[str]]]:
-    """Headers and rows of a flat model as text. Numbers are written without typographic spaces."""
-    columns = range(model.columnCount())
+def table_of(model: QAbstractItemModel, rows: Iterable[int] | None = None, columns: Sequence[int] | None = None) -> tuple[list[str], Rows]:
+    """Headers and rows of a flat model as text, by default all. Numbers are written without typographic spaces."""
+    columns = range(model.columnCount()) if columns is None else columns
+    rows = range(model.rowCount()) if rows is None else rows
     headers = [str(model.headerData(column, Qt.Orientation.Horizontal) or "").strip() for column in columns]
-    rows = [
-        [_plain(model.index(row, column, QModelIndex()).data(Qt.ItemDataRole.DisplayRole)) for column in columns]
-        for row in range(model.rowCount())
-    ]
-    return headers, rows
+    return headers, [[plain(model.data(model.index(row, column))) for column in columns] for row in rows]
 
 
-def as_csv(headers: list[str], rows: list[list[str]]) -> str:
+def as_csv(headers: list[str], rows: Rows) -> str:
     """As CSV (RFC 4180) with a header line."""
+    return _delimited([headers, *rows], ",", "\r\n")
+
+
+def as_text(headers: list[str], rows: Rows) -> str:
+    """Separated by tabs and without the headers, for pasting."""
+    return _delimited(rows, "\t", "\n").removesuffix("\n")
+
+
+def as_json(headers: list[str], rows: Rows) -> str:
+    """As a list of objects, one per row."""
+    return json.dumps(_objects(headers, rows), ensure_ascii=False, indent=2) + "\n"
+
+
+def as_json_lines(headers: list[str], rows: Rows) -> str:
+    """As one object per line."""
+    return "".join(json.dumps(row, ensure_ascii=False) + "\n" for row in _objects(headers, rows))
+
+
+def as_markdown(headers: list[str], rows: Rows) -> str:
+    """As a table of GitHub's Markdown."""
+    lines = [headers, ["---"] * len(headers), *rows]
+    return "".join("| " + " | ".join(re.sub(r"[\\|<]", r"\\\g<0>", " ".join(cell.split())) for cell in line) + " |\n" for line in lines)
+
+
+_BY_SUFFIX: Final[Mapping[str, Format]] = {".json": as_json, ".jsonl": as_json_lines, ".md": as_markdown}
+
+
+def write_table(model: QAbstractItemModel, path: Path, rows: Iterable[int] | None = None, columns: Sequence[int] | None = None) -> None:
+    """Write ``model`` in the format that the suffix names, or else as CSV. After a failure an existing file is unchanged."""
+    render = _BY_SUFFIX.get(path.suffix.lower(), as_csv)
+    text = render(*table_of(model, rows, columns))
+    # Without a byte order mark Excel reads CSV in the system's code page.
+    data = text.encode("utf-8-sig" if render is as_csv and not text.isascii() else "utf-8", "replace")
+    file = QSaveFile(str(path))
+    if not file.open(QSaveFile.OpenModeFlag.WriteOnly) or file.write(data) != len(data) or not file.commit():
+        raise OSError(file.errorString())
+
+
+def plain(value: object) -> str:
+    """The text of a cell as other programs can read it."""
+    return "" if value is None else str(value).translate(_TYPOGRAPHIC_SPACES)
+
+
+def _delimited(rows: Rows, delimiter: str, line_end: str) -> str:
     out = io.StringIO()
-    writer = csv.writer(out, lineterminator="\r\n")
-    writer.writerow(headers)
-    writer.writerows(rows)
+    # Clients choose their own ids. An apostrophe keeps a spreadsheet from running one as a formula.
+    cells = ([f"'{cell}" if _FORMULA.match(cell) else cell for cell in row] for row in rows)
+    csv.writer(out, delimiter=delimiter, lineterminator=line_end).writerows(cells)
     return out.getvalue()
 
 
-def as_json(headers: list[str], rows: list[list[str]]) -> str:
-    """As a list of objects, one per row."""
-    return json.dumps([dict(zip(headers, row, strict=True)) for row in rows], ensure_ascii=False, indent=2) + "\n"
-
-
-def write_table(model: QAbstractItemModel, path: Path) -> None:
-    """Write ``model`` to ``path``: as JSON if its suffix is ``.json``, else as CSV."""
-    headers, rows = table_of(model)
-    text = as_json(headers, rows) if path.suffix.lower() == ".json" else as_csv(headers, rows)
-    path.write_text(text, encoding="utf-8", newline="")
-
-
-def _plain(value: object) -> str:
-    return "" if value is None else str(value).translate(_TYPOGRAPHIC_SPACES)
+def _objects(headers: list[str], rows: Rows) -> list[dict[str, str]]:
+    keys = [f"{header} {place + 1}" if header in headers[:place] else header for place, header in enumerate(headers)]
+    return [dict(zip(keys, row, strict=True)) for row in rows]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import Final, NamedTuple
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, Qt
 
@@ -23,3 +23,19 @@ NameRole: Final = int(Qt.ItemDataRole.UserRole) + 16
 """Whether the text is a name, which is elided in the middle."""
 SortRole: Final = int(Qt.ItemDataRole.UserRole) + 15
 """The value by which a column sorts."""
+
+
+class Cell(NamedTuple):
+    """All that is needed to draw a cell. A model with a method ``cell(index)`` is asked once for it, instead of once per role."""
+
+    text: str
+    tone: str
+    is_mono: bool
+    is_name: bool
+    alignment: int
+    colour: int | None = None
+    glyph: str = ""
+
+
+LEFT: Final = Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft
+RIGHT: Final = Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight

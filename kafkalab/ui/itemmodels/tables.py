@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any, Generic, TypeVar
 
-from PySide6.QtCore import QAbstractTableModel, QObject, QSortFilterProxyModel, Qt
+from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
 
-from kafkalab.ui.itemmodels.roles import NO_PARENT, ColourRole, Index, LinkRole, MonoRole, NameRole, SortRole, ToneRole
+from kafkalab.ui.itemmodels.roles import LEFT, NO_PARENT, RIGHT, Cell, ColourRole, Index, LinkRole, MonoRole, NameRole, SortRole, ToneRole
+from kafkalab.ui.itemmodels.row_filter import FilterError, Term, parse_filter
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
 
@@ -37,7 +41,9 @@ class Column(Generic[Row]):
 
 
 class TableModel(QAbstractTableModel, Generic[Row]):
-    """Rows of one kind under fixed columns. Rows that stay keep their place, so a selection survives."""
+    """Rows of one kind under fixed columns. A selection follows its row by the row's key."""
+
+    rows_replaced = Signal()
 
     def __init__(
         self,
@@ -55,34 +61,34 @@ class TableModel(QAbstractTableModel, Generic[Row]):
 
     def set_rows(self, rows: Sequence[Row]) -> None:
         """Replace the rows."""
-        keys = [self._key(row) for row in rows]
+        self._replace(list(rows), [self._key(row) for row in rows])
+
+    def _replace(self, rows: list[Row], keys: list[Hashable]) -> None:
         if keys == self._keys:
-            self._rows = list(rows)
+            self._rows = rows
             if rows:
                 self.dataChanged.emit(self.index(0, 0), self.index(len(rows) - 1, len(self._columns) - 1))
-            return
-        wanted = set(keys)
-        for place in range(len(self._keys) - 1, -1, -1):
-            if self._keys[place] not in wanted:
-                self.beginRemoveRows(NO_PARENT, place, place)
-                del self._keys[place], self._rows[place]
-                self.endRemoveRows()
-        known = set(self._keys)
-        if [key for key in keys if key in known] != self._keys:
-            self.beginResetModel()
-            self._rows, self._keys = list(rows), keys
-            self.endResetModel()
-            return
-        for place, (key, row) in enumerate(zip(keys, rows, strict=True)):
-            if key in known:
-                self._rows[place] = row
-                continue
-            self.beginInsertRows(NO_PARENT, place, place)
-            self._keys.insert(place, key)
-            self._rows.insert(place, row)
-            self.endInsertRows()
-        if rows:
-            self.dataChanged.emit(self.index(0, 0), self.index(len(rows) - 1, len(self._columns) - 1))
+        else:
+            # One change of layout, as Qt's own proxy model makes. After a removal Qt would select a neighbour of the selected row.
+            self.layoutAboutToBeChanged.emit()
+            places = {key: place for place, key in enumerate(keys)}
+            before = self.persistentIndexList()
+            moves = [(places.get(self._keys[index.row()], -1), index.column()) for index in before]
+            self._rows, self._keys = rows, keys
+            self.changePersistentIndexList(before, [self.index(row, column) for row, column in moves])
+            self.layoutChanged.emit()
+        self.rows_replaced.emit()
+
+    def place_of(self, link: Link) -> int:
+        """The number of the row with this link, or -1."""
+        return next((place for place, row in enumerate(self._rows) if self._link(row) == link), -1)
+
+    def cell(self, index: Index) -> Cell:
+        """How a cell is drawn."""
+        row, column = self._rows[index.row()], self._columns[index.column()]
+        tone = Tone.TEXT if column.tone is None else column.tone(row)
+        colour = None if column.colour is None else column.colour(row)
+        return Cell(column.text(row), tone, column.mono, column.name, RIGHT if column.right else LEFT, colour)
 
     @property
     def rows(self) -> Sequence[Row]:
@@ -104,12 +110,11 @@ class TableModel(QAbstractTableModel, Generic[Row]):
             return None
         column = self._columns[section]
         if role == Qt.ItemDataRole.DisplayRole:
-            return column.header
+            return tr(column.header)
         if role == Qt.ItemDataRole.ToolTipRole:
-            return column.tip or column.header
+            return tr(column.tip or column.header)
         if role == Qt.ItemDataRole.TextAlignmentRole:
-            side = Qt.AlignmentFlag.AlignRight if column.right else Qt.AlignmentFlag.AlignLeft
-            return Qt.AlignmentFlag.AlignVCenter | side
+            return RIGHT if column.right else LEFT
         return None
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
@@ -122,10 +127,9 @@ class TableModel(QAbstractTableModel, Generic[Row]):
         if role == Qt.ItemDataRole.ToolTipRole:
             return "\n".join(filter(None, (column.text(row), column.detail(row) if column.detail is not None else "")))
         if role == Qt.ItemDataRole.AccessibleTextRole:
-            return f"{column.header}: {column.text(row)}"
+            return f"{tr(column.header)}: {column.text(row)}"
         if role == Qt.ItemDataRole.TextAlignmentRole:
-            side = Qt.AlignmentFlag.AlignRight if column.right else Qt.AlignmentFlag.AlignLeft
-            return Qt.AlignmentFlag.AlignVCenter | side
+            return RIGHT if column.right else LEFT
         if role == SortRole:
             return column.sort(row) if column.sort is not None else column.text(row)
         if role == MonoRole:
@@ -141,37 +145,78 @@ class TableModel(QAbstractTableModel, Generic[Row]):
         return None
 
 
-class SortedTable(QSortFilterProxyModel):
-    """Sorts by :data:`SortRole`, filters by words in any column. Equal rows keep their order."""
+class SortedTable(TableModel[Any]):
+    """The rows of another table, filtered and sorted. Equal rows keep their order, so sorting by one column after another works.
 
-    def __init__(self, source: QAbstractTableModel, parent: QObject | None = None) -> None:
-        super().__init__(parent)
-        self._words: list[str] = []
-        self.setSourceModel(source)
-        self.setSortRole(SortRole)
-        self.setDynamicSortFilter(True)
+    ``QSortFilterProxyModel`` would call into Python for every comparison, which takes too long for a thousand live rows.
+    """
+
+    def __init__(self, source: TableModel[Any], parent: QObject | None = None) -> None:
+        super().__init__(source._columns, source._key, source._link, parent)
+        self.source = source
+        self.problem = ""
+        """Why the latest filter was not applied; empty if it was."""
+        self._is_frozen = False
+        self._terms: list[Term] = []
+        self._sort_column = -1
+        self._is_descending = False
+        source.rows_replaced.connect(self._follow_source)
+        self._arrange()
 
     def set_filter(self, text: str) -> None:
-        """Show only rows that contain every word."""
-        words = text.casefold().split()
-        if hasattr(self, "endFilterChange"):
-            self.beginFilterChange()
-            self._words = words
-            self.endFilterChange(QSortFilterProxyModel.Direction.Rows)
-        else:
-            # Before Qt 6.10.
-            self._words = words
-            self.invalidateFilter()
+        """Show only the rows that meet a filter; see ``row_filter``. An invalid filter leaves the previous one in force."""
+        try:
+            self._terms, self.problem = parse_filter(text, [tr(column.header) for column in self._columns]), ""
+        except FilterError as error:
+            self.problem = str(error)
+        self._arrange()
 
-    def filterAcceptsRow(self, source_row: int, source_parent: Index) -> bool:
-        if not self._words:
-            return True
-        source = self.sourceModel()
-        said = " ".join(str(source.index(source_row, column).data() or "") for column in range(source.columnCount())).casefold()
-        return all(word in said for word in self._words)
+    def set_frozen(self, frozen: bool) -> None:
+        """While frozen, values change but rows keep their order, and new rows go to the end."""
+        self._is_frozen = frozen
+        if not frozen:
+            self._arrange()
 
-    def lessThan(self, left: Index, right: Index) -> bool:
-        one, other = left.data(SortRole), right.data(SortRole)
-        if isinstance(one, int | float) and isinstance(other, int | float):
-            return one < other
-        return str(one).casefold() < str(other).casefold()
+    def sort(self, column: int, order: Qt.SortOrder = Qt.SortOrder.AscendingOrder) -> None:
+        self._sort_column, self._is_descending = column, order is Qt.SortOrder.DescendingOrder
+        self._arrange()
+
+    def _follow_source(self) -> None:
+        self._arrange(keep_order=self._is_frozen and bool(self._rows))
+
+    def _arrange(self, *, keep_order: bool = False) -> None:
+        pairs = list(zip(self.source._keys, self.source._rows, strict=True))
+        if self._terms:
+            pairs = [pair for pair in pairs if self._passes(pair[1])]
+        is_sorted = 0 <= self._sort_column < len(self._columns)
+        if keep_order or is_sorted:
+            places = {key: place for place, key in enumerate(self._keys)}
+            pairs.sort(key=lambda pair: places.get(pair[0], len(places)))
+        if is_sorted and not keep_order:
+            column = self._columns[self._sort_column]
+            value_of = column.sort or column.text
+            pairs.sort(key=lambda pair: _sort_key(value_of(pair[1])), reverse=self._is_descending)
+        self._replace([row for _, row in pairs], [key for key, _ in pairs])
+
+    def _passes(self, row: object) -> bool:
+        columns = self._columns
+
+        def text_of(column: int) -> str:
+            return columns[column].text(row) if column >= 0 else "\n".join([one.text(row) for one in columns])
+
+        def value_of(column: int) -> object:
+            return (columns[column].sort or columns[column].text)(row)
+
+        return all(term.holds(text_of, value_of) for term in self._terms)
+
+
+def _sort_key(value: object) -> tuple[int, Any]:
+    if isinstance(value, (int, float)):
+        return 0, value
+    return (1, tuple(map(_sort_key, value))) if isinstance(value, tuple) else (2, _natural(str(value)))
+
+
+@lru_cache(maxsize=16_384)
+def _natural(text: str) -> str:
+    """A text in which ``orders-2`` sorts before ``orders-10``."""
+    return re.sub(r"\d+", lambda digits: digits[0].zfill(20), text.casefold())

@@ -55,6 +55,8 @@ class ClusterModel:
         self.quorum: Final = Quorum()
         self.failover: Final = FailoverHistory()
         self.faults: Final = Faults()
+        self.attachment: Attachment | None = None
+        """Set if the window is only a client of the cluster."""
         self.health = Health()
         self.notice: Notice | None = None
         self.dropped = 0  # events that did not fit into the hub's queue
@@ -72,8 +74,6 @@ class ClusterModel:
         self._partitions = Partitions(self._nodes, self.faults, self.failover, self._outages, self._groups, self._transactions)
         self._replicas = ReplicaReports(self._partitions, self._nodes, self._transactions)
         # The collections that the parts own: they are never replaced.
-        self.attachment: Attachment | None = None
-        """Set if the window is only a client of the cluster."""
         self.nodes: Final = self._nodes.by_id
         self.topics: Final = self._partitions.topics  # by name
         self.under_replicated: Final = self._partitions.under_replicated

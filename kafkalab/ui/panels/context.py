@@ -19,6 +19,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.panels.appearance import Appearance
 from kafkalab.ui.panels.inspector import InspectorPanel
+from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.panels.settings import WindowSettings
 from kafkalab.ui.panels.stage import OVERVIEW, Build, Page, Stage, View, view_of
@@ -102,7 +103,14 @@ class WindowContext(QObject):
         self, view: str, key: str, title: str, build: Build, *, order: int, help_page: str = "", shows: Iterable[LinkKind] = ()
     ) -> Page:
         """Add a tab to a view, or replace the one with this key. :meth:`show_link` opens it for the kinds in ``shows``."""
-        page = Page(key, lambda: self.adopt(build()), order, help_page)
+
+        def build_content() -> QWidget:
+            content = self.adopt(build())
+            for number, table in enumerate(content.findChildren(RowTable)):
+                table.keep_columns(self.settings, f"{view}.{key}.{number}")
+            return content
+
+        page = Page(key, build_content, order, help_page)
         page.why_not = lambda: self._why_no_page(view, key)
         self.stage.views[view].add(page, title)
         self._tab_of.update(dict.fromkeys(shows, (view, key)))

@@ -2,23 +2,52 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import Final
 
-from PySide6.QtCore import QModelIndex, QObject, QPersistentModelIndex, QRect, QRectF, QSize, Qt
+from PySide6.QtCore import QAbstractItemModel, QModelIndex, QObject, QPersistentModelIndex, QPoint, QRect, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QFontMetrics, QPainter
 from PySide6.QtWidgets import QAbstractItemView, QStyle, QStyledItemDelegate, QStyleOptionViewItem
 
-from kafkalab.ui.itemmodels.roles import ColourRole, GlyphRole, MonoRole, NameRole, ToneRole
+from kafkalab.ui.itemmodels.roles import LEFT, Cell, ColourRole, GlyphRole, MonoRole, NameRole, ToneRole
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.eliding import fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import mono_font, symbol_font, ui_font
-from kafkalab.ui.theme.tokens import DARK, RADIUS_FIELD, ROW_HEIGHT, Theme, topic_colour
+from kafkalab.ui.theme.style import applied_theme
+from kafkalab.ui.theme.tokens import RADIUS_FIELD, ROW_HEIGHT, Theme, topic_colour
 
 GLYPH_WIDTH: Final = 16
 SQUARE: Final = 9
 EDGE: Final = 4
 
 _Index = QModelIndex | QPersistentModelIndex
+_SELECTED: Final = QStyle.StateFlag.State_Selected
+_KEYBOARD_FOCUS: Final = QStyle.StateFlag.State_HasFocus | QStyle.StateFlag.State_KeyboardFocusChange
+
+
+def _cell_of(model: QAbstractItemModel, index: _Index) -> Cell:
+    if (read := getattr(model, "cell", None)) is not None:
+        cell: Cell = read(index)
+        return cell
+    data = model.data
+    alignment = data(index, Qt.ItemDataRole.TextAlignmentRole)
+    return Cell(
+        str(data(index, Qt.ItemDataRole.DisplayRole) or ""),
+        data(index, ToneRole) or Tone.TEXT,
+        bool(data(index, MonoRole)),
+        bool(data(index, NameRole)),
+        LEFT if alignment is None else alignment | Qt.AlignmentFlag.AlignVCenter,
+        data(index, ColourRole),
+        data(index, GlyphRole) or "",
+    )
+
+
+@lru_cache(maxsize=4_096)
+def _fitted(text: str, is_mono: bool, is_name: bool, width: int) -> str:
+    return (fit_name if is_name else fit_sentence)(text, QFontMetrics(mono_font() if is_mono else ui_font()), width)
+
+
+_colour = lru_cache(maxsize=None)(QColor.fromString)
 
 
 class RowDelegate(QStyledItemDelegate):
@@ -28,7 +57,7 @@ class RowDelegate(QStyledItemDelegate):
         self, parent: QObject | None = None, *, padding: int = 8, height: int = ROW_HEIGHT, edge: int | None = None, bands: bool = True
     ) -> None:
         super().__init__(parent)
-        self._theme: Theme = DARK
+        self._theme = applied_theme()
         self._padding = padding
         self._height = height
         self._edge = padding if edge is None else edge
@@ -53,53 +82,37 @@ class RowDelegate(QStyledItemDelegate):
         assert isinstance(view, QAbstractItemView), "the delegate is for rows of views"
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        if self._bands and state & QStyle.StateFlag.State_Selected:
+        if self._bands and _SELECTED in state:
             self._paint_band(painter, area, index, view)
         inner = area.adjusted(self._padding if index.column() else self._edge, 0, -self._padding, 0)
-        # Qt turns a StrEnum into a plain string. Tone.OFF is too faint for text.
-        tone = str(index.data(ToneRole) or Tone.TEXT)
-        colour = QColor(theme.muted if tone == Tone.OFF else theme.tone(tone))
-        topic = index.data(ColourRole)
-        if isinstance(topic, int):
+        text, tone, is_mono, is_name, alignment, topic, glyph = _cell_of(view.model(), index)
+        # Tone.OFF is too faint for text.
+        colour = _colour(theme.muted if tone == Tone.OFF else theme.tone(tone))
+        if topic is not None:
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(QColor(topic_colour(topic, theme)))
             painter.drawRoundedRect(QRectF(inner.left(), inner.center().y() - SQUARE / 2 + 0.5, SQUARE, SQUARE), 1.5, 1.5)
             inner.setLeft(inner.left() + GLYPH_WIDTH)
-        glyph = index.data(GlyphRole)
         if glyph:
             painter.setFont(symbol_font())
             painter.setPen(colour)
             painter.drawText(QRect(inner.left(), inner.top(), GLYPH_WIDTH, inner.height()), int(Qt.AlignmentFlag.AlignVCenter), str(glyph))
             inner.setLeft(inner.left() + GLYPH_WIDTH - 2)
-        painter.setFont(mono_font() if index.data(MonoRole) else ui_font())
-        painter.setPen(colour)
-        align = index.data(Qt.ItemDataRole.TextAlignmentRole)
-        side = Qt.AlignmentFlag(align) if align is not None else Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
-        text, metrics, room = str(index.data() or ""), painter.fontMetrics(), max(0, inner.width())
-        text = (fit_name if index.data(NameRole) else fit_sentence)(text, metrics, room)
-        painter.drawText(inner, side | Qt.AlignmentFlag.AlignVCenter, text)
-        if state & QStyle.StateFlag.State_HasFocus and state & QStyle.StateFlag.State_KeyboardFocusChange:
+        if text:
+            painter.setFont(mono_font() if is_mono else ui_font())
+            painter.setPen(colour)
+            painter.drawText(inner, alignment, _fitted(text, is_mono, is_name, inner.width()))
+        if _KEYBOARD_FOCUS in state:
             painter.setPen(QColor(theme.accent))
             painter.setBrush(Qt.BrushStyle.NoBrush)
             painter.drawRoundedRect(QRectF(area).adjusted(1.5, 1.5, -1.5, -1.5), RADIUS_FIELD, RADIUS_FIELD)
         painter.restore()
 
     def _paint_band(self, painter: QPainter, area: QRect, index: _Index, view: QAbstractItemView) -> None:
-        model = index.model()
-        first = index.column() == 0
-        last = index.column() == model.columnCount(index.parent()) - 1
-        band = QRectF(area)
-        # Extend the band beyond inner cell edges, so that only its two ends are round.
-        band.setLeft(float(EDGE) if first else band.left() - RADIUS_FIELD * 2)
-        band.setRight(float(view.viewport().width() - EDGE) if last else band.right() + RADIUS_FIELD * 2)
-        painter.setClipRect(
-            QRect(
-                0 if first else area.left(),
-                area.top(),
-                100_000 if last else area.right() + 1 - (0 if first else area.left()),
-                area.height(),
-            )
-        )
+        # Each cell draws its part of one band, wherever its column has been moved.
+        band = QRectF(EDGE, area.top(), view.viewport().width() - 2 * EDGE, area.height())
+        is_last = not view.indexAt(area.topRight() + QPoint(1, area.height() // 2)).isValid()
+        painter.setClipRect(area.adjusted(0, 0, view.width() if is_last else 0, 0))
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(QColor(self._theme.selection))
         painter.drawRoundedRect(band, RADIUS_FIELD, RADIUS_FIELD)

@@ -3,13 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
+from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel, Qt
-from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QStyleOptionHeader, QTableView
+from PySide6.QtCore import QAbstractItemModel, QByteArray, QEvent, QModelIndex, QPoint, Qt, Signal
+from PySide6.QtGui import QContextMenuEvent, QKeyEvent, QKeySequence
+from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLineEdit, QMenu, QStyleOptionHeader, QTableView, QVBoxLayout
 
+from kafkalab.ui.itemmodels.tables import SortedTable
+from kafkalab.ui.language import tr
 from kafkalab.ui.panels.delegates import RowDelegate
 from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.panels.table_menu import add_copy_entries, add_filter_entries, copy_rows, shown_columns
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
+from kafkalab.ui.widgets.basic import set_role
+from kafkalab.ui.widgets.filter_field import FilterField, type_into
+
+FILTER_WIDTH: Final = 200
 
 
 class SortHeader(QHeaderView):
@@ -32,7 +42,14 @@ class SortHeader(QHeaderView):
 
 
 class RowTable(QTableView):
-    """Rows of equal height without a grid, one of them selected. The ``role`` property picks the style."""
+    """Rows of equal height without a grid, one of them selected. The ``role`` property picks the style.
+
+    Columns can be moved and hidden, and rows copied and exported. Over a :class:`SortedTable`, typing starts a filter, and rows keep
+    their order while the pointer is on them.
+    """
+
+    menu_opening = Signal(QMenu, QModelIndex)
+    """The owner may add its entries for a row to the context menu."""
 
     def __init__(
         self,
@@ -45,6 +62,10 @@ class RowTable(QTableView):
         edge: int | None = None,
     ) -> None:
         super().__init__()
+        self.filter_field: QLineEdit | None = None
+        """Receives what is typed on the rows."""
+        self._kept: tuple[WindowSettings, str] | None = None
+        self._original_columns = QByteArray()
         self.setHorizontalHeader(SortHeader())
         self.setModel(model)
         self._delegate = RowDelegate(self, padding=padding, edge=edge)
@@ -60,7 +81,12 @@ class RowTable(QTableView):
         self.verticalHeader().hide()
         self.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
         self.verticalHeader().setDefaultSectionSize(ROW_HEIGHT)
-        self.horizontalHeader().setHighlightSections(False)
+        self.setHorizontalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
+        header = self.horizontalHeader()
+        header.setHighlightSections(False)
+        header.setSectionsMovable(True)
+        header.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+        header.customContextMenuRequested.connect(self._open_header_menu)
         for column, width in enumerate(widths):
             self.setColumnWidth(column, width)
 
@@ -69,9 +95,144 @@ class RowTable(QTableView):
         self._delegate.set_theme(theme)
         self.viewport().update()
 
+    # --- columns -------------------------------------------------------------------------------
+
     def keep_columns(self, settings: WindowSettings, key: str) -> None:
         """Restore the columns and the sort order that were saved under ``key``, and save them when they change."""
+        if self._kept is not None:
+            return
         header = self.horizontalHeader()
-        header.restoreState(settings.blob(f"layout/{key}"))
+        self._original_columns = header.saveState()
+        # A state that was saved for another number of columns does not fit.
+        self._kept = settings, f"layout/columns/{key}.{header.count()}"
+        self._restore_columns(settings.blob(self._kept[1]))
         for signal in (header.sectionResized, header.sectionMoved, header.sortIndicatorChanged):
-            signal.connect(lambda *_: settings.put(f"layout/{key}", header.saveState()))
+            signal.connect(self._save_columns)
+
+    def reset_columns(self) -> None:
+        """Restore the original columns and sort order."""
+        self._restore_columns(self._original_columns)
+        self._save_columns()
+
+    def _restore_columns(self, state: QByteArray) -> None:
+        if self.horizontalHeader().restoreState(state):
+            self.doItemsLayout()
+
+    def _save_columns(self) -> None:
+        if self._kept is not None:
+            settings, key = self._kept
+            settings.put(key, self.horizontalHeader().saveState())
+
+    def _show_column(self, column: int, shown: bool) -> None:
+        self.setColumnHidden(column, not shown)
+        self._save_columns()
+
+    def _header_of(self, column: int) -> str:
+        return str(self.model().headerData(column, Qt.Orientation.Horizontal) or "")
+
+    # --- filter --------------------------------------------------------------------------------
+
+    def make_filter_field(self) -> QLineEdit:
+        """A field that filters the rows of a :class:`SortedTable`, for the owner to place."""
+        tip = tr("Shows rows with all these words. Also: !word, column:part, column=text, column!=text, column>1.5k")
+        self.filter_field = FilterField(self, tip)
+        self.filter_field.setFixedWidth(FILTER_WIDTH)
+        self.filter_field.textChanged.connect(self._filter)
+        return self.filter_field
+
+    def _need_filter_field(self) -> QLineEdit | None:
+        """If the owner has placed no field, one appears in a corner of the table while it has text."""
+        if self.filter_field is None and isinstance(self.model(), SortedTable):
+            field = self.make_filter_field()
+            QVBoxLayout(self).addWidget(field, 0, Qt.AlignmentFlag.AlignBottom | Qt.AlignmentFlag.AlignRight)
+            field.hide()
+            field.textChanged.connect(self._show_corner_field)
+        return self.filter_field
+
+    def _show_corner_field(self, text: str) -> None:
+        assert self.filter_field is not None
+        if not text:
+            self.setFocus()
+        self.filter_field.setVisible(bool(text))
+
+    def _filter(self, text: str) -> None:
+        model = self.model()
+        assert isinstance(model, SortedTable) and self.filter_field is not None
+        model.set_filter(text)
+        set_role(self.filter_field, "invalid" if model.problem else "")
+        self.filter_field.setAccessibleDescription(model.problem)
+
+    # --- menus ---------------------------------------------------------------------------------
+
+    def fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
+        """Add the table's own entries for a cell, which may be invalid."""
+        if isinstance(self.model(), SortedTable) and (field := self._need_filter_field()) is not None:
+            if index.isValid():
+                add_filter_entries(menu, field, self._header_of(index.column()), str(index.data() or ""))
+            if field.text():
+                menu.addAction(tr("Clear filter"), field.clear)
+            menu.addSeparator()
+        add_copy_entries(menu, self, index)
+        if not self.horizontalHeader().isHidden():
+            menu.addSeparator()
+            self._fill_column_menu(menu.addMenu(tr("Columns")), index.column())
+
+    def _fill_column_menu(self, menu: QMenu, current: int) -> None:
+        if self.isSortingEnabled() and current >= 0:
+            menu.addAction(tr("Sort ascending"), partial(self.sortByColumn, current, Qt.SortOrder.AscendingOrder))
+            menu.addAction(tr("Sort descending"), partial(self.sortByColumn, current, Qt.SortOrder.DescendingOrder))
+            menu.addSeparator()
+        shown = shown_columns(self)
+        for column in filter(self._header_of, range(self.model().columnCount())):
+            action = menu.addAction(self._header_of(column), partial(self._show_column, column, column not in shown))
+            action.setCheckable(True)
+            action.setChecked(column in shown)
+            action.setEnabled(shown != [column])
+        menu.addSeparator()
+        menu.addAction(tr("Fit columns to their content"), self.resizeColumnsToContents)
+        if self._kept is not None:
+            menu.addAction(tr("Reset columns"), self.reset_columns)
+
+    def _new_menu(self) -> QMenu:
+        menu = QMenu(self)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.setToolTipsVisible(True)
+        return menu
+
+    def _open_header_menu(self, position: QPoint) -> None:
+        header, menu = self.horizontalHeader(), self._new_menu()
+        self._fill_column_menu(menu, header.logicalIndexAt(position))
+        menu.popup(header.mapToGlobal(position))
+
+    def open_menu(self, position: QPoint) -> None:
+        """Open the context menu at a position in the viewport."""
+        index, menu = self.indexAt(position), self._new_menu()
+        if index.isValid():
+            self.menu_opening.emit(menu, index)
+            menu.addSeparator()
+        self.fill_menu(menu, index)
+        menu.popup(self.viewport().mapToGlobal(position))
+
+    # --- Qt ------------------------------------------------------------------------------------
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        by_key = event.reason() is QContextMenuEvent.Reason.Keyboard
+        self.open_menu(self.visualRect(self.currentIndex()).center() if by_key else event.pos())
+
+    def viewportEvent(self, event: QEvent) -> bool:
+        if event.type() in (QEvent.Type.Enter, QEvent.Type.Leave) and isinstance(model := self.model(), SortedTable):
+            model.set_frozen(event.type() == QEvent.Type.Enter)
+        return super().viewportEvent(event)
+
+    def keyboardSearch(self, search: str) -> None:
+        # Qt's own search reads every row, of which there may be a million.
+        if search.strip() and search.isprintable() and (field := self._need_filter_field()) is not None:
+            type_into(field, search)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.matches(QKeySequence.StandardKey.Copy):
+            copy_rows(self)
+        elif event.key() == Qt.Key.Key_Escape and self.filter_field is not None and self.filter_field.text():
+            self.filter_field.clear()
+        else:
+            super().keyPressEvent(event)

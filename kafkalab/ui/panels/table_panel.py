@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Sequence
-from typing import Generic
+from typing import Final, Generic
 
-from PySide6.QtCore import QModelIndex, Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QVBoxLayout, QWidget
+from PySide6.QtCore import QModelIndex, QStringListModel, Qt, Signal
+from PySide6.QtWidgets import QCompleter, QHBoxLayout, QVBoxLayout, QWidget
 
+from kafkalab.ui.itemmodels.row_filter import column_name
 from kafkalab.ui.itemmodels.tables import Column, Row, SortedTable, TableModel
-from kafkalab.ui.language import tr
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.panels.table_selection import TableSelection
 from kafkalab.ui.theme.formats import format_count
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, set_role
+
+RECENT_FILTERS_MAX: Final = 10
 
 
 class TablePanel(QWidget, Generic[Row]):
@@ -57,11 +60,14 @@ class TablePanel(QWidget, Generic[Row]):
         context.adopt(self.table)
         if kind is not None:
             TableSelection(self.table, context.selection, kind, context.show_context_menu)
-        self.filter = QLineEdit()
-        self.filter.setPlaceholderText(tr("Filter…"))
-        self.filter.setAccessibleName(tr("Filter: {table}").format(table=name))
-        self.filter.setFixedWidth(200)
-        self.filter.textChanged.connect(self._filter)
+        self.filter = self.table.make_filter_field()
+        self._settings, self._recent_key = context.settings, f"recent_filters/{settings_key}"
+        self._completions = QStringListModel(self)
+        self.filter.setCompleter(QCompleter(self._completions, self))
+        self.filter.editingFinished.connect(self._remember_filter)
+        self._remember_filter()
+        self.model.rows_replaced.connect(self._rows_replaced)
+        self._has_current = False
         self.count = ElidedLabel("", "muted")
         self.head = QHBoxLayout()
         """The row above the table. Further controls go at its end."""
@@ -84,12 +90,11 @@ class TablePanel(QWidget, Generic[Row]):
 
     def set_rows(self, rows: Sequence[Row], summary: str = "") -> None:
         """Replace the rows. ``summary`` stands beside the filter, such as "8 topics · 5.95 GB"."""
-        self.source.set_rows(rows)
         self._summary = summary
+        self.source.set_rows(rows)
         if self._empty is not None:
             self.table.setVisible(bool(rows))
             self._empty.setVisible(not rows)
-        self._show_count()
 
     @property
     def current(self) -> Row | None:
@@ -98,19 +103,32 @@ class TablePanel(QWidget, Generic[Row]):
 
     def row_at(self, index: QModelIndex) -> Row | None:
         """The row at an index of the table."""
-        return self.source.rows[self.model.mapToSource(index).row()] if index.isValid() else None
+        return self.model.rows[index.row()] if index.isValid() else None
 
     def _current_changed(self, index: QModelIndex) -> None:
+        self._has_current = index.isValid()
         self.current_changed.emit(self.row_at(index))
 
     def _activated(self, index: QModelIndex) -> None:
         self.activated.emit(self.row_at(index))
 
-    def _filter(self, text: str) -> None:
-        self.model.set_filter(text)
-        self._show_count()
+    def _remember_filter(self) -> None:
+        """Offer the latest filters and the names of the columns as completions."""
+        recent = self._settings.text(self._recent_key, "").splitlines()
+        if (text := self.filter.text().strip()) and not self.model.problem:
+            recent = list(dict.fromkeys([text, *recent]))[:RECENT_FILTERS_MAX]
+            self._settings.put(self._recent_key, "\n".join(recent))
+        names = [column_name(tr(column.header)) + (">" if column.right else ":") for column in self.model.columns() if column.header]
+        self._completions.setStringList([*recent, *names])
 
-    def _show_count(self) -> None:
+    def _rows_replaced(self) -> None:
+        if self._has_current and not self.table.currentIndex().isValid():
+            self._current_changed(QModelIndex())
         shown, total = self.model.rowCount(), self.source.rowCount()
-        counts = tr("{shown} of {total} shown").format(shown=format_count(shown), total=format_count(total))
-        self.count.set_text(self._summary if shown == total and self._summary else counts)
+        if self.model.problem:
+            self.count.set_text(f"✕ {self.model.problem}")
+        elif shown == total:
+            self.count.set_text(self._summary or trn("{n} row", "{n} rows", total))
+        else:
+            self.count.set_text(tr("{shown} of {total} shown").format(shown=format_count(shown), total=format_count(total)))
+        set_role(self.count, "error" if self.model.problem else "muted")

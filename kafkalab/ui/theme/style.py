@@ -137,6 +137,13 @@ QProgressBar::chunk {{ background: {t.accent}; border-radius: 3px; }}
 def apply_theme(app: QApplication, theme: Theme) -> None:
     """Set font, palette and style sheet of the application."""
     load_fonts()
+    app.setProperty("theme", theme.name)
     app.setFont(ui_font())
     app.setPalette(build_palette(theme))
     app.setStyleSheet(build_style_sheet(theme))
+
+
+def applied_theme() -> Theme:
+    """The theme that the application has now."""
+    app = QApplication.instance()
+    return DARK if app is None else THEMES.get(app.property("theme"), DARK)

@@ -1,0 +1,54 @@
+"""Asks where an export goes, and shows the progress of a long one."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from pathlib import Path
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QFileDialog, QProgressDialog, QWidget
+
+from kafkalab.ui.language import tr
+
+ROWS_PER_STEP: Final = 500
+PROGRESS_AFTER_MS: Final = 300
+
+
+class ExportCancelled(Exception):
+    """The user cancelled while the rows were read."""
+
+
+def ask_path(parent: QWidget, name: str, filters: str, chosen: Callable[[Path], object]) -> None:
+    """Ask for a file to write, without blocking."""
+    dialog = QFileDialog(parent, tr("Export"), str(Path.home() / name), filters)
+    dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
+    dialog.setDefaultSuffix(Path(name).suffix.lstrip("."))
+    dialog.finished.connect(dialog.deleteLater)
+    dialog.filterSelected.connect(lambda selected: dialog.setDefaultSuffix(selected.rpartition("*.")[2].rstrip(")")))
+    dialog.fileSelected.connect(lambda path: chosen(Path(path)))
+    dialog.open()
+
+
+def write_failure(path: Path, error: OSError) -> str:
+    """Why a file was not written, and what to do."""
+    return tr("Could not write {path}.\n{error}\nChoose another folder, or free some disk space.").format(path=path, error=error)
+
+
+def with_progress(parent: QWidget, rows: Sequence[int]) -> Iterator[int]:
+    """Yield row numbers while the window stays alive. Item models can only be read in the Qt thread.
+
+    :raises ExportCancelled: when the user cancels.
+    """
+    progress = QProgressDialog(tr("Reading the rows…"), tr("Cancel"), 0, len(rows), parent)
+    progress.setWindowModality(Qt.WindowModality.WindowModal)
+    progress.setMinimumDuration(PROGRESS_AFTER_MS)
+    try:
+        for start in range(0, len(rows), ROWS_PER_STEP):
+            progress.setValue(start)
+            if progress.wasCanceled():
+                raise ExportCancelled
+            yield from rows[start : start + ROWS_PER_STEP]
+    finally:
+        progress.reset()
+        progress.deleteLater()

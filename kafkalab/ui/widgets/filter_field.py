@@ -1,0 +1,41 @@
+"""The input field that filters a table or a tree, and the keys that lead between the two."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QAbstractItemView, QLineEdit
+
+from kafkalab.ui.language import tr
+
+
+class FilterField(QLineEdit):
+    """Down and Return go to the rows, and Escape clears the filter. *Edit ▸ Find* looks for the property ``find``."""
+
+    def __init__(self, rows: QAbstractItemView, tip: str) -> None:
+        super().__init__()
+        self._rows = rows
+        self.setPlaceholderText(tr("Filter…"))
+        self.setAccessibleName(tr("Filter: {table}").format(table=rows.accessibleName()))
+        self.setToolTip(tip)
+        self.setClearButtonEnabled(True)
+        self.setProperty("find", True)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() == Qt.Key.Key_Escape and self.text():
+            self.clear()
+        elif event.key() in (Qt.Key.Key_Down, Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            if not self._rows.selectionModel().hasSelection():
+                self._rows.setCurrentIndex(self._rows.model().index(0, 0))
+        else:
+            super().keyPressEvent(event)
+            return
+        self._rows.setFocus(Qt.FocusReason.ShortcutFocusReason)
+
+
+def type_into(field: QLineEdit, text: str) -> None:
+    """Continue in a filter field with what was typed on its rows."""
+    field.show()
+    field.setFocus(Qt.FocusReason.OtherFocusReason)
+    field.end(False)
+    field.insert(text)
