@@ -27,8 +27,11 @@ SYSTEM: Final = "system"
 """The preference that leaves the choice to the operating system."""
 WINDOW_SOURCES: Final = ("kafkalab/ui/", "kafkalab/app")
 """The source files that translate their own texts. Texts of all others reach the window as finished English messages."""
-NESTED_FIELDS: Final = frozenset({"reason", "link", "party"})
+NESTED_FIELDS: Final = frozenset({"reason", "link", "party", "other_party"})
 """Placeholders of a message whose value is a message itself. Other values may be the user's names, which must not change."""
+_ANY_VALUE: Final = ".{0,1000}?"
+_NODE: Final = r"(?:\S+ )?-?\d+"
+"""``2`` or ``broker 2``, so that "Restart {node_id}" does not match every sentence that begins with its verb."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,8 +80,12 @@ def tr_message(message: str) -> str:
 
     Any other message, such as a broker's, is returned unchanged.
     """
-    if message in _message_templates:
+    if not _forms or (message, "") in _forms:
         return tr(message)
+    # An event with several causes lists them.
+    parts = re.split(", (?:and )?", message)
+    if len(parts) > 1 and all(tr_message(part) != part for part in parts):
+        return ", ".join(map(tr_message, parts))
     for pattern, translation in _message_patterns():
         if found := pattern.fullmatch(message):
             values = {name: tr_message(value) if name in NESTED_FIELDS else value for name, value in found.groupdict().items()}
@@ -96,7 +103,7 @@ def _message_patterns() -> list[tuple[re.Pattern[str], str]]:
         for text, name, _, _ in Formatter().parse(template) if placeholders(template) else ():
             pattern += re.escape(text)
             if name:
-                pattern += f"(?P={name})" if name in names else f"(?P<{name}>.{{0,1000}}?)"
+                pattern += f"(?P={name})" if name in names else f"(?P<{name}>{_NODE if name == 'node_id' else _ANY_VALUE})"
                 names.add(name)
         if names:
             patterns.append((re.compile(pattern, re.DOTALL), tr(template)))

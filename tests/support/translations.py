@@ -1,8 +1,10 @@
 """Keeps the Qt Linguist catalogs in ``resources/translations`` in step with the source.
 
-    translations.py update AREA [PATH ...]   collect the area's texts again, adding these files or folders; list the untranslated
-    translations.py fill AREA < lines        the same, and take translations from lines of "ID translation"
-    translations.py check [AREA ...]         list what is missing or wrong, without writing
+``python -m tests.support.translations``, followed by:
+
+    update AREA [PATH ...]   collect the area's texts again, adding these files or folders; list the untranslated
+    fill AREA < lines        the same, and take translations from lines of "ID translation"
+    check [AREA ...]         list what is missing or wrong, without writing
 
 A catalog has one context for each source file, and a file belongs to one catalog. Qt's lupdate is not used, because it knows
 neither ``trn`` nor the texts of commands.
@@ -82,6 +84,11 @@ def scan(code: str) -> tuple[list[Text], list[str]]:
     return [text for text in dict.fromkeys(texts) if text.source], mistakes
 
 
+def listed_texts(content: str) -> list[Text]:
+    """The texts of a file that has one on each line."""
+    return [Text(line) for line in content.splitlines() if line and not line.startswith("#")]
+
+
 # --- the catalogs --------------------------------------------------------------------------------------------
 
 
@@ -132,7 +139,8 @@ class Catalogs:
 
     def _scan(self, file: str) -> tuple[list[Text], list[str]]:
         path = self.root / file
-        return scan(path.read_text(encoding="utf-8") if path.exists() else "")
+        content = path.read_text(encoding="utf-8") if path.exists() else ""
+        return scan(content) if path.suffix == ".py" else (listed_texts(content), [])
 
     def _unlisted(self, paths: Iterable[Path]) -> list[str]:
         """The source files at these paths that no catalog has."""

@@ -1,0 +1,113 @@
+"""Choosing a language, and looking texts up."""
+
+import pytest
+from PySide6.QtGui import QTextLayout
+from PySide6.QtWidgets import QDialogButtonBox, QLabel
+
+from kafkalab.ui import language
+from kafkalab.ui.language import SYSTEM, chosen_language, current_language, tr, tr_message, trn
+from kafkalab.ui.model.faults import CLIENTS, party_list
+from kafkalab.ui.theme import fonts
+from kafkalab.ui.theme.translator import apply_language
+
+pytestmark = pytest.mark.usefixtures("korean")
+
+
+@pytest.mark.parametrize(
+    ("preference", "system", "expected"),
+    [
+        (SYSTEM, ["ko-Kore-KR", "en-US"], "ko"),
+        (SYSTEM, ["en-US", "ko-KR"], "en"),
+        (SYSTEM, ["de-DE", "ko_KR.UTF-8"], "ko"),
+        (SYSTEM, ["kok-IN", "C", ""], "en"),
+        ("en", ["ko-KR"], "en"),
+        ("ko", ["en-US"], "ko"),
+        ("rubbish", ["ko-KR"], "ko"),
+    ],
+)
+def test_the_preference_comes_before_the_system(preference, system, expected):
+    assert chosen_language(preference, system) == expected
+
+
+@pytest.mark.parametrize(("code", "cancel"), [("ko", "취소"), ("en", "Cancel")])
+def test_qt_follows_the_language_of_the_environment(qapp, monkeypatch, code, cancel):
+    monkeypatch.setenv("LANGUAGE", code)
+    apply_language(qapp, SYSTEM)
+    box = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
+    assert current_language() == code
+    assert cancel in box.buttons()[0].text()
+
+
+def test_counts_and_meanings():
+    assert [trn("{n} broker", "{n} brokers", n) for n in (1, 1200)] == ["브로커 1개", "브로커 1\u2009200개"]
+    assert [trn("{n} goose", "{n} geese", n) for n in (0, 1, 2)] == ["0 geese", "1 goose", "2 geese"]
+    assert tr("From", "sender") == "보내는 쪽" != tr("From")
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("1", "1이 1로부터"),
+        ("2", "2가 2로부터"),
+        ("10", "10이 10으로부터"),
+        ("노드", "노드가 노드로부터"),
+        ("app", "app이(가) app(으)로부터"),
+    ],
+)
+def test_a_particle_suits_the_value_before_it(name, expected):
+    assert tr("{target} receives nothing from {source}").format(target=name, source=name).startswith(expected)
+
+
+def test_nodes_of_one_kind_share_their_noun():
+    assert party_list([1, CLIENTS, 2], lambda node_id: tr("broker {id}").format(id=node_id)) == "브로커 1, 2, 클라이언트"
+
+
+@pytest.mark.parametrize(
+    ("message", "expected"),
+    [
+        ("broker 2 was fenced", "브로커 2 펜싱됨"),
+        ("replica 3 caught up, the reassignment is complete", "복제본 3이 따라잡음, 재할당 완료"),
+        ("Delay from clients to 브로커 1 by 5 ms", "클라이언트 → 브로커 1 5 ms 지연"),
+        ("Delete topic clients", "clients 토픽 삭제"),
+        ("member {0} joined", "멤버 {0} 참여"),
+    ],
+)
+def test_a_finished_message_is_recognised(message, expected):
+    assert tr_message(message) == expected
+
+
+@pytest.mark.parametrize("message", ["", "Restart your machine", "This server does not host this topic-partition.", "{"])
+def test_any_other_message_stays(message):
+    assert tr_message(message) == message
+
+
+@pytest.mark.expects_warnings
+def test_a_damaged_catalog_leaves_only_its_own_texts_english(tmp_path, monkeypatch, caplog):
+    folder = tmp_path / "translations"
+    folder.mkdir()
+    (folder / "a_ko.ts").write_bytes(b"<TS><cont")
+    (folder / "b_ko.ts").write_text(
+        "<TS><context><message><source>Key</source><translation>키</translation></message>"
+        '<message><source>Value</source><translation type="unfinished">값</translation></message></context></TS>',
+        encoding="utf-8",
+    )
+    monkeypatch.setattr(language, "resources_dir", lambda: tmp_path)
+    language.use_language("ko")
+    assert (tr("Key"), tr("Value")) == ("키", "Value")
+    assert "a_ko.ts" in caplog.text
+
+
+def test_the_bundled_fonts_have_every_syllable():
+    fonts.load_fonts()
+    label = QLabel()
+    label.setStyleSheet(f'font-family: "{fonts.UI_FAMILY}"')
+    label.ensurePolished()
+    syllables = "".join(map(chr, range(ord("가"), ord("힣") + 1)))
+    for font in (label.font(), fonts.ui_font(semibold=True), fonts.mono_font()):
+        layout = QTextLayout(syllables, font)
+        layout.beginLayout()
+        layout.createLine()
+        layout.endLayout()
+        runs = layout.glyphRuns(0, len(syllables))
+        assert {run.rawFont().familyName() for run in runs} == set(fonts.HANGUL_FAMILIES)
+        assert all(0 not in run.glyphIndexes() for run in runs)
