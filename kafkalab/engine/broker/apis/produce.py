@@ -39,7 +39,7 @@ ADMIN_CLIENT_ID: Final = "__admin_client"
 # Positions in a record batch, and bits of its attributes.
 _BATCH_HEADER_BYTES: Final = 61
 _ATTRIBUTES_LOW: Final = 22
-_PRODUCER_ID: Final = struct.Struct(">q").unpack_from
+_PRODUCER_ID_AND_EPOCH: Final = struct.Struct(">qh").unpack_from
 _PRODUCER: Final = struct.Struct(">qhi").unpack_from
 _PRODUCER_ID_AT: Final = 43
 _CODEC_MASK: Final = 7
@@ -84,7 +84,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
                 is_known = services.image.partition(name or "", part.index) is not None
                 refusal = ProduceResult(Errors.INVALID_REQUIRED_ACKS if is_known else Errors.UNKNOWN_TOPIC_OR_PARTITION)
             if refusal is None:
-                stats.producer_id = _PRODUCER_ID(records, _PRODUCER_ID_AT)[0]
+                stats.producer_id, stats.producer_epoch = _PRODUCER_ID_AND_EPOCH(records, _PRODUCER_ID_AT)
                 entries[name, part.index] = records
             else:
                 refused[asked, part.index] = refusal
