@@ -83,6 +83,7 @@ class ClusterModel:
         self.transactions: Final = self._transactions.by_id  # by transactional id
         self.clients: Final = self._clients.clients  # by key; the members of a group are one client of kind "group"
         self.connections: Final = self._clients.connections  # all that are open, those between nodes too
+        self.closed_connections: Final = self._clients.closed  # clients' connections that were closed lately
         self.peer_links: Final = self._clients.peer_links  # by (the node that accepted, the node that connected)
 
         self._timeline = TimelineRows()
