@@ -1,0 +1,174 @@
+"""A client that reads from a schema registry with Confluent's REST API. It never registers or changes a schema."""
+
+from __future__ import annotations
+
+import base64
+import http.client
+import json
+import threading
+import time
+from contextlib import closing
+from functools import lru_cache
+from http import HTTPStatus
+from typing import Any, Final
+from urllib.parse import quote, unquote, urlsplit
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats.base import FormatError, Kind, RegistryAddress
+from kafkalab.records.formats.languages import language_of
+from kafkalab.records.formats.schema import SCHEMA_BYTES_MAX, Schema, brief
+
+TIMEOUT_S: Final = 5.0
+RETRY_AFTER_S: Final = 15.0
+"""A failure is remembered for so long, or a page of records would wait for the time-out once for each record."""
+MISSES_MAX: Final = 50
+"""Unknown ids that are asked for within that time. Binary data that begins with a zero byte looks like ever new ids."""
+_REFERENCES_MAX: Final = 500
+_KINDS: Final = {"AVRO": Kind.AVRO, "PROTOBUF": Kind.PROTOBUF, "JSON": Kind.JSON_SCHEMA}
+
+
+class RegistryUnavailable(FormatError):
+    """The failure concerns the whole registry, not one schema."""
+
+
+def parse_address(url: str, user: str = "", password: str = "") -> RegistryAddress:
+    """An address as people type it. Credentials are moved out of the URL, which is shown and stored."""
+    url = url.strip()
+    try:
+        parts = urlsplit(url if "://" in url else f"http://{url}")
+        is_valid = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0 and " " not in parts.hostname
+    except ValueError:
+        is_valid = False
+    if not is_valid:
+        raise FormatError(translatable("Write the registry's address like http://host:8081."))
+    bare = f"{parts.scheme}://{parts.netloc.rpartition('@')[2]}{parts.path.rstrip('/')}"
+    return RegistryAddress(bare, user.strip() or unquote(parts.username or ""), password or unquote(parts.password or ""))
+
+
+class SchemaRegistry:
+    """Blocks. Safe to share between threads."""
+
+    def __init__(self, address: RegistryAddress, timeout_s: float = TIMEOUT_S) -> None:
+        self._address = parse_address(address.url, address.user, address.password)
+        self._timeout_s = timeout_s
+        self._lock = threading.Lock()
+        self._schemas: dict[int, Schema] = {}
+        self._failures: dict[int | None, str] = {}
+        """By schema id; None stands for all that are not loaded yet."""
+        self._retry_at_s = 0.0
+
+    def subjects(self) -> list[str]:
+        listed = self._get("/subjects", str(self._no_registry()))
+        if not isinstance(listed, list):
+            raise self._no_registry()
+        self._retry_at_s = 0.0
+        return sorted(map(str, listed))
+
+    def latest_id(self, subject: str) -> int:
+        schema_id = self._version(subject, "latest").get("id")
+        if not isinstance(schema_id, int) or not 0 <= schema_id < 2**31:
+            raise self._no_registry()
+        self._retry_at_s = 0.0
+        return schema_id
+
+    def schema(self, schema_id: int) -> Schema:
+        if schema_id not in self._schemas:
+            with self._lock:
+                if schema_id not in self._schemas:
+                    self._schemas[schema_id] = self._load_unless_failed(schema_id)
+        return self._schemas[schema_id]
+
+    def _load_unless_failed(self, schema_id: int) -> Schema:
+        if time.monotonic() >= self._retry_at_s:
+            self._failures.clear()
+        if failure := self._failures.get(schema_id) or self._failures.get(None):
+            raise FormatError(failure)
+        try:
+            return self._load(schema_id)
+        except FormatError as error:
+            self._retry_at_s = time.monotonic() + RETRY_AFTER_S
+            self._failures[None if isinstance(error, RegistryUnavailable) else schema_id] = str(error)
+            if len(self._failures) >= MISSES_MAX:
+                self._failures[None] = translatable("The registry knows none of many schema ids. Choose another format for these records.")
+            raise
+
+    def _load(self, schema_id: int) -> Schema:
+        entry = self._entry(f"/schemas/ids/{schema_id}", translatable("The registry has no schema with id {id}.").format(id=schema_id))
+        references: dict[str, str] = {}
+        try:
+            kind = _KINDS[entry.get("schemaType") or "AVRO"]
+            waiting = list(entry.get("references") or ())
+            while waiting and len(references) < _REFERENCES_MAX:
+                reference = waiting.pop(0)
+                if reference["name"] not in references:
+                    found = self._version(reference["subject"], str(reference["version"]))
+                    references[reference["name"]] = found["schema"]
+                    waiting += found.get("references") or ()
+        except (KeyError, TypeError):
+            raise self._no_registry() from None
+        return language_of(kind).from_registry(entry["schema"], references)
+
+    def _version(self, subject: str, version: str) -> dict[str, Any]:
+        missing = translatable("The registry has no subject {subject} (version {version}).").format(subject=subject, version=version)
+        # Old records may refer to a version that has been soft-deleted since.
+        query = "" if version in ("latest", "-1") else "?deleted=true"
+        return self._entry(f"/subjects/{quote(subject, safe='')}/versions/{quote(version, safe='')}{query}", missing)
+
+    def _entry(self, path: str, missing: str) -> dict[str, Any]:
+        entry = self._get(path, missing)
+        if not isinstance(entry, dict) or not isinstance(entry.get("schema"), str):
+            raise self._no_registry()
+        return entry
+
+    def _get(self, path: str, missing: str) -> Any:
+        url = self._address.url
+        try:
+            status, body = self._exchange(path)
+        except (OSError, UnicodeError) as error:
+            message = translatable("The registry at {url} does not answer ({reason}). Check its address, and that it runs.")
+            raise RegistryUnavailable(message.format(url=url, reason=brief(getattr(error, "strerror", None) or error))) from None
+        except http.client.HTTPException:
+            raise self._no_registry() from None
+        if status == HTTPStatus.NOT_FOUND:
+            raise FormatError(missing)
+        if status in (HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN):
+            message = translatable("The registry at {url} refuses access. Enter user and password under Schema registry.")
+            raise (RegistryUnavailable if status == HTTPStatus.UNAUTHORIZED else FormatError)(message.format(url=url))
+        if status != HTTPStatus.OK:
+            # A redirect is not followed: the password is meant for this address alone.
+            message = translatable("The registry at {url} answers with HTTP status {status}. Check its address.")
+            raise RegistryUnavailable(message.format(url=url, status=status))
+        try:
+            return json.loads(body)
+        except (ValueError, RecursionError):
+            raise self._no_registry() from None
+
+    def _exchange(self, path: str) -> tuple[int, bytearray]:
+        address, parts = self._address, urlsplit(self._address.url)
+        headers = {"Accept": "application/vnd.schemaregistry.v1+json, application/json"}
+        if address.user:
+            headers["Authorization"] = "Basic " + base64.b64encode(f"{address.user}:{address.password}".encode()).decode()
+        connect = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
+        with closing(connect(parts.netloc, timeout=self._timeout_s)) as connection:
+            connection.request("GET", parts.path + path, headers=headers)
+            with connection.getresponse() as response:
+                deadline_s = time.monotonic() + self._timeout_s
+                body = bytearray()
+                while chunk := response.read1(65536):
+                    body += chunk
+                    if len(body) > SCHEMA_BYTES_MAX:
+                        raise self._no_registry()
+                    if time.monotonic() > deadline_s:
+                        raise TimeoutError("timed out")
+                return response.status, body
+
+    def _no_registry(self) -> FormatError:
+        return RegistryUnavailable(
+            translatable("{url} does not answer like a schema registry. Check the address.").format(url=self._address.url)
+        )
+
+
+@lru_cache(maxsize=8)
+def registry_at(address: RegistryAddress) -> SchemaRegistry:
+    """The client that all views share, with its cache of schemas."""
+    return SchemaRegistry(address)

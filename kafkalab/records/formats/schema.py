@@ -1,0 +1,87 @@
+"""What Avro, Protobuf and JSON Schema have in common: their files, and the schema registry's wire format."""
+
+from __future__ import annotations
+
+import json
+from abc import ABC, abstractmethod
+from pathlib import Path
+from typing import Any, ClassVar, Final, NamedTuple
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats.base import FormatError
+from kafkalab.records.text_files import encoding_of
+
+SCHEMA_BYTES_MAX: Final = 16_000_000
+FRAME_BYTES: Final = 5
+"""The wire format begins with a zero byte and the schema's id in four bytes."""
+
+
+class Reading(NamedTuple):
+    data: Any
+    text: str
+    message: str = ""
+    problem: str = ""
+
+
+class Schema(ABC):
+    """A parsed schema. Only Protobuf has several messages, and writes the position of one after the frame."""
+
+    title: ClassVar[str]
+    messages: tuple[str, ...] = ()
+
+    @abstractmethod
+    def read(self, payload: bytes, message: str, *, is_framed: bool) -> Reading: ...
+
+    @abstractmethod
+    def write(self, text: str, message: str, *, is_framed: bool) -> bytes: ...
+
+    @abstractmethod
+    def example(self, message: str) -> Any:
+        """Data with each field of the schema."""
+
+    def example_text(self, message: str) -> str:
+        return json.dumps(self.example(message), ensure_ascii=False, indent=2)
+
+
+def schema_id_of(content: bytes) -> int | None:
+    """The id, if the bytes can be in the wire format. Registries count from 1."""
+    if len(content) < FRAME_BYTES or content[0] != 0:
+        return None
+    schema_id = int.from_bytes(content[1:FRAME_BYTES], signed=True)
+    return schema_id if schema_id > 0 else None
+
+
+def frame(schema_id: int) -> bytes:
+    return schema_id.to_bytes(FRAME_BYTES)
+
+
+json_text: Final = json.JSONEncoder(ensure_ascii=False).encode
+
+
+def brief(thing: object, length_max: int = 200) -> str:
+    """One short line of a library's message, which may quote a whole record."""
+    text = " ".join(str(thing)[: 4 * length_max].split())
+    return text if len(text) <= length_max else text[:length_max] + "…"
+
+
+def invalid_schema(title: str, reason: object) -> FormatError:
+    return FormatError(translatable("The schema is not valid {language}: {reason}").format(language=title, reason=brief(reason)))
+
+
+def file_bytes(path: Path) -> bytes:
+    try:
+        if not path.is_file():
+            raise FormatError(translatable("There is no file {path}. Choose the schema again.").format(path=path))
+        if path.stat().st_size > SCHEMA_BYTES_MAX:
+            raise FormatError(translatable("{name} is too large to be a schema.").format(name=path.name))
+        return path.read_bytes()
+    except OSError as error:
+        raise FormatError(translatable("{name} cannot be read: {reason}").format(name=path.name, reason=error.strerror)) from None
+
+
+def file_text(path: Path, errors: str = "strict") -> str:
+    content = file_bytes(path)
+    try:
+        return content.decode(encoding_of(content), errors)
+    except UnicodeDecodeError:
+        raise FormatError(translatable("{name} is not UTF-8 text. Save the schema as UTF-8.").format(name=path.name)) from None

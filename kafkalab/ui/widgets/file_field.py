@@ -1,0 +1,38 @@
+"""A field for the path of a file, with a button that opens the system's file dialog."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+from PySide6.QtWidgets import QFileDialog, QHBoxLayout, QLineEdit, QPushButton, QWidget
+
+from kafkalab.ui.language import tr
+
+
+class FileField(QWidget):
+    def __init__(self, name: str, filters: str, *, for_saving: bool = False) -> None:
+        super().__init__()
+        self._filters = f"{filters};;{tr('All files')} (*)"
+        self._for_saving = for_saving
+        self.edit = QLineEdit()
+        self.edit.setAccessibleName(name)
+        browse = QPushButton(tr("Browse…"), autoDefault=False)
+        browse.clicked.connect(self._browse)
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.addWidget(self.edit, 1)
+        row.addWidget(browse)
+        self.setFocusProxy(self.edit)
+
+    def path(self) -> Path | None:
+        # "Copy as path" on Windows adds the quotes.
+        text = self.edit.text().strip().strip('"')
+        return Path(os.path.expanduser(text)).absolute() if text else None
+
+    def _browse(self) -> None:
+        ask = QFileDialog.getSaveFileName if self._for_saving else QFileDialog.getOpenFileName
+        # The owner warns of an existing file, because a path can also be typed.
+        name, _ = ask(self, self.edit.accessibleName(), self.edit.text(), self._filters, options=QFileDialog.Option.DontConfirmOverwrite)
+        if name:
+            self.edit.setText(str(Path(name)))

@@ -1,0 +1,113 @@
+"""The combo box that chooses the format of keys or values."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Final
+
+from PySide6.QtCore import Qt, Signal
+
+from kafkalab.records.formats import FormatChoice, Kind
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.format_store import FormatStore
+
+_PLAIN: Final = {
+    Kind.AUTO: translatable("Automatic"),
+    Kind.TEXT: translatable("Text"),
+    Kind.JSON: "JSON",
+    Kind.INT16: "int16",
+    Kind.INT32: "int32",
+    Kind.INT64: "int64",
+    Kind.HEX: translatable("Hex"),
+}
+ASK_FILE: Final = "ask-file"
+ASK_REGISTRY: Final = "ask-registry"
+
+
+class FormatChooser(Chooser):
+    """Shows the format that is remembered for a topic, and asks for a schema where one is needed.
+
+    A chooser ``for_writing`` keeps its choice while the user types, and has only schemas remembered: one record written as
+    hex should not turn the whole topic into hex.
+    """
+
+    chosen = Signal()
+    """The user has chosen, here or for the same topic elsewhere."""
+
+    def __init__(self, store: FormatStore, part: str, *, for_writing: bool = False) -> None:
+        super().__init__(tr("Format of keys") if part == "key" else tr("Format of values"))
+        self._store = store
+        self._part = part
+        self._for_writing = for_writing
+        self._topic = ""
+        self.setSizeAdjustPolicy(Chooser.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
+        self.setMaxVisibleItems(16)
+        self.set_choice(FormatChoice())
+        self.activated.connect(self._activate)
+        store.changed.connect(self._follow_store)
+
+    def choice(self) -> FormatChoice:
+        return self._choice
+
+    def set_topic(self, topic: str, *, keep_choice: bool = False) -> None:
+        """Emits no signal."""
+        self._topic = topic
+        if not keep_choice:
+            self.set_choice(self._store.choice(topic, self._part))
+
+    def set_choice(self, choice: FormatChoice) -> None:
+        """Show a choice without remembering it. Emits no signal."""
+        self._choice = choice = FormatChoice(Kind.TEXT) if self._for_writing and choice.kind is Kind.AUTO else choice
+        self.clear()
+        for kind, title in _PLAIN.items():
+            if kind is not Kind.AUTO or not self._for_writing:
+                self.addItem(tr(title), kind.value)
+        if choice.kind not in _PLAIN:
+            self.addItem(self._schema_title(choice), choice.kind.value)
+        self.insertSeparator(self.count())
+        self.addItem(tr("Schema file…"), ASK_FILE)
+        self.addItem(tr("Schema registry…"), ASK_REGISTRY)
+        self.setCurrentIndex(self.findData(choice.kind.value))
+        source = choice.registry.url if choice.registry else choice.schema_file
+        self.setToolTip("\n".join(filter(None, (self.accessibleName(), source, choice.subject, choice.message))))
+
+    def choose(self, choice: FormatChoice) -> None:
+        """Take a choice as the user's."""
+        self.set_choice(choice)
+        if not self._for_writing or choice.kind not in _PLAIN:
+            self._store.remember(self._topic, self._part, choice)
+        self.chosen.emit()
+
+    def showPopup(self) -> None:
+        self.view().setMinimumWidth(self.view().sizeHintForColumn(0) + 24)
+        super().showPopup()
+
+    def _schema_title(self, choice: FormatChoice) -> str:
+        if choice.kind.needs_file:
+            return choice.message.rpartition(".")[2] or Path(choice.schema_file).name
+        if choice.schema_id is not None:
+            return tr("Schema #{id}").format(id=choice.schema_id)
+        return choice.subject if self._for_writing and choice.subject else tr("Registry")
+
+    def _follow_store(self) -> None:
+        if not self._for_writing and self._store.choice(self._topic, self._part) != self._choice:
+            self.set_topic(self._topic)
+            self.chosen.emit()
+
+    def _activate(self, index: int) -> None:
+        entry = self.itemData(index)
+        if entry in (ASK_FILE, ASK_REGISTRY):
+            from kafkalab.ui.widgets.schema_dialogs import RegistryDialog, SchemaFileDialog
+
+            self.setCurrentIndex(self.findData(self._choice.kind.value))
+            dialog = (
+                SchemaFileDialog(self.window(), self._store, self._choice)
+                if entry == ASK_FILE
+                else RegistryDialog(self.window(), self._store, self._choice, f"{self._topic}-{self._part}", self._for_writing)
+            )
+            dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+            dialog.chosen.connect(self.choose)
+            dialog.open()
+        elif entry != self._choice.kind:
+            self.choose(FormatChoice(Kind(entry), registry=self._store.registry if entry == Kind.AUTO else None))

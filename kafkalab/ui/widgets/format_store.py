@@ -1,0 +1,60 @@
+"""Remembers the format of each topic's keys and values, and the cluster's schema registry."""
+
+from __future__ import annotations
+
+from typing import Protocol
+
+from PySide6.QtCore import QObject, Signal
+
+from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
+from kafkalab.ui.bridge.jobs import Jobs
+
+
+class Settings(Protocol):
+    def text(self, key: str, default: str) -> str: ...
+
+    def put(self, key: str, value: object) -> None: ...
+
+
+class FormatStore(QObject):
+    """A *part* is "key" or "value". The registry's password is kept in memory only: the settings are a plain file."""
+
+    changed = Signal()
+
+    def __init__(self, parent: QObject | None, settings: Settings, jobs: Jobs, cluster: str) -> None:
+        super().__init__(parent)
+        self.jobs = jobs
+        self._settings = settings
+        self._prefix = f"formats/{cluster}"
+        self._password = ""
+
+    @property
+    def registry(self) -> RegistryAddress | None:
+        url = self._read("registry")
+        return RegistryAddress(url, self._read("user"), self._password) if url else None
+
+    def set_registry(self, address: RegistryAddress | None) -> None:
+        address = address or RegistryAddress("")
+        self._password = address.password
+        self._write({"registry": address.url, "user": address.user})
+
+    def choice(self, topic: str, part: str) -> FormatChoice:
+        stored, schema_file, message, subject = (self._read(key) for key in _keys(topic, part))
+        kind = next((kind for kind in Kind if kind == stored), Kind.AUTO)
+        return FormatChoice(kind, schema_file, message, self.registry if kind in (Kind.AUTO, Kind.REGISTRY) else None, subject)
+
+    def remember(self, topic: str, part: str, choice: FormatChoice) -> None:
+        self._write(dict(zip(_keys(topic, part), (choice.kind.value, choice.schema_file, choice.message, choice.subject), strict=True)))
+
+    def _read(self, key: str) -> str:
+        return self._settings.text(f"{self._prefix}/{key}", "")
+
+    def _write(self, values: dict[str, str]) -> None:
+        for key, value in values.items():
+            if value != self._read(key):
+                self._settings.put(f"{self._prefix}/{key}", value)
+        self.changed.emit()
+
+
+def _keys(topic: str, part: str) -> list[str]:
+    return [f"topics/{topic}/{part}/{name}" for name in ("kind", "file", "message", "subject")]

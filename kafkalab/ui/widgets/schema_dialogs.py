@@ -1,0 +1,183 @@
+"""The dialogs in which a schema is chosen: from a file, or from a schema registry."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QCompleter, QLineEdit, QPlainTextEdit, QPushButton, QWidget
+
+from kafkalab.records.formats import FormatChoice, FormatError, Kind, RegistryAddress
+from kafkalab.records.formats.languages import kind_of_file
+from kafkalab.records.formats.opening import FileFormat, RegistryFormat
+from kafkalab.records.formats.registry import parse_address, registry_at
+from kafkalab.records.formats.schema import Schema
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.file_field import FileField
+from kafkalab.ui.widgets.format_store import FormatStore
+from kafkalab.ui.widgets.work_dialog import LatestCheck, WorkDialog
+
+_Loaded = tuple[FormatChoice, Schema, str]
+
+
+class _SchemaDialog(WorkDialog):
+    """Shows an example of the schema. Only a choice that has been loaded can be taken."""
+
+    chosen = Signal(object)  # FormatChoice
+
+    def __init__(self, parent: QWidget, store: FormatStore, title: str, message: str) -> None:
+        super().__init__(parent, title, tr("Use", "a schema"))
+        self._check = LatestCheck(self, store.jobs, self._load)
+        self._choice: FormatChoice | None = None
+        self.message = Chooser(tr("Message type"))
+        self.message.offer([message], message)
+        self.message.activated.connect(self._edited)
+        self.form.addRow(tr("Message type"), self.message)
+        self.form.setRowVisible(self.message, False)
+        self.example = QPlainTextEdit(readOnly=True, placeholderText=tr("An example of the schema's records appears here."))
+        self.example.setAccessibleName(tr("Example"))
+        self.example.setProperty("face", "mono")
+        self.body.addWidget(self.example, 1)
+        self._offer(None)
+
+    def submit(self) -> None:
+        if self._choice is not None:
+            self.chosen.emit(self._choice)
+            self.accept()
+
+    def _load(self) -> None:
+        raise NotImplementedError
+
+    def _edited(self) -> None:
+        self._offer(None)
+        self._check.soon()
+
+    def _offer(self, choice: FormatChoice | None, example: str = "") -> None:
+        self._choice = choice
+        self.example.setPlainText(example)
+        self.submit_button.setEnabled(choice is not None)
+
+    def _show(self, loaded: _Loaded) -> None:
+        choice, schema, example = loaded
+        self.message.offer(schema.messages, choice.message)
+        self.form.setRowVisible(self.message, bool(schema.messages))
+        self._offer(choice, example)
+        self.say(tr("The schema is valid {language}.").format(language=schema.title), "ok")
+
+
+def _loaded(choice: FormatChoice) -> _Loaded:
+    schema, _ = (FileFormat(choice) if choice.kind.needs_file else RegistryFormat(choice)).writing_schema()
+    message = choice.message if choice.message in schema.messages else next(iter(schema.messages), "")
+    return replace(choice, message=message), schema, schema.example_text(message)
+
+
+class SchemaFileDialog(_SchemaDialog):
+    def __init__(self, parent: QWidget, store: FormatStore, choice: FormatChoice) -> None:
+        super().__init__(parent, store, tr("Schema file"), choice.message)
+        self.file = FileField(tr("Schema file"), f"{tr('Schemas')} (*.avsc *.proto *.json *.desc *.pb *.binpb *.protoset)")
+        self.file.edit.setText(choice.schema_file)
+        self.file.edit.textChanged.connect(self._edited)
+        self.form.insertRow(0, tr("File"), self.file)
+        again = QPushButton(tr("Read again"), autoDefault=False)
+        again.clicked.connect(self._edited)
+        self.foot.insertWidget(0, again)
+        self.file.setFocus()
+        self._load()
+
+    def _load(self) -> None:
+        def load(path: Path) -> _Loaded:
+            return _loaded(FormatChoice(kind_of_file(path), str(path), message))
+
+        path, message = self.file.path(), self.message.currentText()
+        if path is None:
+            self.say(tr("Avro (.avsc), Protobuf (.proto or a descriptor set), or JSON Schema (.json)."))
+        else:
+            self.say(tr("Reading…"))
+            self._check.run(lambda job: load(path), self._show, self.say_failure)
+
+
+class RegistryDialog(_SchemaDialog):
+    """Connects only on request: a half-typed address names another host."""
+
+    def __init__(self, parent: QWidget, store: FormatStore, choice: FormatChoice, usual_subject: str, needs_subject: bool) -> None:
+        super().__init__(parent, store, tr("Schema registry"), choice.message)
+        self._store = store
+        self._usual_subject = usual_subject
+        self._needs_subject = needs_subject
+        self._connected: RegistryAddress | None = None
+        known = store.registry or RegistryAddress("")
+        self.url = QLineEdit(known.url, placeholderText="http://host:8081")
+        self.user = QLineEdit(known.user, placeholderText=tr("For basic authentication"))
+        self.password = QLineEdit(known.password, placeholderText=tr("Kept until the window closes"), echoMode=QLineEdit.EchoMode.Password)
+        self.subject = QLineEdit(choice.subject, placeholderText=tr("For writing; its latest version is used"))
+        rows = (
+            (tr("Address"), self.url),
+            (tr("User"), self.user),
+            (tr("Password"), self.password),
+            (tr("Subject", "of a registry"), self.subject),
+        )
+        for row, (title, field) in enumerate(rows):
+            self.form.insertRow(row, title, field)
+            field.textChanged.connect(self._edited if field is self.subject else self._disconnect)
+        self.connect_button = QPushButton(tr("Connect"))
+        self.connect_button.clicked.connect(self._connect)
+        self.forget_button = QPushButton(tr("Forget registry"), autoDefault=False)
+        self.forget_button.clicked.connect(self._forget)
+        self.forget_button.setEnabled(bool(known.url))
+        self.foot.insertWidget(0, self.connect_button)
+        self.foot.insertWidget(1, self.forget_button)
+        self.url.setFocus()
+        self._disconnect()
+        if known.url:
+            self._connect()
+
+    def submit(self) -> None:
+        self._store.set_registry(self._connected)
+        super().submit()
+
+    def _forget(self) -> None:
+        self._connected, self._choice = None, FormatChoice()
+        self.submit()
+
+    def _disconnect(self) -> None:
+        self._connected = None
+        self._check.cancel()
+        self._offer(None)
+        self.connect_button.setDefault(True)
+        self.say(tr("The registry serves all topics of this cluster. KafkaLab only reads from it."))
+
+    def _connect(self) -> None:
+        self._disconnect()
+        try:
+            address = parse_address(self.url.text(), self.user.text(), self.password.text())
+        except FormatError as error:
+            self.say_failure(error)
+            return
+        # A registry that was set up anew gives the same ids to other schemas.
+        registry_at.cache_clear()
+        self.say(tr("Connecting…"))
+        self._check.run(lambda job: registry_at(address).subjects(), lambda subjects: self._list(address, subjects), self.say_failure)
+
+    def _list(self, address: RegistryAddress, subjects: list[str]) -> None:
+        self._connected = address
+        self._subject_count = len(subjects)
+        self.subject.setCompleter(QCompleter(subjects, self, filterMode=Qt.MatchFlag.MatchContains))
+        if not self.subject.text() and self._usual_subject in subjects:
+            self.subject.setText(self._usual_subject)
+        self.submit_button.setDefault(True)
+        self._load()
+
+    def _load(self) -> None:
+        if self._connected is None:
+            return
+        choice = FormatChoice(Kind.REGISTRY, "", self.message.currentText(), self._connected, self.subject.text().strip())
+        if choice.subject:
+            self._check.run(lambda job: _loaded(choice), self._show, self.say_failure)
+        elif self._needs_subject:
+            self.say(tr("Connected. Type the subject to write with."))
+            self.subject.setFocus()
+        else:
+            self._offer(choice)
+            self.say(trn("Connected: {n} subject.", "Connected: {n} subjects.", self._subject_count), "ok")

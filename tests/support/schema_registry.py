@@ -1,0 +1,91 @@
+"""A schema registry on loopback, with as much of the REST API as KafkaLab and Confluent's serializers use."""
+
+from __future__ import annotations
+
+import base64
+import json
+import threading
+from collections.abc import Iterator
+from http.server import BaseHTTPRequestHandler
+from socketserver import ThreadingTCPServer
+from typing import Any
+from urllib.parse import unquote, urlsplit
+
+import pytest
+
+from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
+from kafkalab.records.formats.registry import registry_at
+
+
+class FakeRegistry(ThreadingTCPServer):
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), _Handler)
+        self.url = f"http://127.0.0.1:{self.server_address[1]}"
+        self.entries: list[dict[str, Any]] = []
+        self.requests: list[str] = []
+        self.credentials = ""
+        self.fixed_answer: tuple[int, bytes] | None = None
+
+    def add(self, subject: str, schema: Any, language: str = "AVRO", references: dict[str, str] | None = None) -> int:
+        """``references`` maps names to subjects. Returns the id."""
+        entry = {
+            "id": len(self.entries) + 1,
+            "subject": subject,
+            "version": 1 + sum(entry["subject"] == subject for entry in self.entries),
+            "schema": schema if isinstance(schema, str) else json.dumps(schema),
+            "references": [{"name": name, "subject": other, "version": 1} for name, other in (references or {}).items()],
+        }
+        self.entries.append(entry if language == "AVRO" else entry | {"schemaType": language})
+        return len(self.entries)
+
+    def choice(self, subject: str = "", message: str = "") -> FormatChoice:
+        return FormatChoice(Kind.REGISTRY if subject else Kind.AUTO, message=message, registry=RegistryAddress(self.url), subject=subject)
+
+    def look_up(self, path: str) -> Any:
+        newest_first = self.entries[::-1]
+        match [unquote(part) for part in urlsplit(path).path.split("/")[1:]]:
+            case ["subjects"]:
+                return list({entry["subject"] for entry in self.entries})
+            case ["schemas", "ids", schema_id]:
+                return next((e for e in newest_first if str(e["id"]) == schema_id), None)
+            case ["subjects", subject]:
+                return next((e for e in newest_first if e["subject"] == subject), None)
+            case ["subjects", subject, "versions", version]:
+                return next((e for e in newest_first if e["subject"] == subject and version in ("latest", str(e["version"]))), None)
+        return None
+
+
+class _Handler(BaseHTTPRequestHandler):
+    server: FakeRegistry
+
+    def do_GET(self) -> None:
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.server.requests.append(self.path)
+        found = self.server.look_up(self.path)
+        status, body = (404, b'{"error_code": 40401, "message": "not found"}') if found is None else (200, json.dumps(found).encode())
+        if base64.b64decode(self.headers.get("Authorization", "").removeprefix("Basic ")).decode() != self.server.credentials:
+            status, body = 401, b"{}"
+        status, body = self.server.fixed_answer or (status, body)
+        self.send_response(status)
+        self.send_header("Content-Length", str(len(body)))
+        self.send_header("Location", "/elsewhere")
+        self.end_headers()
+        self.wfile.write(body)
+
+    # Serializers look a schema up by POST.
+    do_POST = do_GET
+
+    def log_message(self, *arguments: Any) -> None:
+        pass
+
+
+@pytest.fixture
+def registry() -> Iterator[FakeRegistry]:
+    with FakeRegistry() as server:
+        thread = threading.Thread(target=server.serve_forever, args=(0.01,))
+        thread.start()
+        yield server
+        server.shutdown()
+        thread.join()
+    # The next registry may get the same port.
+    registry_at.cache_clear()

@@ -1,0 +1,125 @@
+"""Schemas from a registry. Confluent's serializers judge the bytes."""
+
+import json
+import socket
+
+import pytest
+from confluent_kafka.schema_registry import SchemaRegistryClient, topic_subject_name_strategy
+from confluent_kafka.schema_registry.avro import AvroSerializer
+from confluent_kafka.schema_registry.json_schema import JSONSerializer
+from confluent_kafka.schema_registry.protobuf import ProtobufSerializer
+from confluent_kafka.serialization import MessageField, SerializationContext
+from google.type.phone_number_pb2 import PhoneNumber
+
+from kafkalab.records.formats import FormatChoice, FormatError, Kind, RegistryAddress, open_format
+from kafkalab.records.formats.registry import MISSES_MAX, SchemaRegistry, parse_address
+from tests.support.schema_registry import registry as registry
+
+AVRO = json.dumps({"type": "record", "name": "Order", "fields": [{"name": "id", "type": ["null", "long"]}]})
+JSON_SCHEMA = json.dumps({"title": "Order", "type": "object", "properties": {"id": {"type": "integer"}}})
+PHONE = 'syntax = "proto3"; message Phone { string extension = 3; message Short { string number = 2; } }'
+
+
+@pytest.mark.parametrize(
+    ("language", "source", "message", "native", "data"),
+    [
+        ("AVRO", AVRO, "", {"id": 7}, {"id": 7}),
+        ("JSON", JSON_SCHEMA, "", {"id": 7}, {"id": 7}),
+        ("PROTOBUF", PHONE, "", PhoneNumber(extension="1"), {"extension": "1"}),
+        ("PROTOBUF", PHONE, "Phone.Short", PhoneNumber.ShortCode(number="2"), {"number": "2"}),
+    ],
+    ids=["avro", "json", "protobuf", "nested protobuf"],
+)
+def test_the_bytes_are_those_of_confluents_serializers(registry, language, source, message, native, data):
+    registry.add("orders-value", '"string"')
+    registry.add("orders-value", source, language)
+    settings = {"auto.register.schemas": False, "subject.name.strategy": topic_subject_name_strategy}
+    with SchemaRegistryClient({"url": registry.url}) as client:
+        if language == "PROTOBUF":
+            serialize = ProtobufSerializer(type(native), client, settings)
+        else:
+            serialize = (AvroSerializer if language == "AVRO" else JSONSerializer)(
+                schema_registry_client=client, schema_str=source, conf=settings
+            )
+        content = serialize(native, SerializationContext("orders", MessageField.VALUE))
+    decoded = open_format(registry.choice()).decode(content)
+    assert (decoded.data, decoded.problem) == (data, "")
+    assert open_format(registry.choice("orders-value", message)).encode(decoded.text) == content
+    registry.add("orders-value", '"int"')
+    assert open_format(decoded.choice).encode(decoded.text) == content, "an edited record keeps its version of the schema"
+
+
+def avro_with(name, kind):
+    return {"type": "record", "name": name, "fields": [{"name": "x", "type": kind}]}
+
+
+@pytest.mark.parametrize(
+    ("language", "sources"),
+    [
+        ("AVRO", [avro_with("A", "B"), avro_with("B", "C"), avro_with("C", "int")]),
+        ("JSON", [{"properties": {"x": inner}} for inner in ({"$ref": "B"}, {"$ref": "C"}, {"type": "integer"})]),
+        ("PROTOBUF", [f'import "{b}"; message {a} {{ optional {b} x = 1; }}' for a, b in ("AB", "BC", ("C", "int32"))]),
+    ],
+)
+def test_references_are_followed(registry, language, sources):
+    registry.add("common/c", sources[2], language)
+    registry.add("b", sources[1], language, {"C": "common/c"})
+    registry.add("a", sources[0], language, {"B": "b"})
+    chosen = open_format(registry.choice("a"))
+    assert chosen.decode(chosen.encode('{"x": {"x": {"x": 3}}}')).data == {"x": {"x": {"x": 3}}}
+    with pytest.raises(FormatError):
+        chosen.encode('{"x": {"x": {"x": "three"}}}')
+
+
+def test_a_remote_reference_is_not_fetched_and_a_registrys_schema_reads_no_file(registry, tmp_path):
+    path, local = tmp_path / "a.json", tmp_path / "local.json"
+    path.write_text(json.dumps({"$ref": f"{registry.url}/remote.json"}))
+    local.write_text("{}")
+    registry.add("remote", path.read_text(), "JSON")
+    registry.add("local", {"$ref": local.as_uri()}, "JSON")
+    for choice in (FormatChoice(Kind.JSON_SCHEMA, str(path)), registry.choice("remote"), registry.choice("local")):
+        with pytest.raises(FormatError, match="Nothing is downloaded"):
+            open_format(choice).encode("{}")
+    assert "/remote.json" not in registry.requests
+
+
+def test_without_a_registry_the_wire_format_is_pointed_out():
+    assert "Choose Schema registry" in open_format(FormatChoice()).decode(b"\0\0\0\0\x07\x02").problem
+
+
+def test_basic_authentication(registry):
+    registry.credentials = "app:p@ss"
+    with pytest.raises(FormatError, match="user and password"):
+        SchemaRegistry(RegistryAddress(registry.url)).subjects()
+    address = parse_address(registry.url.replace("http://", " app:p%40ss@") + "/")
+    assert address.url == registry.url and "p@ss" not in repr(address)
+    assert SchemaRegistry(address).subjects() == []
+
+
+@pytest.mark.parametrize("url", ["", "ftp://host", "host:port", "http://[", "two words"])
+def test_a_bad_address_is_refused(url):
+    with pytest.raises(FormatError, match="address like"):
+        parse_address(url)
+
+
+@pytest.mark.parametrize(
+    ("answer", "reason"),
+    [((200, b"<html>"), "like a schema registry"), ((200, b"[]"), "like a schema registry"), ((302, b""), "302"), ((500, b""), "500")],
+)
+def test_a_failing_registry_is_asked_once_for_many_records(registry, answer, reason):
+    registry.fixed_answer = answer
+    automatic = open_format(registry.choice())
+    assert all(reason in automatic.decode(schema_id.to_bytes(5)).problem for schema_id in range(1, 20))
+    assert len(registry.requests) == 1
+
+
+def test_binary_data_does_not_flood_the_registry(registry):
+    automatic = open_format(registry.choice())
+    problems = [automatic.decode(schema_id.to_bytes(5)).problem for schema_id in range(1, 500)]
+    assert problems[0] == "The registry has no schema with id 1."
+    assert len(registry.requests) == MISSES_MAX
+
+
+def test_a_silent_registry_times_out():
+    with socket.create_server(("127.0.0.1", 0)) as silent, pytest.raises(FormatError, match="does not answer"):
+        SchemaRegistry(parse_address(f"127.0.0.1:{silent.getsockname()[1]}"), timeout_s=0.05).schema(1)
