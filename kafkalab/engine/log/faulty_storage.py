@@ -147,7 +147,7 @@ class FaultyStorage(FileStorage):
         name = str(path)
         if not sync and name not in self._replaced:
             try:
-                self._replaced[name] = path.read_bytes()
+                self._replaced[name] = super().read(path)
             except FileNotFoundError:
                 self._replaced[name] = None
         super().replace(path, content, sync=sync)
@@ -156,6 +156,13 @@ class FaultyStorage(FileStorage):
         if sync:
             self._replaced.pop(name, None)
             self._note_names_synced(path.parent)
+
+    def _create_small(self, path: Path, content: bytes) -> bool:
+        if self.faults.active or not super()._create_small(path, content):
+            return False
+        self._replaced.setdefault(str(path), None)
+        self._synced.pop(str(path), None)
+        return True
 
     def replace_later(self, path: Path, content: bytes, done: Done) -> None:
         if self.faults.active:

@@ -34,7 +34,7 @@ class ProducerSnapshots:
     def write(self, offset: int, state: ProducerState) -> None:
         """Write the state at an offset, unless that is done. The file is not synced: the batches can replace it."""
         if offset not in self._offsets:
-            self._storage.replace(self._path(offset), state.dump(), sync=False)
+            self._storage.write_derived(self._path(offset), state.dump())
             self._offsets.append(offset)
 
     def keep(self, is_kept: Callable[[int], bool]) -> None:

@@ -481,8 +481,8 @@ class Segment:
             time_index.maybe_append(self._max_timestamp, self._max_timestamp_offset - self.base_offset)
             self.indexes_dirty = True
         if self.indexes_dirty:
-            self._storage.replace(self.path(INDEX_SUFFIX), self.index.dump(), sync=False)
-            self._storage.replace(self.path(TIME_INDEX_SUFFIX), time_index.dump(), sync=False)
+            self._storage.write_derived(self.path(INDEX_SUFFIX), self.index.dump())
+            self._storage.write_derived(self.path(TIME_INDEX_SUFFIX), time_index.dump())
             self.indexes_dirty = False
             self.indexes_unsynced = True
 

@@ -25,6 +25,8 @@ from kafkalab.engine.log.reserve import reserve_space
 RETRIES_MAX: Final = 25
 RETRY_WAIT_S: Final = 0.02
 """All retries together take half a second: long enough for a virus scanner to close a file."""
+PAGE_BYTES: Final = 4_096
+"""A write of up to one page at the start of a file is not torn by a kill or by a full disk."""
 
 _Arguments = ParamSpec("_Arguments")
 _Result = TypeVar("_Result")
@@ -88,6 +90,9 @@ class Storage(Protocol):
 
     def replace(self, path: Path, content: bytes, *, sync: bool = True) -> None:
         """Write the whole file so that a reader finds the old content or the new, never a part."""
+
+    def write_derived(self, path: Path, content: bytes) -> None:
+        """Like :meth:`replace` without a sync, for a file that the next start can rebuild: a kill may leave a new one empty."""
 
     def replace_later(self, path: Path, content: bytes, done: Done) -> None:
         """Like :meth:`replace` with a sync, without blocking the event loop. ``done`` is called when the file is on the disk or at
@@ -327,6 +332,20 @@ class FileStorage:
     def replace(self, path: Path, content: bytes, *, sync: bool = True) -> None:
         self.retry(self._replace, path, content, sync)
 
+    def write_derived(self, path: Path, content: bytes) -> None:
+        if not self._create_small(path, content):
+            self.replace(path, content, sync=False)
+
+    def _create_small(self, path: Path, content: bytes) -> bool:
+        """Write a new file under its own name, which saves a rename. False if the file exists or is large."""
+        if len(content) > PAGE_BYTES:
+            return False
+        try:
+            os.close(self.retry(_write_file, path, content, os.O_EXCL))
+        except FileExistsError:
+            return False
+        return True
+
     @staticmethod
     def _replace(path: Path, content: bytes, sync: bool) -> None:
         if not content and not sync:
@@ -494,7 +513,11 @@ def _temporary(path: Path) -> str:
 
 def _write_temporary(path: Path, content: bytes) -> int:
     """Write the content to the temporary file. Returns its descriptor."""
-    fd = os.open(_temporary(path), os.O_WRONLY | os.O_CREAT | os.O_TRUNC | getattr(os, "O_BINARY", 0), 0o644)
+    return _write_file(_temporary(path), content, os.O_TRUNC)
+
+
+def _write_file(path: Path | str, content: bytes, flags: int) -> int:
+    fd = os.open(path, os.O_WRONLY | os.O_CREAT | flags | getattr(os, "O_BINARY", 0), 0o644)
     try:
         rest = memoryview(content)
         while rest:

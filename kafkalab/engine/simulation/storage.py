@@ -218,6 +218,9 @@ class MemoryStorage:
             # If the old file was itself unsynced, keep the last synced content.
             new.before = old.before if old.before is not None else bytes(old.content[: old.synced])
 
+    def write_derived(self, path: Path, content: bytes) -> None:
+        self.replace(path, content, sync=False)
+
     def replace_later(self, path: Path, content: bytes, done: Done) -> None:
         def synced(error: OSError | None) -> None:
             if error is None:

@@ -507,3 +507,15 @@ def test_a_file_under_a_fault_is_closed_when_it_is_told_to(tmp_path: Path) -> No
     file.append(b"", b"x")
     file.close()
     assert not [path for path in Path("/proc/self/fd").iterdir() if path.resolve().parent == tmp_path]
+
+
+@pytest.mark.parametrize("size", [0, 12, 5_000])
+def test_a_power_failure_takes_back_derived_files(tmp_path: Path, size: int) -> None:
+    old, new = tmp_path / "old.index", tmp_path / "new.index"
+    old.write_bytes(b"synced")
+    storage = FaultyStorage()
+    for path in (old, new, new):
+        storage.write_derived(path, b"\n" * size)
+        assert path.read_bytes() == b"\n" * size
+    storage.lose_unsynced()
+    assert {path: path.read_bytes() for path in tmp_path.iterdir()} == {old: b"synced"}
