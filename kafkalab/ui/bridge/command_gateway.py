@@ -20,6 +20,7 @@ from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, Host
 from kafkalab.engine.cluster.own_addresses import network_address
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.ui.bridge.calls import Call, Several, link_of
+from kafkalab.ui.language import ENGLISH, current_language, tr, tr_message, translatable
 from kafkalab.ui.model.connecting import WayIn, ways_in
 from kafkalab.ui.model.links import Link
 
@@ -29,18 +30,22 @@ WORKERS: Final = 8
 """Commands at the same time. A controlled shutdown may take long, and must not hold up the others."""
 
 _ADVICE: Final[Mapping[str, str]] = {
-    "TOPIC_ALREADY_EXISTS": "Choose another name, or delete the topic first.",
-    "INVALID_REPLICATION_FACTOR": "Choose no more replicas than there are brokers in service, or restart the brokers that are down.",
-    "INVALID_PARTITIONS": "Choose at least one partition.",
-    "INVALID_TOPIC_EXCEPTION": "Use at most 249 letters, digits, dots, hyphens and underscores.",
-    "INVALID_CONFIG": "Correct the config that the message names.",
-    "UNKNOWN_TOPIC_OR_PARTITION": "It has already been deleted.",
-    "PREFERRED_LEADER_NOT_AVAILABLE": "Restart the broker of the first replica, or heal its links.",
-    "ELIGIBLE_LEADERS_NOT_AVAILABLE": "Restart a broker of the ISR or ELR, or run an unclean election, which takes any live replica.",
-    "INVALID_REPLICA_ASSIGNMENT": "Enter registered brokers only, each of them once.",
-    "NO_REASSIGNMENT_IN_PROGRESS": "The move is already complete.",
-    "NOT_CONTROLLER": "The quorum has no leader. Restart controllers until a majority is running.",
-    "REQUEST_TIMED_OUT": "Find the node that does not answer in the timeline, restart it, and try again.",
+    "TOPIC_ALREADY_EXISTS": translatable("Choose another name, or delete the topic first."),
+    "INVALID_REPLICATION_FACTOR": translatable(
+        "Choose no more replicas than there are brokers in service, or restart the brokers that are down."
+    ),
+    "INVALID_PARTITIONS": translatable("Choose at least one partition."),
+    "INVALID_TOPIC_EXCEPTION": translatable("Use at most 249 letters, digits, dots, hyphens and underscores."),
+    "INVALID_CONFIG": translatable("Correct the config that the message names."),
+    "UNKNOWN_TOPIC_OR_PARTITION": translatable("It has already been deleted."),
+    "PREFERRED_LEADER_NOT_AVAILABLE": translatable("Restart the broker of the first replica, or heal its links."),
+    "ELIGIBLE_LEADERS_NOT_AVAILABLE": translatable(
+        "Restart a broker of the ISR or ELR, or run an unclean election, which takes any live replica."
+    ),
+    "INVALID_REPLICA_ASSIGNMENT": translatable("Enter registered brokers only, each of them once."),
+    "NO_REASSIGNMENT_IN_PROGRESS": translatable("The move is already complete."),
+    "NOT_CONTROLLER": translatable("The quorum has no leader. Restart controllers until a majority is running."),
+    "REQUEST_TIMED_OUT": translatable("Find the node that does not answer in the timeline, restart it, and try again."),
 }
 
 
@@ -111,7 +116,9 @@ class CommandFailure:
     advice: str
 
     def __str__(self) -> str:
-        return "\n".join(part for part in (f"Could not {self.tried[:1].lower()}{self.tried[1:]}.", self.answer, self.advice) if part)
+        # A translation may begin with a name, whose case must stay.
+        action = self.tried[:1].lower() + self.tried[1:] if current_language() == ENGLISH else self.tried
+        return "\n".join(filter(None, (tr("Could not {action}.").format(action=action), self.answer, self.advice)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,7 +174,7 @@ class CommandGateway(QObject):
             self._host.start()
             self._host.wait_until_ready(ready_timeout_s)
 
-        return self._run("start_cluster", Link.cluster(), "Start the cluster", act)
+        return self._run("start_cluster", Link.cluster(), tr("Start the cluster"), act)
 
     def bootstrap_servers(self) -> str:
         """The bootstrap address; empty before the cluster has started."""
@@ -192,7 +199,9 @@ class CommandGateway(QObject):
 
     def do(self, asked: Call | Several, on_result: Callable[[CommandResult], object] | None = None) -> SubmittedCommand:
         """Run a command of the cluster. ``on_result`` is called in the Qt thread; without it the window shows a failure."""
-        return self._run(asked.name, link_of(asked), asked.text(self._node_name), lambda: asked.carry_out(self._host), asked, on_result)
+        return self._run(
+            asked.name, link_of(asked), tr_message(asked.text(self._node_name)), lambda: asked.carry_out(self._host), asked, on_result
+        )
 
     @property
     def host(self) -> Host:
@@ -203,25 +212,25 @@ class CommandGateway(QObject):
 
     def start_workload(self) -> SubmittedCommand:
         """Start the sample traffic: a producer and a group of three consumers."""
-        return self._run("start_workload", Link.cluster(), "Start the sample traffic", lambda: self._need_traffic().start())
+        return self._run("start_workload", Link.cluster(), tr("Start the sample traffic"), lambda: self._need_traffic().start())
 
     def stop_workload(self) -> SubmittedCommand:
         """Stop the sample traffic."""
-        return self._run("stop_workload", Link.cluster(), "Stop the sample traffic", lambda: self._need_traffic().stop())
+        return self._run("stop_workload", Link.cluster(), tr("Stop the sample traffic"), lambda: self._need_traffic().stop())
 
     def set_workload_rate(self, records_per_s: float) -> SubmittedCommand:
         """Set the target rate, in records per second."""
         return self._run(
             "set_workload_rate",
             Link.cluster(),
-            "Change the rate of the sample traffic",
+            tr("Change the rate of the sample traffic"),
             lambda: self._need_traffic().set_rate(records_per_s),
         )
 
     def set_workload_acks(self, acks: str) -> SubmittedCommand:
         """Set ``acks``: ``0``, ``1`` or ``all``."""
         return self._run(
-            "set_workload_acks", Link.cluster(), "Change acks of the sample traffic", lambda: self._need_traffic().set_acks(acks)
+            "set_workload_acks", Link.cluster(), tr("Change acks of the sample traffic"), lambda: self._need_traffic().set_acks(acks)
         )
 
     @property
@@ -236,7 +245,7 @@ class CommandGateway(QObject):
     def _need_traffic(self) -> Traffic:
         if self._traffic is None:
             if self._traffic_factory is None:
-                raise HostError("This window has no sample traffic.")
+                raise HostError(tr("This window has no sample traffic."))
             self._traffic = self._traffic_factory(self._host.bootstrap_servers)
         return self._traffic
 
@@ -271,7 +280,7 @@ class CommandGateway(QObject):
         self.started.emit(command)
         self.busy_changed.emit(len(self._under_way))
         if self._closed:
-            failure = CommandFailure(text, "The window is closing.", "", None, "")
+            failure = CommandFailure(text, tr("The window is closing."), "", None, "")
             self._settled.emit(CommandResult(command, 0.0, failure))
         else:
             self._workers.submit(self._carry_out, command, act)
@@ -288,7 +297,7 @@ class CommandGateway(QObject):
         except Exception as e:  # a bug: shown like any failure, and logged
             _log.exception("%s", command.text)
             failure = CommandFailure(
-                command.text, f"{type(e).__name__}: {e}", "", None, "This is a bug in KafkaLab. The log has the details."
+                command.text, f"{type(e).__name__}: {e}", "", None, tr("This is a bug in KafkaLab. The log has the details.")
             )
         self._settled.emit(CommandResult(command, (time.perf_counter() - begun) * 1000, failure, value))
 
@@ -307,13 +316,17 @@ def describe_failure(tried: str, error: Exception) -> CommandFailure:
     match error:
         case RequestRefused():
             name, code = error.error.name, error.error.value
-            advice = _ADVICE.get(name, "")
+            advice = tr(_ADVICE.get(name, ""))
         case PortInUse():
-            advice = "" if error.proposed_port is None else f"Start with port {error.proposed_port}, or stop the other program."
+            advice = (
+                ""
+                if error.proposed_port is None
+                else tr("Start with port {port}, or stop the other program.").format(port=error.proposed_port)
+            )
         case DataDirInUse() | ClusterStartError():
-            advice = "The rest of the cluster keeps running." if isinstance(error, ClusterStartError) else ""
+            advice = tr("The rest of the cluster keeps running.") if isinstance(error, ClusterStartError) else ""
         case OSError():
-            advice = "Check that the folder is writable and that the disk has free space."
+            advice = tr("Check that the folder is writable and that the disk has free space.")
         case _:
             pass
-    return CommandFailure(tried, str(error), name, code, advice)
+    return CommandFailure(tried, tr_message(str(error)), name, code, advice)

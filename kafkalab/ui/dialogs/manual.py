@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Final
 
 from PySide6.QtCore import Qt, QUrl
-from PySide6.QtGui import QDesktopServices, QTextDocument
+from PySide6.QtGui import QDesktopServices, QTextCursor, QTextDocument
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QPushButton, QTextBrowser, QVBoxLayout, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.theme.fonts import resources_dir
 
 FIRST_PAGE: Final = "index.md"
@@ -26,14 +28,14 @@ class ManualDialog(QDialog):
 
     def __init__(self, parent: QWidget | None, folder: Path) -> None:
         super().__init__(parent)
-        self.setWindowTitle("KafkaLab manual")
-        self.resize(860, 720)
+        self.setWindowTitle(tr("KafkaLab manual"))
+        self.resize(860, min(720, self.screen().availableSize().height() - 80))
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.browser = QTextBrowser()
         self.browser.setOpenLinks(False)
-        self.browser.setAccessibleName("Manual")
+        self.browser.setAccessibleName(tr("Manual"))
         self.browser.anchorClicked.connect(self.follow)
-        contents, back = QPushButton("Contents"), QPushButton("Back")
+        contents, back = QPushButton(tr("Contents")), QPushButton(tr("Back"))
         contents.clicked.connect(lambda: self.show_page(FIRST_PAGE))
         back.clicked.connect(self.browser.backward)
         back.setEnabled(False)
@@ -50,14 +52,22 @@ class ManualDialog(QDialog):
         self.show_page(FIRST_PAGE)
 
     def show_page(self, name: str) -> None:
-        """Show a page."""
+        """Show a page, or one of its sections: ``window.md#tables``."""
+        name, _, section = name.partition("#")
         self.browser.setSource(QUrl.fromLocalFile(str(self._folder / name)), QTextDocument.ResourceType.MarkdownResource)
         self.browser.document().setDocumentMargin(MARGIN_PX)
+        # Qt makes no anchors for the headings of Markdown.
+        document = self.browser.document()
+        for block in map(document.findBlockByNumber, range(document.blockCount())):
+            if block.blockFormat().headingLevel() and re.sub(r"[^\w -]", "", block.text().lower()).replace(" ", "-") == section:
+                self.browser.setTextCursor(QTextCursor(block))
+                self.browser.verticalScrollBar().setValue(int(document.documentLayout().blockBoundingRect(block).top()))
+                break
 
     def follow(self, link: QUrl) -> None:
         """Open a link: pages of the manual here, all else in the browser."""
         target = self.browser.source().resolved(link)
         if target.isLocalFile() and target.fileName().endswith(".md"):
-            self.show_page(target.fileName())
+            self.show_page(f"{target.fileName()}#{target.fragment()}")
         else:
             QDesktopServices.openUrl(target)

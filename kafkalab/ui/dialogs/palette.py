@@ -9,7 +9,9 @@ from PySide6.QtGui import QKeyEvent, QPainter, QPalette
 from PySide6.QtWidgets import QFrame, QLabel, QLineEdit, QListView, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.palette import KindRole, PaletteEntry, PaletteModel, ReasonRole, ShortcutRole
+from kafkalab.ui.language import tr
 from kafkalab.ui.theme.eliding import fit_name
+from kafkalab.ui.widgets.basic import announce
 
 WIDTH = 600
 HEIGHT = 420
@@ -60,11 +62,11 @@ class CommandPalette(QFrame):
         self.setObjectName("palette")
         self.setProperty("role", "palette")
         self.hide()
-        self.setAccessibleName("Command palette")
+        self.setAccessibleName(tr("Command palette"))
         self._model = PaletteModel(self)
         self._field = QLineEdit()
-        self._field.setPlaceholderText("Run a command, or go to a broker, topic, partition, group or client")
-        self._field.setAccessibleName("Command, or name of a thing")
+        self._field.setPlaceholderText(tr("Run a command, or go to a broker, topic, partition, group or client"))
+        self._field.setAccessibleName(tr("Command, or name of a thing"))
         self._field.textChanged.connect(self._search)
         self._field.installEventFilter(self)
         self._list = QListView()
@@ -72,9 +74,11 @@ class CommandPalette(QFrame):
         self._list.setItemDelegate(_RowDelegate(self._list))
         self._list.setUniformItemSizes(True)
         self._list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self._list.setAccessibleName("Matches")
+        self._list.setAccessibleName(tr("Matches"))
         self._list.clicked.connect(lambda index: self._choose(index.row()))
-        self._nothing = QLabel("No matches")
+        # The focus stays in the field, so a screen reader would not follow the list.
+        self._list.selectionModel().currentChanged.connect(lambda index: announce(self, str(index.data() or "")))
+        self._nothing = QLabel(tr("No matches"))
         self._nothing.setProperty("role", "muted")
         self._nothing.hide()
         column = QVBoxLayout(self)

@@ -13,18 +13,26 @@ from typing import Any, Final
 from PySide6.QtCore import QAbstractItemModel, QModelIndex, QObject, Qt
 
 from kafkalab.ui.itemmodels.roles import NO_PARENT, ColourRole, GlyphRole, Index, LinkRole, NameRole, ToneRole
+from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.elections import raft_state
 from kafkalab.ui.model.entities import Node, Partition, Topic
 from kafkalab.ui.model.faults import describe_offset
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.progress import logs_words
 from kafkalab.ui.model.states import NODE_SIGNS, Sign, Tone
-from kafkalab.ui.theme.formats import format_ago, format_count, plural
+from kafkalab.ui.theme.formats import format_ago, format_count
 
 CONTROLLERS, BROKERS, TOPICS, GROUPS, CLIENTS = range(5)
 _NAMED: Final = frozenset({LinkKind.TOPIC, LinkKind.GROUP, LinkKind.CLIENT})
-SECTIONS: Final = ("Controllers", "Brokers", "Topics", "Groups", "Clients")
+SECTIONS: Final = (
+    translatable("Controllers"),
+    translatable("Brokers"),
+    translatable("Topics"),
+    translatable("Groups"),
+    translatable("Clients"),
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +65,7 @@ class ExplorerModel(QAbstractItemModel):
         self._filter = ""
         self._no_leader = cluster.no_leader
         self._root = _Item(_Face(Link.cluster(), ""), None, 0)
-        self._root.children = [_Item(_Face(Link.cluster(), title), self._root, row) for row, title in enumerate(SECTIONS)]
+        self._root.children = [_Item(_Face(Link.cluster(), tr(title)), self._root, row) for row, title in enumerate(SECTIONS)]
         self._by_link: dict[Link, _Item] = {}
 
     # --- updating -----------------------------------------------------------------------------
@@ -159,7 +167,9 @@ class ExplorerModel(QAbstractItemModel):
             members = len(group.members)
             sign = group.sign
             tone = Tone.TEXT if sign.tone is Tone.OK else sign.tone
-            faces.append(_Face(group.link, f"{group.group_id} {sign.word} · {format_count(members)}", tone=tone, tip=group.cause))
+            faces.append(
+                _Face(group.link, f"{group.group_id} {sign.word} · {format_count(members)}", tone=tone, tip=tr_message(group.cause))
+            )
         self._sync(self._root.children[GROUPS], faces)
 
     def _sync_clients(self) -> None:
@@ -177,7 +187,9 @@ class ExplorerModel(QAbstractItemModel):
         if node.is_down or member is None:
             return self._broker_face(node, now_ms)
         crown = " ♛" if self._cluster.quorum.leader_id == node.node_id else ""
-        return self._with_faults(_Face(node.link, f"{node.node_id} {member.state}{crown}", "⬡", _node_tone(node), tip=node.cause), node)
+        return self._with_faults(
+            _Face(node.link, f"{node.node_id} {raft_state(member.state)}{crown}", "⬡", _node_tone(node), tip=tr_message(node.cause)), node
+        )
 
     def _broker_face(self, node: Node, now_ms: float) -> _Face:
         return self._with_faults(_broker_face(node, now_ms), node)
@@ -185,15 +197,15 @@ class ExplorerModel(QAbstractItemModel):
     def _with_faults(self, face: _Face, node: Node) -> _Face:
         """Add faults of links and clock to the state, which may not show them."""
         if node.clock_offset_s and not node.is_down:
-            tip = f"its clock is {describe_offset(node.clock_offset_s)}"
-            face = replace(face, text=f"{face.text} · clock", tone=Tone.WARN if face.tone is Tone.TEXT else face.tone, tip=tip)
+            tip = tr("its clock is {offset}").format(offset=describe_offset(node.clock_offset_s))
+            face = replace(face, text=f"{face.text} · " + tr("clock"), tone=Tone.WARN if face.tone is Tone.TEXT else face.tone, tip=tip)
         cuts = sum(link.is_cut for link in self._cluster.faults.of(node.node_id))
         if not cuts or node.is_down:
             return face
         # If one node is isolated, each of the others has a cut link too: only the isolated one is coloured.
         isolated = 2 * cuts > len(self._cluster.nodes) - 1
         tone = Tone.WARN if face.tone is Tone.TEXT and isolated else face.tone
-        return replace(face, text=f"{face.text} · {plural(cuts, 'cut')}", tone=tone)
+        return replace(face, text=f"{face.text} · " + trn("{n} cut", "{n} cuts", cuts), tone=tone)
 
     def _sync(self, parent: _Item, faces: Sequence[_Face]) -> None:
         """Make the children of ``parent`` be ``faces``, touching as few rows as possible."""
@@ -306,7 +318,7 @@ def _broker_face(node: Node, now_ms: float) -> _Face:
     words = f"{node.node_id} {sign.word}"
     if node.is_down and node.since_ms > 0:
         words += f" {format_ago(now_ms - node.since_ms)}"
-    tip = node.cause or node.address
+    tip = tr_message(node.cause) or node.address
     if node.logs is not None and node.logs.total:
         words += f" {100 * node.logs.done // node.logs.total} %"
         tip = logs_words(node.logs)
@@ -324,5 +336,6 @@ def _partition_face(partition: Partition, no_leader: Sign) -> _Face:
     more = elr + (f" {moves}" if moves else "")
     if leader < 0:
         return _Face(partition.link, f"{partition.partition} {no_leader.glyph} {no_leader.word}{more}", tone=no_leader.tone)
-    tip = f"acks=all waits for {', '.join(map(str, partition.silent))}: in the ISR, but not answering" if partition.silent else ""
+    silent = ", ".join(map(str, partition.silent))
+    tip = tr("acks=all waits for {brokers}: in the ISR, but not answering").format(brokers=silent) if silent else ""
     return _Face(partition.link, f"{partition.partition} ★{leader} isr {partition.isr_words}{more}", tip=tip)

@@ -12,11 +12,13 @@ from kafkalab.ui.itemmodels.inspected_faults import inspect_link
 from kafkalab.ui.itemmodels.inspected_nodes import inspect_node, inspect_quorum
 from kafkalab.ui.itemmodels.inspected_partitions import inspect_partition, inspect_topic
 from kafkalab.ui.itemmodels.inspected_transactions import inspect_transaction
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.faults import party_name
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import HEALTH_SIGNS, NodeState, Tone
-from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.theme.formats import and_list, format_count
 
 
 def inspect(model: ClusterModel, link: Link | None, now_ms: float) -> Inspection | None:
@@ -58,41 +60,52 @@ def _cluster(model: ClusterModel) -> Inspection:
     brokers = model.brokers
     internal = [one for one in model.topics.values() if one.internal]
     sign = HEALTH_SIGNS[model.health.level]
-    shown = Inspection("cluster", f"{sign.glyph} {sign.word}", sign.tone)
+    shown = Inspection(tr("cluster"), f"{sign.glyph} {sign.word}", sign.tone)
     shown.facts = [
-        Fact("brokers", f"{sum(one.state is NodeState.IN_SERVICE for one in brokers)} of {len(brokers)} in service"),
-        Fact("topics", _with_internal(len(model.topics), len(internal))),
-        Fact("partitions", _with_internal(model.partition_count, sum(len(one.partitions) for one in internal))),
-        Fact("under-replicated", format_count(model.health.under_replicated), Tone.WARN if model.health.under_replicated else Tone.TEXT),
-        Fact("leaderless", format_count(model.health.leaderless), model.no_leader.tone if model.health.leaderless else Tone.TEXT),
-        Fact("acks=all waits on", format_count(model.health.waiting), Tone.WARN if model.health.waiting else Tone.TEXT),
-        Fact("groups", format_count(len(model.groups))),
-        Fact("clients", model.client_words),
         Fact(
-            "controller",
-            f"{model.quorum.leader_id} ♛ epoch {model.quorum.epoch}" if model.quorum.leader_id >= 0 else "none",
+            tr("brokers"),
+            tr("{count} of {total} in service").format(count=sum(one.state is NodeState.IN_SERVICE for one in brokers), total=len(brokers)),
+        ),
+        Fact(tr("topics"), _with_internal(len(model.topics), len(internal))),
+        Fact(tr("partitions"), _with_internal(model.partition_count, sum(len(one.partitions) for one in internal))),
+        Fact(
+            tr("under-replicated"), format_count(model.health.under_replicated), Tone.WARN if model.health.under_replicated else Tone.TEXT
+        ),
+        Fact(tr("leaderless"), format_count(model.health.leaderless), model.no_leader.tone if model.health.leaderless else Tone.TEXT),
+        Fact(tr("acks=all waits on"), format_count(model.health.waiting), Tone.WARN if model.health.waiting else Tone.TEXT),
+        Fact(tr("groups"), format_count(len(model.groups))),
+        Fact(tr("clients"), model.client_words),
+        Fact(
+            tr("controller"),
+            tr("{id} ♛ epoch {epoch}").format(id=model.quorum.leader_id, epoch=model.quorum.epoch)
+            if model.quorum.leader_id >= 0
+            else tr("none"),
             link=Link.quorum(),
         ),
     ]
     faults = model.faults.links
-    shown.more_title = "Injected faults" if faults else ""
+    shown.more_title = tr("Injected faults") if faults else ""
     shown.more = [
         Fact(
-            model.name_of(one.link).removeprefix("link between "),
-            one.words(model.node_name) if one.is_alike else "one way" if None in (one.forth, one.back) else "differs by direction",
+            and_list(party_name(end, model.node_name) for end in (one.a, one.b)),
+            one.words(model.node_name) if one.is_alike else tr("one way") if None in (one.forth, one.back) else tr("differs by direction"),
             Tone.ERROR if one.is_cut else Tone.WARN,
             one.link,
             tip=one.words(model.node_name),
             prose=True,
-            action=NoticeAction("Heal", "heal", one.link),
+            action=NoticeAction(tr("Heal"), "heal", one.link),
         )
         for one in faults[:ROWS_LISTED_MAX]
     ]
-    shown.actions = [("topic.create", "Create topic…"), ("traffic.toggle", "")]
+    shown.actions = [("topic.create", tr("Create topic…")), ("traffic.toggle", "")]
     if faults:
-        shown.actions.append(("link.heal_all", "Heal all links"))
+        shown.actions.append(("link.heal_all", tr("Heal all links")))
     return shown
 
 
 def _with_internal(count: int, internal: int) -> str:
-    return f"{format_count(count)} · {format_count(internal)} internal" if internal else format_count(count)
+    return (
+        tr("{count} · {internal} internal").format(count=format_count(count), internal=format_count(internal))
+        if internal
+        else format_count(count)
+    )

@@ -9,6 +9,7 @@ from typing import Any, Final
 from PySide6.QtCore import QAbstractTableModel, QObject, Qt
 
 from kafkalab.ui.itemmodels.roles import NO_PARENT, Index, LinkRole, MonoRole, ToneRole
+from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.states import Tone
@@ -16,7 +17,7 @@ from kafkalab.ui.model.timeline.rows import TimelineRow
 from kafkalab.ui.theme.formats import format_clock, format_date
 
 TIME, GLYPH, HEADLINE, DETAIL = range(4)
-HEADERS: Final = ("Time", "", "What happened", "Why, and how much")
+HEADERS: Final = (translatable("Time"), "", translatable("What happened"), translatable("Why, and how much"))
 
 RowTest = Callable[[TimelineRow], bool]
 
@@ -128,7 +129,7 @@ class TimelineModel(QAbstractTableModel):
 
     def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         if role == Qt.ItemDataRole.DisplayRole and orientation is Qt.Orientation.Horizontal:
-            return HEADERS[section]
+            return tr(HEADERS[section])
         return None
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:

@@ -12,6 +12,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.clients import Clients, count_words
@@ -211,16 +212,18 @@ class ClusterModel:
     def node_name(self, node_id: int) -> str:
         """ "broker 2", also for a node not seen yet."""
         if node_id < 0:
-            return "the cluster"
+            return tr("the cluster")
         node = self.nodes.get(node_id)
-        return f"node {node_id}" if node is None else node.name
+        return tr("node {id}").format(id=node_id) if node is None else node.name
 
     def name_of(self, link: Link) -> str:
         """The name of the thing that a link points at, as texts use it."""
         if link.kind is LinkKind.NODE:
             return self.node_name(link.node_id)
         if link.kind is LinkKind.LINK:
-            return f"link between {self.node_name(link.node_id)} and {party_name(link.other_id, self.node_name)}"
+            return tr("link between {one} and {other}").format(
+                one=self.node_name(link.node_id), other=party_name(link.other_id, self.node_name)
+            )
         client = self.clients.get(link.name) if link.kind is LinkKind.CLIENT else None
         return str(link) if client is None else client.title
 

@@ -8,8 +8,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.language import tr, translatable
 
 
 class LinkKind(StrEnum):
@@ -27,6 +29,21 @@ class LinkKind(StrEnum):
     CONNECTION = "connection"
     FAILOVER = "failover"
     LINK = "link"
+
+
+_NAMES: Final = {
+    LinkKind.PARTITION: "{name}-{partition}",
+    LinkKind.CLUSTER: translatable("cluster"),
+    LinkKind.QUORUM: translatable("quorum"),
+    LinkKind.FAILOVER: translatable("failover"),
+    LinkKind.NODE: translatable("node {id}"),
+    LinkKind.REPLICA: translatable("{name}-{partition} on broker {id}"),
+    LinkKind.TOPIC: translatable("topic {name}"),
+    LinkKind.GROUP: translatable("group {name}"),
+    LinkKind.TRANSACTION: translatable("transaction {name}"),
+    LinkKind.CLIENT: translatable("client {name}"),
+    LinkKind.CONNECTION: translatable("connection {connection} of node {id}"),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,19 +125,7 @@ class Link:
         return None
 
     def __str__(self) -> str:
-        match self.kind:
-            case LinkKind.NODE:
-                return f"node {self.node_id}"
-            case LinkKind.PARTITION:
-                return f"{self.name}-{self.partition}"
-            case LinkKind.REPLICA:
-                return f"{self.name}-{self.partition} on broker {self.node_id}"
-            case LinkKind.TOPIC | LinkKind.GROUP | LinkKind.TRANSACTION | LinkKind.CLIENT:
-                return f"{self.kind.value} {self.name}"
-            case LinkKind.LINK:
-                other = f"node {self.other_id}" if self.other_id >= 0 else "clients"
-                return f"link between node {self.node_id} and {other}"
-            case LinkKind.CONNECTION:
-                return f"connection {self.connection_id} of node {self.node_id}"
-            case _:
-                return self.kind.value
+        if self.kind is LinkKind.LINK:
+            other = Link.node(self.other_id) if self.other_id >= 0 else tr("clients")
+            return tr("link between {one} and {other}").format(one=Link.node(self.node_id), other=other)
+        return tr(_NAMES[self.kind]).format(name=self.name, partition=self.partition, id=self.node_id, connection=self.connection_id)

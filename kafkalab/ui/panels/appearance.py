@@ -1,6 +1,9 @@
-"""The user's choice of theme and motion, applied to the window and kept in its settings."""
+"""The user's choice of theme, scale and motion, applied to the window and kept in its settings."""
 
 from __future__ import annotations
+
+import os
+from typing import Final
 
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QGuiApplication
@@ -9,6 +12,15 @@ from PySide6.QtWidgets import QApplication, QWidget
 from kafkalab.ui.panels.settings import WindowSettings
 from kafkalab.ui.panels.style import build_panel_sheet
 from kafkalab.ui.theme.style import CHOICES, apply_theme, build_style_sheet, chosen_theme
+
+SCALES: Final = ("80", "90", "100", "110", "125", "150", "175", "200", "250", "300")
+"""In percent, on top of the system's own scale."""
+
+
+def use_saved_scale(settings: WindowSettings) -> None:
+    """Call this before the application object is made, when Qt reads the scale. ``QT_SCALE_FACTOR`` wins over the preference."""
+    if (percent := int(settings.text("scale", "100", SCALES))) != 100:
+        os.environ.setdefault("QT_SCALE_FACTOR", str(percent / 100))
 
 
 class Appearance(QObject):
@@ -24,7 +36,10 @@ class Appearance(QObject):
         self.choice = settings.text("theme", "system", CHOICES)
         self.theme = chosen_theme(self.choice)
         self.reduced_motion = settings.flag("reduced_motion", False)
-        QGuiApplication.styleHints().colorSchemeChanged.connect(self._follow_choice)
+        hints = QGuiApplication.styleHints()
+        hints.colorSchemeChanged.connect(self._follow_choice)
+        if hasattr(hints, "accessibility"):
+            hints.accessibility().contrastPreferenceChanged.connect(self._follow_choice)
         self._style()
 
     def choose_theme(self, choice: str) -> None:

@@ -19,6 +19,7 @@ from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, Su
 from kafkalab.ui.dialogs.create_topic import CreateTopicDialog
 from kafkalab.ui.dialogs.delete_topic import DeleteTopicDialog
 from kafkalab.ui.itemmodels.palette import PaletteEntry
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link, LinkKind
@@ -26,14 +27,16 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import NODE_SIGNS, NodeState
 from kafkalab.ui.panels.fault_actions import FaultActions
 from kafkalab.ui.panels.selection import Selection
-from kafkalab.ui.theme.formats import format_bytes, join_names, plural
+from kafkalab.ui.theme.formats import format_bytes, join_names
 from kafkalab.ui.widgets.actions import ActionRegistry
 
 VERBS: Final = ("kill", "stop", "pause", "restart")
-_VERB_TEXTS: Final = {"kill": "Kill", "stop": "Stop", "pause": "Pause", "resume": "Resume", "restart": "Restart"}
-ISOLATE_FROM: Final = "menu.isolate"
-_SELECT_NODE: Final = "Select a broker, a controller or a partition first."
-_SELECT_TOPIC: Final = "Select a topic first."
+_VERB_TEXTS: Final = {
+    "kill": translatable("Kill"),
+    "stop": translatable("Stop"),
+    "pause": translatable("Pause"),
+    "restart": translatable("Restart"),
+}
 
 
 class CommandContext(Protocol):
@@ -90,7 +93,7 @@ class Commands(QObject):
         for verb in VERBS:
             add(
                 f"node.{verb}",
-                _VERB_TEXTS[verb],
+                tr(_VERB_TEXTS[verb]),
                 self._on_selected(verb),
                 menu="Cluster",
                 shortcut=keys[verb],
@@ -101,39 +104,46 @@ class Commands(QObject):
             )
         add(
             "cluster.restart_down",
-            "Restart all nodes that are down",
+            tr("Restart all nodes that are down"),
             self.restart_down,
             menu="Cluster",
-            tip="Controllers start first, so that brokers find a quorum.",
-            why_not=lambda: "" if self._down() else "All nodes are running.",
+            tip=tr("Controllers start first, so that brokers find a quorum."),
+            why_not=lambda: "" if self._down() else tr("All nodes are running."),
         )
         add(
             "topic.create",
-            "Create topic…",
+            tr("Create topic…"),
             self.ask_for_topic,
-            menu="Cluster",
+            menu="Topic",
             shortcut=QKeySequence.StandardKey.New,
             why_not=self._why_no_topic,
         )
-        add("topic.delete", "Delete topic…", self.ask_for_deletion, menu="Cluster", why_not=self._why_no_deletion, label=self._delete_label)
-        add("traffic.start", "Start sample traffic", self.start_traffic, why_not=self._why_no_start, in_palette=False)
+        add(
+            "topic.delete",
+            tr("Delete topic…"),
+            self.ask_for_deletion,
+            menu="Topic",
+            why_not=self._why_no_deletion,
+            label=self._delete_label,
+        )
+        add("traffic.start", tr("Start sample traffic"), self.start_traffic, why_not=self._why_no_start, in_palette=False)
         add(
             "traffic.toggle",
-            "Start sample traffic",
+            tr("Start sample traffic"),
             self.toggle_traffic,
-            menu="Cluster",
+            menu="Clients",
             shortcut="Ctrl+T",
-            tip="One producer with keys and a group of three consumers, on topic orders.",
-            label=lambda: "Stop sample traffic" if self._gateway.workload_running else "Start sample traffic",
+            tip=tr("One producer with keys and a group of three consumers, on topic orders."),
+            label=lambda: tr("Stop sample traffic") if self._gateway.workload_running else tr("Start sample traffic"),
             why_not=self._why_no_traffic,
         )
         add(
             "bootstrap.copy",
-            "Copy bootstrap address",
+            tr("Copy bootstrap address"),
             self.copy_bootstrap,
             menu="Edit",
             shortcut="Ctrl+Shift+C",
-            why_not=lambda: "" if self.bootstrap() else "The bootstrap address is not known yet.",
+            why_not=lambda: "" if self.bootstrap() else tr("The bootstrap address is not known yet."),
         )
 
     # --- nodes --------------------------------------------------------------------------------------
@@ -157,12 +167,14 @@ class Commands(QObject):
 
     def why_not(self, verb: str, node: Node) -> str:
         """Why a node cannot be killed, stopped and so on now; empty when it can."""
+        if reason := self._registry.restriction(f"node.{verb}"):
+            return reason
         link = node.link
         for command in self._gateway.under_way:
             if command.link == link:
-                return f"In progress: {command.text}."
+                return tr("In progress: {command}.").format(command=command.text)
         if verb in ("kill", "stop", "pause") and node.is_down:
-            return f"{node.name} is already {NODE_SIGNS[node.state].word}."
+            return tr("{node} is already {state}.").format(node=node.name, state=NODE_SIGNS[node.state].word)
         return ""
 
     def act(self, verb: str, node_id: int) -> None:
@@ -186,7 +198,7 @@ class Commands(QObject):
         elif action.action == "heal":
             self.faults.heal(action.link)
         elif action.action == "start_workload":
-            reason = self._why_no_start()
+            reason = self._registry.restriction("traffic.start") or self._why_no_start()
             if reason:
                 self._window.tell(reason)
             else:
@@ -213,23 +225,29 @@ class Commands(QObject):
 
     def _why_not_selected(self, verb: str) -> str:
         node = self.target(self._selection.link)
-        return _SELECT_NODE if node is None else self.why_not(verb, node)
+        return tr("Select a broker, a controller or a partition first.") if node is None else self.why_not(verb, node)
 
     def _label(self, verb: str) -> str:
         node = self.target(self._selection.link)
         if node is None:
-            return _VERB_TEXTS[verb]
-        if verb == "pause" and node.state is NodeState.PAUSED:
-            verb = "resume"
-        link = self._selection.link
-        leader = " (leader)" if link is not None and link.kind is LinkKind.PARTITION else ""
-        return f"{_VERB_TEXTS[verb]} {node.name}{leader}"
+            return tr(_VERB_TEXTS[verb])
+        link, text = self._selection.link, self._verb_text(verb, node)
+        return tr("{action} (leader)").format(action=text) if link is not None and link.kind is LinkKind.PARTITION else text
+
+    def _verb_text(self, verb: str, node: Node) -> str:
+        texts = {
+            "kill": tr("Kill {node}"),
+            "stop": tr("Stop {node}"),
+            "restart": tr("Restart {node}"),
+            "pause": tr("Resume {node}") if node.state is NodeState.PAUSED else tr("Pause {node}"),
+        }
+        return texts[verb].format(node=node.name)
 
     def _verb_tip(self, verb: str) -> str:
         node = self.target(self._selection.link)
         shown = "resume" if verb == "pause" and node is not None and node.state is NodeState.PAUSED else verb
         code = f"lab.{shown}()" if node is None else call(shown, node.node_id).python
-        return f"{COMMANDS[shown].marks.tip} {PYTHON_PREFIX}{code}"
+        return f"{tr(COMMANDS[shown].marks.tip)} {PYTHON_PREFIX}{code}"
 
     # --- topics -------------------------------------------------------------------------------------
 
@@ -251,12 +269,13 @@ class Commands(QObject):
         records = sum(max(0, one.log_end_offset - one.log_start_offset) for one in partitions)
         size = sum(replica.size_bytes for one in partitions for replica in one.replicas.values())
         readers = sorted(group.group_id for group in self._cluster.groups.values() if any(tp.topic == name for tp in group.partitions))
+        replicas = trn("{n} replica", "{n} replicas", topic.replication_factor)
         consequences = [
-            f"{plural(len(partitions), 'partition')} with {plural(topic.replication_factor, 'replica')} each",
-            f"{plural(records, 'record')}, {format_bytes(size)} on disk",
+            trn("{n} partition with {replicas} each", "{n} partitions with {replicas} each", len(partitions), replicas=replicas),
+            trn("{n} record, {size} on disk", "{n} records, {size} on disk", records, size=format_bytes(size)),
         ]
         if readers:
-            consequences.append(f"committed offsets of the groups that read it: {join_names(readers)}")
+            consequences.append(tr("committed offsets of the groups that read it: {groups}").format(groups=join_names(readers)))
         dialog = DeleteTopicDialog(self._window.widget(), name, consequences)
         dialog.submitted.connect(lambda topic_name: self._wait_for(self._gateway.do(call("delete_topic", topic_name)), dialog))
         self._delete_dialog = dialog
@@ -287,17 +306,17 @@ class Commands(QObject):
 
     def _why_no_topic(self) -> str:
         alive = any(node.is_broker and not node.is_down for node in self._cluster.nodes.values())
-        return "" if alive else "No broker is running."
+        return "" if alive else tr("No broker is running.")
 
     def _why_no_deletion(self) -> str:
         topic = self._cluster.topics.get(self._topic_meant())
         if topic is None:
-            return _SELECT_TOPIC
-        return f"{topic.name} is an internal topic." if topic.internal else ""
+            return tr("Select a topic first.")
+        return tr("{topic} is an internal topic.").format(topic=topic.name) if topic.internal else ""
 
     def _delete_label(self) -> str:
         name = self._topic_meant()
-        return f"Delete topic {name}…" if name in self._cluster.topics else "Delete topic…"
+        return tr("Delete topic {topic}…").format(topic=name) if name in self._cluster.topics else tr("Delete topic…")
 
     # --- traffic and addresses ------------------------------------------------------------------------
 
@@ -315,11 +334,11 @@ class Commands(QObject):
 
     def _why_no_traffic(self) -> str:
         if any(command.name in ("start_workload", "stop_workload") for command in self._gateway.under_way):
-            return "The sample traffic is starting or stopping."
-        return "" if self.bootstrap() else "The cluster is still starting."
+            return tr("The sample traffic is starting or stopping.")
+        return "" if self.bootstrap() else tr("The cluster is still starting.")
 
     def _why_no_start(self) -> str:
-        return "The sample traffic is already running." if self._gateway.workload_running else self._why_no_traffic()
+        return tr("The sample traffic is already running.") if self._gateway.workload_running else self._why_no_traffic()
 
     def bootstrap(self) -> str:
         """The value for ``bootstrap.servers``."""
@@ -360,69 +379,42 @@ class Commands(QObject):
                 entries.append(
                     PaletteEntry(
                         action.text().replace("&", ""),
-                        registered.menu or "action",
+                        tr(registered.menu) or tr("action"),
                         action.trigger,
-                        action.shortcut().toString(QKeySequence.SequenceFormat.NativeText),
+                        registered.keys,
                         reason,
                     )
                 )
         for node in [*self._cluster.brokers, *self._cluster.controllers]:
             for verb in VERBS:
-                shown = "resume" if verb == "pause" and node.state is NodeState.PAUSED else verb
                 entries.append(
                     PaletteEntry(
-                        f"{_VERB_TEXTS[shown]} {node.name}",
-                        "Cluster",
+                        self._verb_text(verb, node),
+                        tr("Cluster"),
                         lambda verb=verb, node_id=node.node_id: self.act(verb, node_id),  # type: ignore[misc]
                         reason=self.why_not(verb, node),
                     )
                 )
-        entries += self.faults.palette_entries()
+        if not self._registry.restriction("link.cut"):
+            entries += self.faults.palette_entries()
         entries += [self._place(node.name, NODE_SIGNS[node.state].word, node.link) for node in self._cluster.nodes.values()]
         for topic in self._cluster.sorted_topics:
-            entries.append(self._place(topic.name, "topic", topic.link))
+            entries.append(self._place(topic.name, tr("topic"), topic.link))
         for group in self._cluster.groups.values():
-            entries.append(self._place(group.group_id, "group", group.link))
+            entries.append(self._place(group.group_id, tr("group"), group.link))
         for client in self._cluster.clients.values():
             if client.kind != "group":
-                entries.append(self._place(client.title, "client", client.link))
+                entries.append(self._place(client.title, tr("client"), client.link))
         no_leader = self._cluster.no_leader
         for topic in self._cluster.sorted_topics:
             for partition in topic.sorted_partitions:
                 leader = partition.serving_leader
-                words = f"partition, ★ broker {leader}" if leader >= 0 else f"partition, {no_leader.glyph} {no_leader.word}"
-                entries.append(self._place(str(partition.topic_partition), words, partition.link))
+                words = f"★ {self._cluster.node_name(leader)}" if leader >= 0 else f"{no_leader.glyph} {no_leader.word}"
+                entries.append(self._place(str(partition.topic_partition), tr("partition, {leader}").format(leader=words), partition.link))
         return entries
 
     def _place(self, title: str, kind: str, link: Link) -> PaletteEntry:
         return PaletteEntry(title, kind, lambda: self._window.show_link(link))
-
-    def context_actions(self, link: Link) -> list[str]:
-        """The names of the actions in a thing's context menu. An empty name is a separator.
-
-        :data:`ISOLATE_FROM` stands for the submenu of nodes from which the node can be isolated.
-        """
-        node = ["node.kill", "node.stop", "node.pause", "node.restart"]
-        faults = [ISOLATE_FROM, "link.cut", "link.delay", "link.slow", "link.lose", "clock.jump", "link.heal"]
-        power = ["disk.break", "disk.heal", "node.power_loss"]
-        match link.kind:
-            case LinkKind.NODE | LinkKind.QUORUM:
-                return [*node, "", *faults, "", *power, "", "quorum.add", "quorum.remove"]
-            case LinkKind.LINK:
-                return ["link.heal", "link.heal_all", "", "link.cut", "link.delay", "link.slow", "link.lose"]
-            case LinkKind.PARTITION | LinkKind.REPLICA:
-                moves = ["partition.elect", "partition.elect_unclean", "partition.reassign", "partition.reassign_back"]
-                return ["topic.show", "", *node, "", ISOLATE_FROM, "link.heal", "", *moves, "", "topic.delete"]
-            case LinkKind.TOPIC:
-                return ["topic.show", "", "topic.create", "topic.delete"]
-            case LinkKind.GROUP:
-                return ["group.show", "", "traffic.toggle", "traffic.settings"]
-            case LinkKind.TRANSACTION:
-                return ["transactions.show"]
-            case LinkKind.CLIENT | LinkKind.CONNECTION:
-                return ["clients.show", "", "traffic.toggle", "traffic.settings"]
-            case _:
-                return ["topic.create", "traffic.toggle", "bootstrap.copy"]
 
 
 def config_fault(configs: Mapping[str, str]) -> str:

@@ -22,6 +22,7 @@ from kafkalab.ui.panels.inspector import InspectorPanel
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.panels.shortcuts import Shortcuts
 from kafkalab.ui.panels.stage import OVERVIEW, Build, Page, Stage, View, view_of
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.panels.top_bar import TopBar
@@ -61,6 +62,7 @@ class WindowContext(QObject):
         self.appearance = Appearance(window, settings)
         self.selection = Selection(self)
         self.registry = ActionRegistry(window)
+        self.shortcuts = Shortcuts(self.registry, settings)
         self.jobs = Jobs(self)
         self.undo = UndoStack(gateway, self)
         self.stage = Stage()

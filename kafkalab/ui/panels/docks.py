@@ -8,14 +8,18 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDockWidget, QMainWindow, QWidget
 
+from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.widgets.basic import DockTitle
 
-EXPLORER: Final = "Explorer"
-INSPECTOR: Final = "Inspector"
-TIMELINE: Final = "Timeline"
+EXPLORER: Final = translatable("Explorer")
+INSPECTOR: Final = translatable("Inspector")
+TIMELINE: Final = translatable("Timeline")
 EXPLORER_WIDTH: Final = 212
 INSPECTOR_WIDTH: Final = 300
 TIMELINE_HEIGHT: Final = 166
+LOW_TIMELINE_HEIGHT: Final = 102
+TALL_FROM: Final = 820
+"""In a lower window, as on a laptop, the timeline leaves more of the height to the stage."""
 _AREAS: Final = {
     EXPLORER: Qt.DockWidgetArea.LeftDockWidgetArea,
     INSPECTOR: Qt.DockWidgetArea.RightDockWidgetArea,
@@ -38,24 +42,33 @@ class Docks:
 
     def add(self, title: str, panel: QWidget, *extras: QWidget) -> None:
         """Put a panel into a dock of its own, with ``extras`` in the title bar."""
-        dock = QDockWidget(title, self._window)
+        dock = QDockWidget(tr(title), self._window)
         dock.setObjectName(f"dock.{title.lower()}")
         dock.setWidget(panel)
-        dock.setTitleBarWidget(DockTitle(title, *extras))
-        dock.setAccessibleName(title)
+        dock.setTitleBarWidget(DockTitle(tr(title), *extras))
+        dock.setAccessibleName(tr(title))
         self._window.addDockWidget(_AREAS[title], dock)
         self._docks[title] = dock
 
-    def reset(self) -> None:
-        """Restore the original places and sizes."""
+    def reset(self, *hidden: str) -> None:
+        """Restore the original places and sizes, and hide the named docks."""
         for title, dock in self._docks.items():
             dock.setFloating(False)
             self._window.addDockWidget(_AREAS[title], dock)
-            dock.show()
+            dock.setVisible(title not in hidden)
         self.resize()
 
     def resize(self) -> None:
         """Restore the original sizes."""
         beside = [self._docks[EXPLORER], self._docks[INSPECTOR]]
         self._window.resizeDocks(beside, [EXPLORER_WIDTH, INSPECTOR_WIDTH], Qt.Orientation.Horizontal)
-        self._window.resizeDocks([self._docks[TIMELINE]], [TIMELINE_HEIGHT], Qt.Orientation.Vertical)
+        self._window.resizeDocks(
+            [self._docks[TIMELINE]],
+            [TIMELINE_HEIGHT if self._window.height() >= TALL_FROM else LOW_TIMELINE_HEIGHT],
+            Qt.Orientation.Vertical,
+        )
+
+    def enlarge_timeline(self) -> None:
+        """Restore the original places, with two fifths of the height for the timeline."""
+        self.reset()
+        self._window.resizeDocks([self._docks[TIMELINE]], [self._window.height() * 2 // 5], Qt.Orientation.Vertical)

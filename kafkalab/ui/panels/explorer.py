@@ -10,12 +10,14 @@ from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QLineEdit, QStyleO
 
 from kafkalab.ui.itemmodels.explorer import GROUPS, TOPICS, ExplorerModel
 from kafkalab.ui.itemmodels.roles import Index, LinkRole
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.panels.delegates import EDGE, RowDelegate
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.theme.tokens import DARK, RADIUS_FIELD, Theme
+from kafkalab.ui.widgets.filter_field import FilterField, type_into
 
 ROW_HEIGHT: Final = 23
 INDENT: Final = 16
@@ -29,9 +31,15 @@ SHIFT: Final = 6
 class _Tree(QTreeView):
     """A tree with small arrows and a selection as wide as the view."""
 
+    typed = Signal(str)
+
     def __init__(self) -> None:
         super().__init__()
         self.theme: Theme = DARK
+
+    def keyboardSearch(self, search: str) -> None:
+        if search.strip() and search.isprintable():
+            self.typed.emit(search)
 
     def drawRow(self, painter: QPainter, options: QStyleOptionViewItem, index: Index) -> None:
         if self.selectionModel().isSelected(index):
@@ -85,10 +93,10 @@ class ExplorerPanel(QWidget):
         self._tree.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
         self._tree.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self._tree.setExpandsOnDoubleClick(False)
-        self._tree.setAccessibleName("Explorer")
+        self._tree.setAccessibleName(tr("Explorer"))
         self._tree.customContextMenuRequested.connect(self._ask_for_menu)
         self._tree.selectionModel().currentChanged.connect(self._current_changed)
-        self._tree.doubleClicked.connect(self._activate)
+        self._tree.activated.connect(self._activate)
         self._tree.clicked.connect(self._clicked)
         self._tree.setProperty("role", "panel")
         for section in range(GROUPS + 2):
@@ -96,12 +104,9 @@ class ExplorerPanel(QWidget):
         self.setMinimumWidth(WIDTH_MIN)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
-        self._filter = QLineEdit()
-        self._filter.setPlaceholderText("Filter…")
-        self._filter.setClearButtonEnabled(True)
+        self._filter = FilterField(self._tree, tr("Matches names of topics, partitions, groups and clients: orders, orders-12, billing"))
         self._filter.setProperty("role", "quiet")
-        self._filter.setAccessibleName("Filter topics, groups and clients")
-        self._filter.setToolTip("Matches names of topics, partitions, groups and clients: orders, orders-12, billing")
+        self._tree.typed.connect(lambda text: type_into(self._filter, text))
         self._filter.textChanged.connect(self._narrow)
         place = QHBoxLayout()
         place.setContentsMargins(6, 0, 6, 2)

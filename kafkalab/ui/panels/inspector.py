@@ -6,11 +6,12 @@ from collections.abc import Callable
 from typing import Final
 
 from PySide6.QtCore import QPoint, QSize, Qt, Signal
-from PySide6.QtGui import QContextMenuEvent, QGuiApplication, QMouseEvent, QResizeEvent
+from PySide6.QtGui import QContextMenuEvent, QGuiApplication, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLabel, QMenu, QPushButton, QScrollArea, QSizePolicy, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.inspected import Fact, Inspection
 from kafkalab.ui.itemmodels.inspection import inspect
+from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.model.notice import NoticeAction
@@ -20,9 +21,9 @@ from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.theme.eliding import fit_facts, fit_name
 from kafkalab.ui.theme.tokens import ROW_HEIGHT
 from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, FlowLayout, hairline, label, set_role
+from kafkalab.ui.widgets.basic import DOCK_PADDING, PRESS_KEYS, ElidedLabel, EmptyState, FlowLayout, hairline, label, set_role
 
-NOTHING_SELECTED: Final = "Select a broker, partition, topic, group or client to see its facts and actions."
+NOTHING_SELECTED: Final = translatable("Select a broker, partition, topic, group or client to see its facts and actions.")
 
 SPACING: Final = 10
 LABEL_SHARE: Final = 0.45
@@ -67,6 +68,8 @@ class FactRow(QWidget):
         policy = QSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Minimum)
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
+        self.setProperty("role", "fact")
+        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
 
     def show_fact(self, fact: Fact) -> None:
         """Show a fact; do nothing if it is on show already."""
@@ -79,6 +82,7 @@ class FactRow(QWidget):
         else:
             self._show_figure(fact)
         self.setCursor(Qt.CursorShape.PointingHandCursor if fact.link is not None else Qt.CursorShape.ArrowCursor)
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus if fact.link is not None else Qt.FocusPolicy.NoFocus)
         self.setAccessibleName(f"{fact.label}: {fact.value}")
         self._show_button(fact)
         self._place()
@@ -172,6 +176,12 @@ class FactRow(QWidget):
         """The fact on show."""
         return self._fact
 
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() in PRESS_KEYS and self._fact is not None and self._fact.link is not None:
+            self._selection.select(self._fact.link)
+        else:
+            super().keyPressEvent(event)
+
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         if event.button() is Qt.MouseButton.LeftButton and self._fact is not None and self._fact.link is not None:
             self._selection.select(self._fact.link)
@@ -183,11 +193,11 @@ class FactRow(QWidget):
             return
         menu = QMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        menu.addAction("Copy value", lambda: QGuiApplication.clipboard().setText(fact.value))
-        menu.addAction("Copy name and value", lambda: QGuiApplication.clipboard().setText(f"{fact.label}\t{fact.value}"))
+        menu.addAction(tr("Copy value"), lambda: QGuiApplication.clipboard().setText(fact.value))
+        menu.addAction(tr("Copy name and value"), lambda: QGuiApplication.clipboard().setText(f"{fact.label}\t{fact.value}"))
         if fact.link is not None:
             link = fact.link
-            menu.addAction(f"Go to {link}", lambda: self._selection.select(link))
+            menu.addAction(tr("Go to {thing}").format(thing=link), lambda: self._selection.select(link))
         menu.popup(event.globalPos())
 
 
@@ -255,7 +265,7 @@ class _Writes(QWidget):
         column.setSpacing(0)
         column.addWidget(hairline())
         column.addSpacing(10)
-        column.addWidget(label("Can a write succeed now?", "strong"))
+        column.addWidget(label(tr("Can a write succeed now?"), "strong"))
         column.addSpacing(4)
         self._answers: list[tuple[QLabel, ElidedLabel]] = []
         for _ in range(3):
@@ -354,14 +364,14 @@ class InspectorPanel(QWidget):
         column.addWidget(self._metrics)
         column.addStretch(1)
         self._scroll = QScrollArea()
-        self._scroll.setAccessibleName("Facts")
+        self._scroll.setAccessibleName(tr("Facts"))
         self._scroll.setWidget(self._body)
         self._scroll.setWidgetResizable(True)
         self._scroll.setFrameShape(QFrame.Shape.NoFrame)
         self._scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._scroll.setProperty("role", "panel")
         self._body.setProperty("role", "panel")
-        self._empty = EmptyState(NOTHING_SELECTED, role="panel")
+        self._empty = EmptyState(tr(NOTHING_SELECTED), role="panel")
         whole = self._whole = QVBoxLayout(self)
         whole.setContentsMargins(0, 0, 0, 0)
         whole.addWidget(self._scroll)
@@ -384,8 +394,8 @@ class InspectorPanel(QWidget):
         link = self._selection.link
         found = inspect(self._cluster, link, now_ms)
         if found is None:
-            gone = link is not None
-            self._empty.set_sentence(f"{str(link)[:1].upper()}{str(link)[1:]} no longer exists." if gone else NOTHING_SELECTED)
+            thing = str(link)[:1].upper() + str(link)[1:]
+            self._empty.set_sentence(tr(NOTHING_SELECTED) if link is None else tr("{thing} no longer exists.").format(thing=thing))
             self._show_nothing()
             return
         self._shown = found
@@ -428,6 +438,10 @@ class InspectorPanel(QWidget):
         """The facts on show."""
         return self._facts.facts() + self._more.facts() + self._metrics.facts()
 
+    def as_text(self) -> str:
+        """The title and the facts on show, for the clipboard."""
+        return "" if self._shown is None else "\n".join([self._shown.title, *(f"{fact.label}\t{fact.value}" for fact in self.facts())])
+
     def _show_nothing(self) -> None:
         self._shown = None
         self._scroll.hide()
@@ -447,11 +461,9 @@ class InspectorPanel(QWidget):
             self._buttons.addWidget(ActionButton(self._registry[name], text=text or None))
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
-        shown = self._shown
-        if shown is None:
+        if self._shown is None:
             return
         menu = QMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        lines = [shown.title, *(f"{fact.label}\t{fact.value}" for fact in self.facts())]
-        menu.addAction("Copy all facts", lambda: QGuiApplication.clipboard().setText("\n".join(lines)))
+        menu.addAction(tr("Copy all facts"), lambda: QGuiApplication.clipboard().setText(self.as_text()))
         menu.popup(QPoint(event.globalPos()))

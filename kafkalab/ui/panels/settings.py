@@ -55,9 +55,16 @@ class WindowSettings:
         """Set a value; :meth:`save` writes it."""
         self._store.setValue(key, value)
 
-    def forget_layout(self) -> None:
-        """Forget the layout of the window."""
-        self._store.remove("layout")
+    def forget(self, key: str) -> None:
+        """Remove a value, or a group of values."""
+        self._store.remove(key)
+
+    def groups(self, key: str) -> list[str]:
+        """The names of the groups within a group."""
+        self._store.beginGroup(key)
+        names = self._store.childGroups()
+        self._store.endGroup()
+        return names
 
     def save(self) -> None:
         """Write the file."""

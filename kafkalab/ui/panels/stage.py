@@ -115,6 +115,7 @@ class View(QSplitter):
         self.tabs.tabBar().setProperty("role", "inner")
         self.setObjectName(f"view.{key.lower()}")
         self.setHandleWidth(1)
+        self.setChildrenCollapsible(False)
         self.addWidget(self.tabs)
 
     @property
@@ -123,6 +124,11 @@ class View(QSplitter):
         page = self.tabs.currentWidget()
         assert isinstance(page, Page), f"the view {self.key} has no tab"
         return page
+
+    def show_tab(self, key: str) -> None:
+        """Switch to a tab, if ``key`` names one."""
+        if key and key != OVERVIEW:
+            self.tabs.setCurrentWidget(self.pages[key])
 
     def add(self, page: Page, title: str) -> None:
         """Add a tab or the overview. It replaces a page of the same key."""
@@ -182,10 +188,8 @@ class Stage(QWidget):
 
     def show_view(self, key: str, tab: str = "") -> None:
         """Switch to a view, and to one of its tabs if that is given."""
-        view = self.views[key]
-        if tab and tab != OVERVIEW:
-            view.tabs.setCurrentWidget(view.pages[tab])
-        self.tabs.setCurrentWidget(view)
+        self.views[key].show_tab(tab)
+        self.tabs.setCurrentWidget(self.views[key])
 
     def _changed(self) -> None:
         self.view_changed.emit(self.current)

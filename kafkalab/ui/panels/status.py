@@ -1,28 +1,28 @@
-"""The status bar: size of the cluster, dropped events, and the frame rate."""
+"""The status bar: size of the cluster, work in progress, dropped events, the frame rate, and layouts."""
 
 from __future__ import annotations
 
 from typing import Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QHBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QMenu, QWidget
 
-from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.theme.formats import plural
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, set_role
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, LinkLabel, set_role
 
 HEIGHT = 26
-DROPPED_TIP: Final = "Events that arrived faster than the window could take them. Rates and offsets are never dropped."
-FRAMES_TIP: Final = "Frames per second while something moves, and the 99th percentile of the time that a frame takes."
+DROPPED_TIP: Final = translatable("Events that arrived faster than the window could take them. Rates and offsets are never dropped.")
+FRAMES_TIP: Final = translatable("Frames per second while something moves, and the 99th percentile of the time that a frame takes.")
 
 
 class StatusLine(QWidget):
     """Three texts, from left to right."""
 
-    def __init__(self, cluster: ClusterModel, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self._cluster = cluster
-        self._busy: list[str] = []
+    def __init__(self, context: WindowContext, layouts: QMenu) -> None:
+        super().__init__()
+        self._context = context
         self.setProperty("role", "status")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.setFixedHeight(HEIGHT)
@@ -35,34 +35,43 @@ class StatusLine(QWidget):
         row.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
         row.addWidget(self._counts, 1)
         row.addWidget(self._dropped, 1)
+        self.cancel = LinkLabel(tr("Cancel"))
+        self.cancel.clicked.connect(self._cancel_job)
+        row.addWidget(self.cancel)
         row.addWidget(self._frames, 1)
+        switcher = LinkLabel(f"{layouts.title()} ▾")
+        switcher.setProperty("role", "hint")
+        switcher.setMenu(layouts)
+        row.addSpacing(8)
+        row.addWidget(switcher)
+        context.gateway.busy_changed.connect(self.refresh)
         self.refresh()
 
     def refresh(self) -> None:
         """Show the present counts."""
-        cluster = self._cluster
-        clients = cluster.client_words
-        parts = plural(len(cluster.brokers), "broker"), plural(cluster.partition_count, "partition")
-        counts = " · ".join((*parts, f"{clients} {'client' if clients == '1' else 'clients'}"))
-        if counts != self._counts.whole_text():
-            self._counts.set_text(counts)
-        dropped = f"{plural(cluster.dropped, 'event')} dropped"
-        if self._busy:
-            dropped = (
-                f"{self._busy[0]}… · {dropped}" if len(self._busy) == 1 else f"{plural(len(self._busy), 'command')} in progress · {dropped}"
-            )
-        if dropped != self._dropped.whole_text():
-            self._dropped.set_text(dropped, DROPPED_TIP)
-            set_role(self._dropped, "warn" if cluster.dropped else "muted")
+        cluster = self._context.cluster
+        clients = tr("1 client") if cluster.client_words == "1" else tr("{count} clients").format(count=cluster.client_words)
+        parts = trn("{n} broker", "{n} brokers", len(cluster.brokers)), trn("{n} partition", "{n} partitions", cluster.partition_count)
+        self._counts.set_text(" · ".join(parts if cluster.attachment else (*parts, clients)))
+        jobs = self._named_jobs()
+        busy = [job.text for job in jobs] + [command.text for command in self._context.gateway.under_way]
+        texts = [busy[0].removesuffix("…") + "…" + (f" (+{len(busy) - 1})" if busy[1:] else "")] if busy else []
+        texts.append(trn("{n} event dropped", "{n} events dropped", cluster.dropped))
+        self._dropped.set_text(" · ".join(texts), tr(DROPPED_TIP))
+        set_role(self._dropped, "warn" if cluster.dropped else "muted")
+        self.cancel.setVisible(bool(jobs))
+
+    def _named_jobs(self) -> list[Job]:
+        return [job for job in self._context.jobs.running if job.text and not job.cancelled.is_set()]
+
+    def _cancel_job(self) -> None:
+        if jobs := self._named_jobs():
+            jobs[0].cancel()
+        self.refresh()
 
     def show_frames(self, per_second: float, p99_ms: float) -> None:
         """Show the frame rate; 0 per second shows none."""
-        self._frames.set_text((f"{per_second:.0f} fps · " if per_second else "") + f"p99 {p99_ms:.0f} ms", FRAMES_TIP)
-
-    def show_busy(self, what: list[str]) -> None:
-        """Show the commands in progress."""
-        self._busy = what
-        self.refresh()
+        self._frames.set_text((f"{per_second:.0f} fps · " if per_second else "") + f"p99 {p99_ms:.0f} ms", tr(FRAMES_TIP))
 
     def texts(self) -> tuple[str, str, str]:
         """The three texts."""

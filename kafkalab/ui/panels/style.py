@@ -39,6 +39,7 @@ QWidget[role="stage"], QScrollArea[role="stage"], QTableView[role="stage"] {{ ba
 QTableView[role="stage"] QHeaderView, QTableView[role="stage"] QHeaderView::section {{ background: {t.bg}; }}
 QStackedWidget[role="stage"] {{ background: {t.bg}; }}
 QWidget[role="status"] {{ background: {t.raised}; }}
+QWidget[role="fact"]:focus, QLabel[role="value"]:focus {{ background: {t.selection}; }}
 QFrame[role="hairline"] {{ background: {t.line}; border: none; }}
 QFrame[role="banner"], QFrame[role="banner-error"] {{ background: {t.raised}; border: none;
     border-bottom: 1px solid {t.line}; border-left: 3px solid {t.accent}; }}
@@ -61,6 +62,8 @@ QPushButton[role="segment"] {{ background: transparent; color: {t.muted}; border
     min-height: {tokens.FIELD_HEIGHT - 4}px; }}
 QPushButton[role="segment"]:checked {{ background: {t.selection}; color: {t.text}; border-color: {t.accent}; }}
 QPushButton[role="segment"]:focus {{ border: 1px solid {t.accent}; padding: 0 10px; }}
+QPushButton[role="hint"]::menu-indicator {{ width: 0; }}
+QPushButton[role="hint"]:focus, QPushButton[role="segment"]:focus {{ text-decoration: underline; }}
 QPushButton[role="danger"]:enabled {{ color: {t.error}; border-color: {t.error}; }}
 QAbstractItemView::item, QAbstractItemView::item:hover, QAbstractItemView::item:selected {{ background: transparent; min-height: 0; }}
 QToolBar {{ background: {t.panel}; border: none; padding: 0; spacing: 0; }}

@@ -5,10 +5,9 @@ from __future__ import annotations
 from typing import Final
 
 from PySide6.QtCore import QModelIndex, QPoint, Qt, Signal
-from PySide6.QtGui import QFontMetrics, QGuiApplication, QResizeEvent, QShowEvent
+from PySide6.QtGui import QFontMetrics, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
-    QLineEdit,
     QMenu,
     QPushButton,
     QStackedLayout,
@@ -19,7 +18,8 @@ from PySide6.QtWidgets import (
 
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.itemmodels.timeline import DETAIL, GLYPH, HEADLINE, TIME, TimelineModel
-from kafkalab.ui.model.changes import ChangeSet
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.panels.row_table import RowTable
@@ -28,6 +28,7 @@ from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.formats import format_clock, format_count
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
+from kafkalab.ui.widgets.filter_field import FilterField
 
 SEARCHED_BACK_MAX: Final = 500
 """Rows searched, from the newest back, for one that concerns the selected thing."""
@@ -45,9 +46,8 @@ class TimelinePanel(QWidget):
         self._following = False  # the table is showing a selection made elsewhere
         self._scrolling = False  # by the program, not by the user
         self._model = TimelineModel(cluster, self)
-        self._table = RowTable(self._model, "Timeline", role="panel", padding=7, edge=DOCK_PADDING)
+        self._table = RowTable(self._model, tr("Timeline"), role="panel", padding=7, edge=DOCK_PADDING)
         self._table.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self._table.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         header = self._table.horizontalHeader()
         header.hide()
         header.setMinimumSectionSize(20)
@@ -56,23 +56,19 @@ class TimelinePanel(QWidget):
         self._table.setColumnWidth(GLYPH, 26)
         self._table.setColumnWidth(HEADLINE, 462)
 
-        self.filter = QLineEdit()
-        self.filter.setPlaceholderText("Filter…")
-        self.filter.setAccessibleName("Filter the timeline; !word hides rows")
-        self.filter.setToolTip("Shows rows with all these words; !word hides rows (Ctrl+F)")
-        self.filter.setClearButtonEnabled(True)
+        self.filter = self._table.filter_field = FilterField(self._table, tr("Shows rows with all these words; !word hides rows"))
         self.filter.setProperty("role", "quiet")
         self.filter.setFixedWidth(130)
         self.filter.textChanged.connect(self._filter_changed)
-        self.follow = QPushButton("Follow")
+        self.follow = QPushButton(tr("Follow"))
         self.follow.setCheckable(True)
         self.follow.setChecked(True)
         self.follow.setProperty("role", "quiet")
-        self.follow.setToolTip("Keeps the newest row in view. Scrolling up turns it off.")
-        self.follow.setAccessibleName("Follow the newest row")
+        self.follow.setToolTip(tr("Keeps the newest row in view. Scrolling up turns it off."))
+        self.follow.setAccessibleName(tr("Follow the newest row"))
         self.follow.toggled.connect(self._follow_toggled)
 
-        self._empty = EmptyState("Events appear here with their causes: elections, fencing, rebalances, kills.", role="panel")
+        self._empty = EmptyState(tr("Events appear here with their causes: elections, fencing, rebalances, kills."), role="panel")
         self._nothing = EmptyState("", role="panel")
         holder = QWidget()
         self._stack = QStackedLayout(holder)
@@ -84,9 +80,10 @@ class TimelinePanel(QWidget):
 
         self._table.selectionModel().currentRowChanged.connect(self._current_changed)
         self._table.clicked.connect(self._clicked)
-        self._table.doubleClicked.connect(self._activate)
-        self._table.customContextMenuRequested.connect(self._menu)
+        self._table.activated.connect(self._activate)
+        self._table.menu_opening.connect(self._menu)
         self._table.verticalScrollBar().valueChanged.connect(self._scrolled)
+        self._table.verticalScrollBar().rangeChanged.connect(self._range_changed)
         selection.changed.connect(self._selected_elsewhere)
         self._show_page()
 
@@ -106,6 +103,8 @@ class TimelinePanel(QWidget):
 
     def apply(self, changes: ChangeSet) -> None:
         """Show new rows."""
+        if Part.TIMELINE not in changes:
+            return
         self._model.apply(changes)
         self._show_page()
         if self.follow.isChecked():
@@ -130,7 +129,9 @@ class TimelinePanel(QWidget):
     def title(self) -> str:
         """The number of rows, and how many of them match the filter."""
         shown, total = self._model.rowCount(), self._model.total
-        return f"{format_count(shown)} of {format_count(total)}" if shown != total else format_count(total)
+        return (
+            tr("{shown} of {total}").format(shown=format_count(shown), total=format_count(total)) if shown != total else format_count(total)
+        )
 
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
@@ -146,7 +147,9 @@ class TimelinePanel(QWidget):
         if self._model.rowCount():
             page: QWidget = self._table
         elif self._model.total:
-            self._nothing.set_sentence(f"None of {format_count(self._model.total)} events matches “{self.filter.text()}”.")
+            self._nothing.set_sentence(
+                tr("None of {count} events matches “{text}”.").format(count=format_count(self._model.total), text=self.filter.text())
+            )
             page = self._nothing
         else:
             page = self._empty
@@ -167,6 +170,10 @@ class TimelinePanel(QWidget):
     def _follow_toggled(self, on: bool) -> None:
         if on:
             self._to_end()
+
+    def _range_changed(self, _first: int, last: int) -> None:
+        if self.follow.isChecked():
+            self._table.verticalScrollBar().setValue(last)
 
     def _scrolled(self, value: int) -> None:
         if not self._scrolling:
@@ -206,22 +213,17 @@ class TimelinePanel(QWidget):
         if isinstance(link, Link):
             self.activated.emit(link)
 
-    def _menu(self, position: QPoint) -> None:
-        index = self._table.indexAt(position)
+    def _menu(self, menu: QMenu, index: QModelIndex) -> None:
         row = self._model.row_at(index.row())
         if row is None:
             return
-        menu = QMenu(self)
-        menu.addAction(f"Go to {row.link}", lambda: self.activated.emit(row.link))
-        menu.addAction("Copy", lambda: QGuiApplication.clipboard().setText(f"{format_clock(row.at_ms)}  {row.headline}  ·  {row.detail}"))
+        menu.addAction(tr("Go to {thing}").format(thing=row.link), lambda: self.activated.emit(row.link))
         menu.addSeparator()
-        menu.addAction(f"Show only {row.link}", lambda: self.filter.setText(str(row.link)))
-        menu.addAction("Show only events of this kind", lambda: self.filter.setText(row.kind))
-        menu.addAction("Hide events of this kind", lambda: self.filter.setText(f"{self.filter.text()} !{row.kind}".strip()))
+        menu.addAction(tr("Show only {thing}").format(thing=row.link), lambda: self.filter.setText(str(row.link)))
+        menu.addAction(tr("Show only events of this kind"), lambda: self.filter.setText(row.kind))
+        menu.addAction(tr("Hide events of this kind"), lambda: self.filter.setText(f"{self.filter.text()} !{row.kind}".strip()))
         if self.filter.text():
-            menu.addAction("Clear filter", self.filter.clear)
-        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        menu.popup(self._table.viewport().mapToGlobal(position))
+            menu.addAction(tr("Clear filter"), self.filter.clear)
 
     @staticmethod
     def columns() -> tuple[int, int, int, int]:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import Final
 
 from PySide6.QtCore import QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QColor, QMouseEvent, QPainter, QPaintEvent, QPen, QResizeEvent
+from PySide6.QtGui import QAction, QColor, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QPaintEvent, QPen, QResizeEvent
 from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QLabel, QSizePolicy, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.connecting import OPEN_TIP
@@ -17,7 +18,7 @@ from kafkalab.ui.plots.sparkline import Sparkline
 from kafkalab.ui.theme.fonts import symbol_font, ui_font
 from kafkalab.ui.theme.formats import format_byte_rate
 from kafkalab.ui.theme.tokens import DARK, FIELD_HEIGHT, Theme
-from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, label
+from kafkalab.ui.widgets.basic import PRESS_KEYS, ElidedLabel, LinkLabel, announce, label
 from kafkalab.ui.widgets.copy_box import CopyBox
 
 HEIGHT: Final = 46
@@ -40,7 +41,7 @@ class HealthPill(QAbstractButton):
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
-        self.say("◌", "accent", "Starting")
+        self.say("◌", "accent", tr("Starting"))
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
@@ -51,10 +52,12 @@ class HealthPill(QAbstractButton):
         """Show a state."""
         if (glyph, tone, text) == (self._glyph, self._tone, self.text()):
             return
+        if tone != self._tone:
+            announce(self, text)
         self._glyph, self._tone = glyph, tone
         self.setText(text)
-        self.setAccessibleName(f"Cluster: {text}")
-        self.setToolTip(f"{text}. Click to see the cause.")
+        self.setAccessibleName(tr("Cluster: {health}").format(health=text))
+        self.setToolTip(tr("{health}. Click to see the cause.").format(health=text))
         self.updateGeometry()
         self.update()
 
@@ -84,7 +87,7 @@ class BootstrapBox(CopyBox):
     """The bootstrap address, for copying."""
 
     def __init__(self) -> None:
-        super().__init__("starting…")
+        super().__init__(tr("starting…"))
         self.setMaximumWidth(ADDRESS_WIDTH)
         self.set_address("")
 
@@ -92,10 +95,10 @@ class BootstrapBox(CopyBox):
         """Show an address; empty while it is not known."""
         self.set_words(
             address,
-            name=f"Bootstrap address {address}: copy" if address else "Bootstrap address: not known yet",
-            tip=f"bootstrap.servers={address}\nClick to copy (Ctrl+Shift+C)"
+            name=tr("Bootstrap address {address}: copy").format(address=address) if address else tr("Bootstrap address: not known yet"),
+            tip=f"bootstrap.servers={address}\n" + tr("Click to copy")
             if address
-            else "The bootstrap address appears here when the brokers have started.",
+            else tr("The bootstrap address appears here when the brokers have started."),
         )
 
     def address(self) -> str:
@@ -137,6 +140,12 @@ class _ControllerLabel(QLabel):
 
     clicked = Signal()
 
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() in PRESS_KEYS:
+            self.clicked.emit()
+        else:
+            super().keyPressEvent(event)
+
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         if event.button() is Qt.MouseButton.LeftButton:
             self.clicked.emit()
@@ -159,24 +168,25 @@ class TopBar(QWidget):
         self.pill = HealthPill()
         self.pill.clicked.connect(lambda *_: self.link_clicked.emit(self._cluster.health.link))
         self.bootstrap = BootstrapBox()
-        self._connect = LinkLabel("Connect…")
-        self._connect.setToolTip("Addresses for clients on this machine, in containers and elsewhere")
-        self._connect.setAccessibleName("Connect a client")
+        self._connect = LinkLabel(tr("Connect…"))
+        self._connect.setToolTip(tr("Addresses for clients on this machine, in containers and elsewhere"))
+        self._connect.setAccessibleName(tr("Connect a client"))
         self._connect.clicked.connect(lambda *_: self.connect_requested.emit())
-        self._open = label("▲ open to other machines", "warn")
-        self._open.setToolTip(OPEN_TIP)
+        self._open = label(tr("▲ open to other machines"), "warn")
+        self._open.setToolTip(tr(OPEN_TIP))
         self._open.hide()
         self._is_open = False
-        self._in = _Rate("in", "Record bytes from producers")
-        self._out = _Rate("out", "Record bytes to consumers")
+        self._in = _Rate(tr("in", "traffic"), tr("Record bytes from producers"))
+        self._out = _Rate(tr("out", "traffic"), tr("Record bytes to consumers"))
         self._controller = _ControllerLabel("")
         self._controller.setProperty("role", "value")
+        self._controller.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self._controller.setCursor(Qt.CursorShape.PointingHandCursor)
         self._controller.clicked.connect(lambda: self.link_clicked.emit(Link.quorum()))
-        self._keys = LinkLabel("Ctrl+K")
+        self._keys = LinkLabel("")
         self._keys.setProperty("role", "hint")
-        self._keys.setToolTip("Run a command, or go to a thing, by part of its name")
-        self._keys.setAccessibleName("Command palette, Ctrl+K")
+        self._keys.setToolTip(tr("Run a command, or go to a thing, by part of its name"))
+        self._keys.setAccessibleName(tr("Command palette"))
         self._keys.clicked.connect(lambda *_: self.palette_requested.emit())
         row = self._row = QHBoxLayout(self)
         row.setContentsMargins(12, 0, 14, 2)
@@ -190,7 +200,7 @@ class TopBar(QWidget):
         row.addSpacing(10)
         row.addWidget(self._out)
         row.addSpacing(16)
-        self._controller_name = label("controller", "muted")
+        self._controller_name = label(tr("controller"), "muted")
         row.addWidget(self._controller_name)
         row.addWidget(self._controller)
         row.addStretch(1)
@@ -208,6 +218,15 @@ class TopBar(QWidget):
         self._open.setVisible(self._is_open and width >= OPEN_FROM)
         for shown in (self._controller, self._controller_name):
             shown.setVisible(width >= CONTROLLER_FROM)
+
+    def follow_palette(self, action: QAction) -> None:
+        """Show the keys that open the command palette."""
+
+        def show_keys() -> None:
+            self._keys.setText(action.shortcut().toString(QKeySequence.SequenceFormat.NativeText) or action.text())
+
+        action.changed.connect(show_keys)
+        show_keys()
 
     def add_widget(self, widget: QWidget) -> None:
         """Put a widget at the left end."""
@@ -238,8 +257,8 @@ class TopBar(QWidget):
         self._in.show_rate(cluster.produce_rate, list(cluster.produce_history.values))
         self._out.show_rate(cluster.fetch_rate, list(cluster.fetch_history.values))
         leader = cluster.quorum.leader_id
-        text = f"{leader} ♛ epoch {cluster.quorum.epoch}" if leader >= 0 else "none"
+        text = tr("{id} ♛ epoch {epoch}").format(id=leader, epoch=cluster.quorum.epoch) if leader >= 0 else tr("none")
         if text != self._controller.text():
             self._controller.setText(text)
-            self._controller.setToolTip(f"Active controller: {text}")
-            self._controller.setAccessibleName(f"Active controller: {text}")
+            self._controller.setToolTip(tr("Active controller: {controller}").format(controller=text))
+            self._controller.setAccessibleName(self._controller.toolTip())

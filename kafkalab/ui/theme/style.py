@@ -8,21 +8,32 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QColor, QPalette
 from PySide6.QtWidgets import QApplication
 
+from kafkalab.ui.language import translatable
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import MONO_FAMILY, UI_FAMILY, load_fonts, ui_font
 from kafkalab.ui.theme.tokens import DARK, LIGHT, THEMES, Theme
 
-CHOICES: Final = ("system", "light", "dark")
+CHOICES: Final = {
+    "system": translatable("System"),
+    "light": translatable("Light"),
+    "dark": translatable("Dark"),
+    "contrast-light": translatable("High contrast, light"),
+    "contrast-dark": translatable("High contrast, dark"),
+}
 
 
 def system_theme() -> Theme:
     """The theme that matches the system's setting."""
     hints = QApplication.styleHints()
-    return DARK if hints.colorScheme() == Qt.ColorScheme.Dark else LIGHT
+    is_dark = hints.colorScheme() == Qt.ColorScheme.Dark
+    # Qt reports the wish for contrast since 6.10.
+    if hasattr(hints, "accessibility") and hints.accessibility().contrastPreference() == Qt.ContrastPreference.HighContrast:
+        return tokens.CONTRAST_DARK if is_dark else tokens.CONTRAST_LIGHT
+    return DARK if is_dark else LIGHT
 
 
 def chosen_theme(choice: str) -> Theme:
-    """The theme for "system", "light" or "dark"; anything else follows the system."""
+    """The theme of this name; anything else follows the system."""
     return THEMES.get(choice) or system_theme()
 
 
@@ -63,6 +74,7 @@ def build_style_sheet(theme: Theme) -> str:
     t = theme
     return f"""
 * {{ outline: none; }}
+QDialogButtonBox {{ dialogbuttonbox-buttons-have-icons: 0; }}
 QMainWindow, QDialog {{ background: {t.panel}; color: {t.text}; }}
 QMainWindow::separator {{ background: {t.line}; width: 1px; height: 1px; }}
 QMainWindow::separator:hover {{ background: {t.accent}; }}
@@ -84,7 +96,7 @@ QTabBar::tab {{ background: transparent; color: {t.muted}; padding: 8px 14px 7px
     border-bottom: 2px solid transparent; }}
 QTabBar::tab:selected {{ color: {t.text}; font-weight: 600; border-bottom: 2px solid {t.accent}; }}
 QTabBar::tab:hover:!selected {{ color: {t.text}; }}
-QTabBar::tab:focus {{ border-bottom: 2px solid {t.accent}; }}
+QTabBar::tab:focus {{ background: {t.selection}; }}
 QTabWidget::pane {{ border: none; border-top: 1px solid {t.line}; background: {t.bg}; }}
 QPushButton, QToolButton {{ background: {t.raised}; color: {t.text}; border: 1px solid {t.line};
     border-radius: {tokens.RADIUS_FIELD}px; padding: 0 12px; min-height: {tokens.BUTTON_HEIGHT - 2}px; }}

@@ -1,4 +1,4 @@
-"""The window's colours, in two themes, and its sizes in pixels."""
+"""The window's colours, by theme, and its sizes in pixels."""
 
 from __future__ import annotations
 
@@ -90,7 +90,42 @@ LIGHT: Final = Theme(
     off="#6b7480",
 )
 
-THEMES: Final = {"dark": DARK, "light": LIGHT}
+# All text has a contrast of at least 7 : 1 (WCAG AAA), and all lines of 3 : 1.
+CONTRAST_DARK: Final = Theme(
+    name="contrast-dark",
+    is_dark=True,
+    bg="#000000",
+    panel="#000000",
+    raised="#141414",
+    line="#9aa4b2",
+    text="#ffffff",
+    muted="#dde2e9",
+    accent="#8fd0ff",
+    selection="#00346b",
+    ok="#66f0a8",
+    warn="#ffd54d",
+    error="#ffb3b8",
+    off="#9aa4b2",
+)
+
+CONTRAST_LIGHT: Final = Theme(
+    name="contrast-light",
+    is_dark=False,
+    bg="#ffffff",
+    panel="#ffffff",
+    raised="#f2f2f2",
+    line="#4a525e",
+    text="#000000",
+    muted="#252b33",
+    accent="#003a85",
+    selection="#bfdcff",
+    ok="#004722",
+    warn="#553500",
+    error="#80000d",
+    off="#5a6472",
+)
+
+THEMES: Final = {theme.name: theme for theme in (DARK, LIGHT, CONTRAST_DARK, CONTRAST_LIGHT)}
 
 
 def _channel(value: int) -> float:

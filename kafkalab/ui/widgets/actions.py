@@ -26,6 +26,12 @@ class RegisteredAction:
     why_not: Callable[[], str] | None
     label: Callable[[], str] | None
     in_palette: bool
+    title: str  # the text that does not depend on the selection
+
+    @property
+    def keys(self) -> str:
+        """The shortcut as this system writes it."""
+        return self.action.shortcut().toString(QKeySequence.SequenceFormat.NativeText)
 
 
 class ActionRegistry(QObject):
@@ -72,7 +78,7 @@ class ActionRegistry(QObject):
         action.setToolTip(tip if isinstance(tip, str) else tip())
         action.triggered.connect(lambda *_: run())
         self._owner.addAction(action)
-        self._actions[name] = RegisteredAction(name, action, menu, tip, why_not, label, in_palette)
+        self._actions[name] = RegisteredAction(name, action, menu, tip, why_not, label, in_palette, text)
         self.added.emit(self._actions[name])
         return action
 

@@ -5,14 +5,27 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from PySide6.QtCore import QEvent, QPointF, QRect, QSignalBlocker, QSize, Qt, Signal
-from PySide6.QtGui import QAction, QGuiApplication, QPainter, QPaintEvent, QPalette, QPolygonF, QResizeEvent
+from PySide6.QtGui import (
+    QAccessible,
+    QAccessibleAnnouncementEvent,
+    QAction,
+    QGuiApplication,
+    QPainter,
+    QPaintEvent,
+    QPalette,
+    QPolygonF,
+    QResizeEvent,
+)
 from PySide6.QtWidgets import QComboBox, QFrame, QHBoxLayout, QLabel, QLayout, QLayoutItem, QPushButton, QSizePolicy, QVBoxLayout, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.theme.eliding import Fit, fit_sentence
 from kafkalab.ui.widgets.actions import ActionButton
 
 DOCK_PADDING = 14
 DOCK_TITLE_HEIGHT = 30
+PRESS_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space)
+"""The keys that do what a click does."""
 
 
 def label(text: str = "", role: str = "", *, selectable: bool = False, wrap: bool = False) -> QLabel:
@@ -34,6 +47,12 @@ def set_role(widget: QWidget, role: str) -> None:
         widget.setProperty("role", role)
         widget.style().unpolish(widget)
         widget.style().polish(widget)
+
+
+def announce(widget: QWidget, text: str) -> None:
+    """Have a screen reader speak a text, wherever the focus is."""
+    if QAccessible.isActive():
+        QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(widget, text))
 
 
 def hairline() -> QFrame:
@@ -279,9 +298,9 @@ class Banner(QFrame):
         self.setProperty("role", "banner")
         self._text = label("", "", selectable=True, wrap=True)
         self._details = ""
-        self._copy = QPushButton("Copy details")
+        self._copy = QPushButton(tr("Copy details"))
         self._copy.clicked.connect(self._copy_details)
-        self._close = QPushButton("Dismiss")
+        self._close = QPushButton(tr("Dismiss"))
         self._close.clicked.connect(self.dismiss)
         self._row = QHBoxLayout(self)
         self._row.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
@@ -307,6 +326,7 @@ class Banner(QFrame):
         self._copy.setVisible(error)
         self.setAccessibleName(text)
         self.show()
+        announce(self, text)
 
     def dismiss(self) -> None:
         """Hide the message."""

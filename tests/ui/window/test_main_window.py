@@ -116,7 +116,7 @@ def test_help_opens_the_folders_that_there_are(window: MainWindow, monkeypatch: 
         opened.append(url.toLocalFile())
         return True
 
-    monkeypatch.setattr("kafkalab.ui.main_window.QDesktopServices.openUrl", open_url)
+    monkeypatch.setattr("kafkalab.ui.panels.help.QDesktopServices.openUrl", open_url)
     window.data_folder = tmp_path
     window.registry.refresh()
     assert not window.registry["help.log"].isEnabled() and "terminal" in window.registry["help.log"].toolTip()
@@ -306,7 +306,7 @@ def test_the_palette_finds_actions_and_things(qtbot: QtBot, window: MainWindow, 
 
 
 def test_shortcuts_are_unique(window: MainWindow) -> None:
-    keys = [entry.action.shortcut().toString() for entry in window.registry if not entry.action.shortcut().isEmpty()]
+    keys = [keys.toString() for keys in window.context.shortcuts.defaults.values() if not keys.isEmpty()]
     assert len(keys) == len(set(keys))
 
 
@@ -349,8 +349,8 @@ def test_the_sample_traffic_is_switched_and_set(qtbot: QtBot, window: MainWindow
     _asked(qtbot, gateway, window.registry["traffic.toggle"].trigger)
     assert gateway.workload_running
     assert window.registry["traffic.toggle"].text() == "Stop sample traffic"
-    window.show_traffic()
-    _asked(qtbot, gateway, lambda: window.traffic_controls.acks_wanted.emit("1"))
+    window.registry["traffic.settings"].trigger()
+    _asked(qtbot, gateway, lambda: window.traffic.controls.acks_wanted.emit("1"))
     status = gateway.workload_status()
     assert isinstance(status, NotingTraffic) and status.acks == "1"
     _asked(qtbot, gateway, window.registry["traffic.toggle"].trigger)
@@ -365,11 +365,11 @@ def test_only_the_sample_producer_has_the_samples_controls(
     own = replace(next(one for one in model.connections.values() if one.client_key == sample.key).level, client_id="my-shop")
     model.apply([], {ConnectionKey(1, 9_999): own}, 0, model.now_ms)
     window.selection.select(sample.link)
-    assert not window.traffic_controls.isHidden()
+    assert not window.traffic.controls.isHidden()
     window.selection.select(Link.client("c:my-shop"))
-    assert model.clients["c:my-shop"].kind == "producer" and window.traffic_controls.isHidden()
+    assert model.clients["c:my-shop"].kind == "producer" and window.traffic.controls.isHidden()
     window.selection.select(Link.group("billing"))
-    assert window.traffic_controls.isHidden()
+    assert window.traffic.controls.isHidden()
 
 
 def test_the_bootstrap_address_is_copied(qtbot: QtBot, window: MainWindow) -> None:
@@ -399,7 +399,7 @@ def test_the_bar_says_that_other_machines_can_connect(host: NotingHost, window: 
 
 def test_copy_takes_the_facts_of_what_is_selected(window: MainWindow) -> None:
     window.selection.select(Link.of_partition("orders", 1))
-    window.copy()
+    window.registry["edit.copy"].trigger()
     assert QGuiApplication.clipboard().text().startswith("orders-1\nleader epoch\t4 → 5\n")
 
 
@@ -435,7 +435,7 @@ def test_layout_and_choices_are_restored(qtbot: QtBot, window: MainWindow, make_
     assert again.registry["view.internal"].isChecked()
     dock = again.findChild(QDockWidget, "dock.inspector")
     assert isinstance(dock, QDockWidget) and dock.isHidden()
-    again.reset_layout()
+    again.registry["view.reset"].trigger()
     assert not dock.isHidden()
 
 

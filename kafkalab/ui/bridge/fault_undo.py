@@ -1,0 +1,94 @@
+"""Makes injected faults undoable, whichever menu, dialog or palette entry they come from."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from PySide6.QtCore import QObject
+
+from kafkalab.engine.telemetry.levels import LinkState
+from kafkalab.ui.bridge.calls import Call, Several, call, party
+from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, SubmittedCommand
+from kafkalab.ui.bridge.undo import UndoStack
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.faults import CLIENTS
+from kafkalab.ui.model.states import NodeState
+
+_OPPOSITES: Final = {
+    "kill": "restart",
+    "stop": "restart",
+    "power_loss": "restart",
+    "pause": "resume",
+    "resume": "pause",
+    "break_disk": "heal_disk",
+    "fill_disk": "heal_disk",
+}
+_IMPAIRMENTS: Final = ("delay", "lose", "slow")
+
+
+class FaultUndo(QObject):
+    """Notes the state before each fault, and puts the way back on the undo stack when the fault has taken effect."""
+
+    def __init__(self, cluster: ClusterModel, gateway: CommandGateway, stack: UndoStack) -> None:
+        super().__init__(stack)
+        self._cluster = cluster
+        self._stack = stack
+        self._ways_back: dict[int, list[Call]] = {}
+        gateway.started.connect(self._started)
+        gateway.finished.connect(self._finished)
+
+    def _started(self, command: SubmittedCommand) -> None:
+        # The stack's own commands have a callback.
+        if command.asked is not None and command.on_result is None:
+            calls = command.asked.calls if isinstance(command.asked, Several) else [command.asked]
+            self._ways_back[command.number] = [back for one in calls for back in _reverse(one, self._cluster)]
+
+    def _finished(self, result: CommandResult) -> None:
+        command = result.command
+        back = self._ways_back.pop(command.number, None)
+        if back and result.ok and command.asked is not None:
+            words = tr("Undo: {change}").format(change=command.text)
+            self._stack.push(command.text, Several(back, words, "; ".join(one.python for one in back)), command.asked)
+
+
+def _reverse(asked: Call, cluster: ClusterModel) -> Iterator[Call]:
+    """The calls that bring back the present state after ``asked``; none if it is no fault."""
+    name, values = asked.name, asked.values
+    if name in _OPPOSITES:
+        yield call(_OPPOSITES[name], values["node_id"])
+    elif name == "restart" and (node := cluster.nodes.get(values["node_id"])) is not None and node.is_down:
+        yield call("kill" if node.state is NodeState.KILLED else "stop", node.node_id)
+    elif name == "jump_clock":
+        yield call(name, values["node_id"], -values["seconds"])
+    elif name in ("isolate", "cut", "heal", *_IMPAIRMENTS):
+        ends = [CLIENTS if end == party(CLIENTS) else end for end in (values["a"], values["b"]) if end is not None]
+        yield from _reverse_on_links(name, ends, cluster)
+
+
+def _reverse_on_links(name: str, ends: list[int], cluster: ClusterModel) -> Iterator[Call]:
+    links = [link for link in cluster.faults.links if all(map(link.touches, ends))]
+    if name in _IMPAIRMENTS:
+        yield call(name, *map(party, ends), 0)
+    elif name != "heal":
+        # Only healing ends a cut. Links that were cut before are left alone, or their held-back data would get through.
+        for other in ends[1:] or [node_id for node_id in cluster.nodes if node_id != ends[0]]:
+            before = cluster.faults.between(ends[0], other)
+            if before is None or not (before.is_cut and before.is_alike):
+                yield call("heal", party(ends[0]), party(other))
+    for link in links:
+        for state in filter(None, (link.forth, link.back)):
+            yield from (fault for fault in _faults_of(state) if fault.name == name or name not in _IMPAIRMENTS)
+
+
+def _faults_of(state: LinkState) -> Iterator[Call]:
+    ends = party(state.source), party(state.target)
+    if state.is_cut:
+        yield call("cut", *ends)
+    if state.delay_ms or state.jitter_ms:
+        yield call("delay", *ends, state.delay_ms, state.jitter_ms, one_way=True)
+    if state.loss:
+        yield call("lose", *ends, state.loss, one_way=True)
+    if state.bytes_per_second:
+        yield call("slow", *ends, state.bytes_per_second, one_way=True)

@@ -1,0 +1,71 @@
+"""The context menu of a thing, which is the same in every view."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Final
+
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QMenu
+
+from kafkalab.ui.bridge.calls import PYTHON_PREFIX, Several, link_of
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.panels.commands import Commands
+from kafkalab.ui.panels.context import WindowContext
+
+_NODE: Final = "node.kill node.stop node.pause node.restart"
+_LINK: Final = "link.cut link.delay link.slow link.lose"
+_OF_NODE: Final = f"{_NODE} | isolations {_LINK} clock.jump link.heal | disk.break disk.heal node.power_loss | … quorum.add quorum.remove"
+_MOVES: Final = "partition.elect partition.elect_unclean partition.reassign partition.reassign_back"
+_OF_PARTITION: Final = f"topic.show … | {_NODE} | isolations link.heal | {_MOVES} | topic.delete"
+_OF_CLIENT: Final = "clients.show … | traffic.toggle traffic.settings"
+_ENTRIES: Final[Mapping[LinkKind, str]] = {
+    LinkKind.NODE: _OF_NODE,
+    LinkKind.QUORUM: _OF_NODE,
+    LinkKind.LINK: f"link.heal link.heal_all | {_LINK} | …",
+    LinkKind.PARTITION: _OF_PARTITION,
+    LinkKind.REPLICA: _OF_PARTITION,
+    LinkKind.TOPIC: "topic.show … | topic.create topic.delete",
+    LinkKind.GROUP: "group.show … | traffic.toggle traffic.settings",
+    LinkKind.TRANSACTION: "transactions.show …",
+    LinkKind.CLIENT: _OF_CLIENT,
+    LinkKind.CONNECTION: _OF_CLIENT,
+}
+"""Names of actions. ``|`` is a separator, ``…`` what features have added, and ``isolations`` a submenu."""
+_OF_CLUSTER: Final = "topic.create traffic.toggle bootstrap.copy | …"
+
+
+def context_menu(context: WindowContext, commands: Commands, link: Link) -> QMenu:
+    """The menu for a thing."""
+    menu = QMenu(context.window)
+    menu.setToolTipsVisible(True)
+    added = " ".join(name or "|" for name in context.menu_entries[link.kind])
+    for name in _ENTRIES.get(link.kind, _OF_CLUSTER).replace("…", added).split():
+        if name == "isolations":
+            _add_isolations(menu, context, commands, link)
+        elif name == "|":
+            menu.addSeparator()
+        else:
+            menu.addAction(context.registry[name])
+    menu.addSeparator()
+    name = link.name if link.kind in (LinkKind.TOPIC, LinkKind.GROUP, LinkKind.TRANSACTION) else context.cluster.name_of(link)
+    menu.addAction(tr("Copy “{name}”").format(name=name.replace("&", "&&")), partial(QGuiApplication.clipboard().setText, name))
+    return menu
+
+
+def _add_isolations(menu: QMenu, context: WindowContext, commands: Commands, link: Link) -> None:
+    node = commands.target(link)
+    if node is None or context.registry.restriction("link.cut"):
+        return
+    choices = menu.addMenu(tr("Isolate {node} from").format(node=node.name))
+    choices.setToolTipsVisible(True)
+    separated = False
+    for isolation in commands.faults.isolations(node.node_id):
+        if link_of(isolation).other_id >= 0 and not separated and not isinstance(isolation, Several):
+            choices.addSeparator()
+            separated = True
+        # In a language that puts the other party elsewhere in the sentence, the entry is the whole sentence.
+        text = tr_message(isolation.text(context.cluster.node_name)).removeprefix(f"{choices.title()} ")
+        choices.addAction(text, partial(commands.faults.do, isolation)).setToolTip(f"{PYTHON_PREFIX}{isolation.python}")
