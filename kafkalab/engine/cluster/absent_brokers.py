@@ -50,7 +50,7 @@ def find_absent_brokers(data_dir: Path, cluster: ClusterPlan) -> AbsentBrokers |
     """
     started = {node.node_id for node in cluster.brokers}
     known = remembered_plan(data_dir) or cluster
-    absent = {node.node_id for node in known.brokers} - started
+    absent = {node.node_id for node in known.brokers if not node.has_left} - started
     if not absent and not cluster.is_left_by_kafka:
         return None
     stored = _newest_metadata(data_dir, known)

@@ -288,8 +288,8 @@ def command(says: Says, *, tip: str, menu: str = "Cluster") -> Callable[[F], F]:
 
 
 def commands_of(holder: type) -> Mapping[str, Command]:
-    """All commands that a class defines, by name and in order."""
-    marked = ((name, value) for name, value in vars(holder).items() if hasattr(value, "marks"))
+    """All commands that a class defines or inherits, by name and in order."""
+    marked = ((name, value) for base in holder.__mro__ for name, value in vars(base).items() if hasattr(value, "marks"))
     return MappingProxyType({name: Command(name, method.marks, method) for name, method in marked})
 
 

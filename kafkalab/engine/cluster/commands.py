@@ -28,6 +28,7 @@ from kafkalab.engine.cluster.command import (
     commands_of,
 )
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
 
 if TYPE_CHECKING:
@@ -42,6 +43,8 @@ _log = logging.getLogger(__name__)
 
 COMMAND_TIMEOUT_S: Final = 30.0
 QUORUM_TIMEOUT_S: Final = 30.0
+REMOVAL_TIMEOUT_S: Final = 600.0
+"""The removal of a broker copies all of its logs."""
 POWER_LOSS: Final = "a power cut"
 FAULTS: Final = "Faults"
 """The menu of faults."""
@@ -95,7 +98,90 @@ def _says_reassign(call: Spoken) -> str:
     return f"Move {name} to {', '.join(map(str, call['replicas']))}"
 
 
-class ClusterCommands:
+class ClientCommands:
+    """The commands that need nothing but Kafka's protocol, so an attached cluster has them too."""
+
+    _admin: AdminClient
+
+    def describe(self) -> ClusterSnapshot:
+        """A snapshot of the cluster."""
+        raise NotImplementedError
+
+    def wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
+        """Wait until the hub's levels meet a condition; False after the timeout."""
+        raise NotImplementedError
+
+    @command("Create topic {name}", tip="Empty fields mean the broker's defaults.")
+    def create_topic(
+        self,
+        name: str,
+        partitions: int = -1,
+        replication_factor: int = -1,
+        config: Settings | None = None,
+        *,
+        timeout: float = COMMAND_TIMEOUT_S,
+    ) -> TopicSnapshot:
+        """Create a topic, and wait until each partition has a leader; -1 takes the broker's default."""
+        settings = {key: setting_text(value) for key, value in (config or {}).items()}
+        self._admin.create_topic(name, partitions, replication_factor, settings, timeout_s=timeout)
+
+        def led(levels: Mapping[LevelKey, Level]) -> bool:
+            topic = levels.get(TopicKey(name))
+            return isinstance(topic, TopicLevel) and all(_is_led(levels, name, number) for number in range(topic.partitions))
+
+        if not self.wait_for_levels(led, timeout):
+            raise HostError(f"Topic {name!r} was created, but within {timeout:g} s not all of its partitions were led.")
+        return self.describe().topics[name]
+
+    @command("Change settings of topic {name}", tip="Takes effect while the topic is in use.")
+    def alter_topic(self, name: str, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
+        """Change settings of a topic, and wait until the brokers have applied them; None removes a setting."""
+        settings = {key: None if value is None else setting_text(value) for key, value in config.items()}
+        self._admin.alter_topic(name, settings, timeout_s=timeout)
+
+    @command("Delete topic {name}", tip="Also deletes its records and the offsets that groups committed.")
+    def delete_topic(self, name: str, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
+        """Delete a topic, and wait until the controller has deleted it."""
+        self._admin.delete_topic(name, timeout_s=timeout)
+        if not self.wait_for_levels(lambda levels: TopicKey(name) not in levels, timeout):
+            raise HostError(f"Deleting topic {name!r} was accepted, but it was still there after {timeout:g} s.")
+
+    @command(_says_elect, tip="Makes the first replica the leader, if it is in sync; unclean: any live replica.")
+    def elect_leaders(
+        self, topic: str | None = None, partition: int | None = None, *, unclean: bool = False, timeout: float = COMMAND_TIMEOUT_S
+    ) -> None:
+        """Elect the preferred leader of one partition, of all partitions of a topic, or of all partitions.
+
+        :param unclean: give partitions without a leader any live replica as leader. Records that it does not have are lost.
+        """
+        partitions: list[tuple[str, int]] | None = None
+        if topic is not None:
+            known = self.describe().topics.get(topic)
+            if known is None:
+                raise HostError(f"There is no topic {topic!r}.")
+            numbers = range(len(known.partitions)) if partition is None else (partition,)
+            partitions = [(topic, number) for number in numbers]
+        self._admin.elect_leaders(partitions, unclean=unclean, timeout_s=timeout)
+
+    @command(_says_reassign, tip="New replicas copy the log, then the old ones are removed.")
+    def reassign(self, topic: str, partition: int, replicas: Brokers | None, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
+        """Move a partition's replicas to these brokers, the preferred leader first, and wait until the move is complete.
+
+        None cancels a move in progress.
+        """
+        self._admin.reassign(topic, partition, replicas, timeout_s=timeout)
+
+        def settled(levels: Mapping[LevelKey, Level]) -> bool:
+            level = levels.get(PartitionKey(topic, partition))
+            if not isinstance(level, PartitionLevel) or level.adding or level.removing:
+                return False
+            return replicas is None or level.replicas == tuple(replicas)
+
+        if not self.wait_for_levels(settled, timeout):
+            raise HostError(f"Moving {topic}-{partition} was accepted, but it was not done after {timeout:g} s.")
+
+
+class ClusterCommands(ClientCommands):
     """Each command returns when it is done, and may be called from any thread.
 
     A command that fails raises :class:`HostError`, whose message says why.
@@ -105,11 +191,6 @@ class ClusterCommands:
     _links: LinkControl
     _clocks: ClockControl
     _disks: DiskControl
-    _admin: AdminClient
-
-    def describe(self) -> ClusterSnapshot:
-        """A snapshot of the cluster."""
-        raise NotImplementedError
 
     def _add_controller(self, timeout: float) -> int:
         """Start one more controller and make it a voter."""
@@ -119,12 +200,16 @@ class ClusterCommands:
         """Remove a controller from the quorum and forget it."""
         raise NotImplementedError
 
-    def _set_rack(self, node_id: int, rack: str | None) -> None:
-        """Store the rack of a broker."""
+    def _add_broker(self, rack: str | None, timeout: float) -> int:
+        """Start one more broker."""
         raise NotImplementedError
 
-    def wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
-        """Wait until the hub's levels meet a condition; False after the timeout."""
+    def _remove_broker(self, node_id: int, timeout: float) -> None:
+        """Empty a broker, unregister it and forget it."""
+        raise NotImplementedError
+
+    def _set_rack(self, node_id: int, rack: str | None) -> None:
+        """Store the rack of a broker."""
         raise NotImplementedError
 
     # --- nodes ---------------------------------------------------------------------------------------
@@ -170,6 +255,19 @@ class ClusterCommands:
         self._set_rack(node_id, rack)
         if not self._supervisor.is_down(node_id):
             self.restart(node_id)
+
+    @command("Add a broker", tip="It starts empty, as in Kafka, and gets replicas of new topics and those that are moved to it.")
+    def add_broker(self, rack: str | None = None, *, timeout: float = COMMAND_TIMEOUT_S) -> int:
+        """Start one more broker, wait until it is in service, and return its id. The data folder remembers it."""
+        return self._add_broker(rack, timeout)
+
+    @command("Remove {node_id}", tip="Moves its replicas to other brokers, then stops and unregisters it, and deletes its files.")
+    def remove_broker(self, node_id: NodeId, *, timeout: float = REMOVAL_TIMEOUT_S) -> None:
+        """Move a broker's replicas to other brokers, stop it, unregister it and delete its files. It may be down already.
+
+        This is refused if a partition would lose a replica or records. After a timeout the moves go on, and the broker stays.
+        """
+        self._remove_broker(node_id, timeout)
 
     # --- disks ---------------------------------------------------------------------------------------
 
@@ -261,80 +359,13 @@ class ClusterCommands:
         """Remove a controller from the quorum, stop it if it runs, and forget it."""
         self._remove_controller(node_id, timeout)
 
-    # --- topics --------------------------------------------------------------------------------------
-
-    @command("Create topic {name}", tip="Empty fields mean the broker's defaults.")
-    def create_topic(
-        self,
-        name: str,
-        partitions: int = -1,
-        replication_factor: int = -1,
-        config: Settings | None = None,
-        *,
-        timeout: float = COMMAND_TIMEOUT_S,
-    ) -> TopicSnapshot:
-        """Create a topic, and wait until each partition has a leader; -1 takes the broker's default."""
-        settings = {key: setting_text(value) for key, value in (config or {}).items()}
-        self._admin.create_topic(name, partitions, replication_factor, settings, timeout_s=timeout)
-
-        def led(levels: Mapping[LevelKey, Level]) -> bool:
-            topic = levels.get(TopicKey(name))
-            return isinstance(topic, TopicLevel) and all(_is_led(levels, name, number) for number in range(topic.partitions))
-
-        if not self.wait_for_levels(led, timeout):
-            raise HostError(f"Topic {name!r} was created, but within {timeout:g} s not all of its partitions were led.")
-        return self.describe().topics[name]
-
-    @command("Change settings of topic {name}", tip="Takes effect while the topic is in use.")
-    def alter_topic(self, name: str, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
-        """Change settings of a topic, and wait until the brokers have applied them; None removes a setting."""
-        settings = {key: None if value is None else setting_text(value) for key, value in config.items()}
-        self._admin.alter_topic(name, settings, timeout_s=timeout)
-
-    @command("Delete topic {name}", tip="Also deletes its records and the offsets that groups committed.")
-    def delete_topic(self, name: str, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
-        """Delete a topic, and wait until the controller has deleted it."""
-        self._admin.delete_topic(name, timeout_s=timeout)
-        if not self.wait_for_levels(lambda levels: TopicKey(name) not in levels, timeout):
-            raise HostError(f"Deleting topic {name!r} was accepted, but it was still there after {timeout:g} s.")
-
-    @command(_says_elect, tip="Makes the first replica the leader, if it is in sync; unclean: any live replica.")
-    def elect_leaders(
-        self, topic: str | None = None, partition: int | None = None, *, unclean: bool = False, timeout: float = COMMAND_TIMEOUT_S
-    ) -> None:
-        """Elect the preferred leader of one partition, of all partitions of a topic, or of all partitions.
-
-        :param unclean: give partitions without a leader any live replica as leader. Records that it does not have are lost.
-        """
-        partitions: list[tuple[str, int]] | None = None
-        if topic is not None:
-            known = self.describe().topics.get(topic)
-            if known is None:
-                raise HostError(f"There is no topic {topic!r}.")
-            numbers = range(len(known.partitions)) if partition is None else (partition,)
-            partitions = [(topic, number) for number in numbers]
-        self._admin.elect_leaders(partitions, unclean=unclean, timeout_s=timeout)
-
-    @command(_says_reassign, tip="New replicas copy the log, then the old ones are removed.")
-    def reassign(self, topic: str, partition: int, replicas: Brokers | None, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
-        """Move a partition's replicas to these brokers, the preferred leader first, and wait until the move is complete.
-
-        None cancels a move in progress.
-        """
-        self._admin.reassign(topic, partition, replicas, timeout_s=timeout)
-
-        def settled(levels: Mapping[LevelKey, Level]) -> bool:
-            level = levels.get(PartitionKey(topic, partition))
-            if not isinstance(level, PartitionLevel) or level.adding or level.removing:
-                return False
-            return replicas is None or level.replicas == tuple(replicas)
-
-        if not self.wait_for_levels(settled, timeout):
-            raise HostError(f"Moving {topic}-{partition} was accepted, but it was not done after {timeout:g} s.")
-
 
 COMMANDS: Final[Mapping[str, Command]] = commands_of(ClusterCommands)
 """All commands by name."""
+CLIENT_COMMANDS: Final = frozenset(commands_of(ClientCommands))
+NEEDS_OWN_CLUSTER: Final = translatable(
+    "KafkaLab is only a client of this cluster. Nodes, links and disks can be changed in its own clusters."
+)
 
 
 class ForwardedCommands(ClusterCommands):

@@ -25,7 +25,7 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
     if not any("broker" in node.roles for node in running):
         return "no broker runs"
     for node in running:
-        if "broker" in node.roles and (missing := _out_of_service(node, levels)):
+        if "broker" in node.roles and (missing := why_out_of_service(node, levels)):
             return missing
     return _unhealthy_partitions(levels) if partitions else None
 
@@ -42,7 +42,8 @@ def why_never_ready(nodes: Sequence[NodeFacts]) -> str | None:
     return None
 
 
-def _out_of_service(node: NodeFacts, levels: Mapping[LevelKey, Level]) -> str | None:
+def why_out_of_service(node: NodeFacts, levels: Mapping[LevelKey, Level]) -> str | None:
+    """Why a broker is not in service, as a clause; None if it is."""
     level = levels.get(BrokerKey(node.node_id))
     if not isinstance(level, BrokerLevel) or level.broker_epoch <= node.old_broker_epoch:
         return f"broker {node.node_id} is not registered"

@@ -13,7 +13,7 @@ import sys
 import tempfile
 import threading
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from random import Random, SystemRandom
@@ -21,12 +21,13 @@ from typing import Final
 
 from kafkalab.engine.cluster.absent_brokers import find_absent_brokers
 from kafkalab.engine.cluster.admin import AdminClient
+from kafkalab.engine.cluster.broker_removal import BrokerRemoval
 from kafkalab.engine.cluster.clocks import ClockControl
 from kafkalab.engine.cluster.command import BY_YOU
 from kafkalab.engine.cluster.commands import ClusterCommands
 from kafkalab.engine.cluster.disk_faults import DiskControl
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, RequestRefused
-from kafkalab.engine.cluster.health import why_never_ready, why_unhealthy
+from kafkalab.engine.cluster.health import why_never_ready, why_out_of_service, why_unhealthy
 from kafkalab.engine.cluster.kafka_folder import find_kafka_node, keeping_records, tell_of_kafka_node
 from kafkalab.engine.cluster.layout import (
     BROKER,
@@ -34,13 +35,15 @@ from kafkalab.engine.cluster.layout import (
     ClusterPlan,
     NodePlan,
     plan,
+    with_broker,
     with_controller,
     with_rack,
-    without_controller,
+    without_node,
 )
 from kafkalab.engine.cluster.link_faults import LinkControl
 from kafkalab.engine.cluster.node_supervisor import NodeSupervisor, RunState, seconds_left, wall_ms
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.own_files import delete_node_files
 from kafkalab.engine.cluster.ports import accepts_connections
 from kafkalab.engine.cluster.process_runner import ProcessRunner
 from kafkalab.engine.cluster.quorum_admin import QuorumAdmin
@@ -51,6 +54,7 @@ from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
 from kafkalab.engine.common.config import settings_without_effect, warning_of
 from kafkalab.engine.common.endpoints import LOOPBACK, Address, ListenerReach, address_text
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.dir_lock import WINDOW, DirLock, DirLocked
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
@@ -59,6 +63,7 @@ from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.events import BrokersAbsent
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, QuorumKey
+from kafkalab.engine.telemetry.membership import NodeRemoved
 
 _log = logging.getLogger(__name__)
 
@@ -106,6 +111,8 @@ class ClusterHost(ClusterCommands):
         self._closed = False
         self._admin = AdminClient(self._reachable_brokers, self._closing)
         self._quorum = QuorumAdmin(self._admin)
+        self._removing = threading.Lock()
+        """Held during the removal of a broker: two at once would move replicas to each other."""
         self._old_switch_interval: float | None = None
         self._links = LinkControl(self.hub, lambda: self.node_ids, self._apply_link_faults, BY_YOU)
         self._clocks = ClockControl(self.hub, BY_YOU)
@@ -270,7 +277,7 @@ class ClusterHost(ClusterCommands):
     @property
     def node_ids(self) -> tuple[int, ...]:
         """The ids of all nodes, in order; empty before the start."""
-        return tuple(self._supervisor.nodes)
+        return tuple(sorted(self._supervisor.nodes))
 
     @property
     def broker_ids(self) -> tuple[int, ...]:
@@ -295,7 +302,58 @@ class ClusterHost(ClusterCommands):
         """Wait until no node is alive; False after the timeout."""
         return self._supervisor.wait_until_all_gone(timeout)
 
-    # --- racks -------------------------------------------------------------------------------------------
+    # --- brokers -----------------------------------------------------------------------------------------
+
+    def _add_broker(self, rack: str | None, timeout: float) -> int:
+        deadline = time.monotonic() + timeout
+        self._check_room()
+        racks = [rack] if rack else self._racks
+        node_id = self._start_added(lambda cluster: with_broker(self.data_dir, cluster, self._listeners, racks, self._rng)).node_id
+        facts = next(node for node in self._supervisor.facts() if node.node_id == node_id)
+        if not self.wait_for_levels(lambda levels: not why_out_of_service(facts, levels), seconds_left(deadline)):
+            text = translatable("Broker {node} was started, but is not in service yet. It needs a quorum with a leader.")
+            raise HostError(text.format(node=node_id))
+        self._wait_until_listening(deadline, only=node_id)
+        return node_id
+
+    def _remove_broker(self, node_id: int, timeout: float) -> None:
+        with self._removing:
+            removal = BrokerRemoval(node_id, self._supervisor, self._admin, self.hub, self.wait_for_levels, timeout)
+            removal.check(self._settings)
+            removal.run()
+            folder = self._supervisor.node(node_id).spec.data_dir
+            self._forget(node_id)
+            try:
+                delete_node_files(folder)
+            except OSError as e:
+                _log.warning("files of the removed broker %s are left: %s", node_id, e)
+
+    def _check_room(self) -> None:
+        if self._planned().is_left_by_kafka:
+            raise HostError("The folder is one node's of Apache Kafka, and has no place for another node's files.")
+
+    def _start_added(self, extend: Callable[[ClusterPlan], ClusterPlan]) -> NodePlan:
+        """Start the node that ``extend`` appends to the plan."""
+        with self._supervisor.changed:
+            cluster = self._plan = extend(self._planned())
+            added = cluster.nodes[-1]
+            self._supervisor.add(added, self._spec_of(cluster, added))
+        self._supervisor.start(added.node_id)
+        return added
+
+    def _forget(self, node_id: int) -> None:
+        """Take a node out of the plan for good, with the faults of its links."""
+        if not self._supervisor.is_down(node_id):
+            self.stop(node_id)
+        self._links.heal(node_id, None)
+        with self._supervisor.changed:
+            self._plan = without_node(self.data_dir, self._planned(), node_id)
+            self._supervisor.remove(self._supervisor.node(node_id))
+        self.hub.emit(NodeRemoved(at_ms=wall_ms(), node_id=node_id))
+
+    @property
+    def _racks(self) -> Sequence[str]:
+        return self.options.racks or [rack for name, rack in self.options.config.items() if name == RACK]
 
     def _set_rack(self, node_id: int, rack: str | None) -> None:
         """Store the rack of a broker, which reports it at its next registration."""
@@ -316,18 +374,10 @@ class ClusterHost(ClusterCommands):
 
         :raises HostError: when that was not possible in time.
         """
-        if self._planned().is_left_by_kafka:
-            raise HostError("The folder is one node's of Apache Kafka, and has no place for another node's files.")
+        self._check_room()
         deadline = time.monotonic() + timeout
         self._quorum.let_voters_change(timeout)
-        with self._supervisor.changed:
-            cluster = self._plan = with_controller(self.data_dir, self._planned(), self._rng)
-            added = cluster.nodes[-1]
-            self._supervisor.add(added, self._spec_of(cluster, added))
-        self._supervisor.launch(added.node_id)
-        failures = self._supervisor.await_started([added.node_id])
-        if failures:
-            raise ClusterStartError(failures)
+        added = self._start_added(lambda cluster: with_controller(self.data_dir, cluster, self._rng))
         assert added.controller_listener is not None
         self._quorum.add(added.node_id, added.controller_listener.local_address, max(1.0, seconds_left(deadline)))
         return added.node_id
@@ -343,11 +393,7 @@ class ClusterHost(ClusterCommands):
                 raise HostError(f"Node {node_id} is a {node.plan.role}; only a node that is nothing but a controller can leave the quorum.")
         self._quorum.let_voters_change(timeout)
         self._quorum.remove(node_id, timeout)
-        if not self._supervisor.is_down(node_id):
-            self.stop(node_id)
-        with self._supervisor.changed:
-            self._plan = without_controller(self.data_dir, self._planned(), node_id)
-            self._supervisor.remove(node)
+        self._forget(node_id)
 
     def _apply_link_faults(self, node_id: int) -> None:
         if (runner := self._supervisor.live_runner(self._supervisor.node(node_id))) is not None:
@@ -399,7 +445,7 @@ class ClusterHost(ClusterCommands):
             listeners=self._listeners,
             rng=self._rng,
             log_dirs=options.log_dirs,
-            racks=options.racks or [rack for name, rack in options.config.items() if name == RACK],
+            racks=self._racks,
             left_by_kafka=left_by_kafka,
         )
         for node_plan in cluster.nodes:
@@ -411,6 +457,8 @@ class ClusterHost(ClusterCommands):
 
     def _spec_of(self, cluster: ClusterPlan, node_plan: NodePlan) -> NodeSpec:
         assert self._data_dir is not None, "nodes have a folder"
+        # Once a controller was added, new nodes must not take the initial voters for the present ones.
+        finds_voters = node_plan.has_joined and any(node.has_joined for node in cluster.controllers)
         return NodeSpec(
             node_id=node_plan.node_id,
             roles=node_plan.roles,
@@ -419,9 +467,8 @@ class ClusterHost(ClusterCommands):
             host=LOOPBACK,
             broker_port=node_plan.broker_port,
             controller_port=node_plan.controller_port,
-            # An added controller must not take the initial voters for the present ones.
-            voters={} if node_plan.has_joined else cluster.voters,
-            bootstrap_servers=cluster.controller_addresses if node_plan.has_joined else (),
+            voters={} if finds_voters else cluster.voters,
+            bootstrap_servers=cluster.controller_addresses if finds_voters else (),
             config=self._settings_of(node_plan),
             log_dirs=self.options.log_dirs,
             listeners=node_plan.listeners,
@@ -451,8 +498,8 @@ class ClusterHost(ClusterCommands):
                     raise HostError(f"The cluster cannot become ready: {why}.")
         raise HostError(f"After {timeout:.1f} s the cluster is not well: {found}.")
 
-    def _wait_until_listening(self, deadline: float) -> None:
-        """Wait until clients can connect to all running brokers.
+    def _wait_until_listening(self, deadline: float, *, only: int | None = None) -> None:
+        """Wait until clients can connect to all running brokers, or to one.
 
         A broker opens its listeners once it knows that it is unfenced, some milliseconds after the controller.
         """
@@ -460,7 +507,7 @@ class ClusterHost(ClusterCommands):
             return
         for node in self._supervisor.facts():
             address, _, port = node.address.rpartition(":")
-            while BROKER in node.roles and self._supervisor.node(node.node_id).state is RunState.RUNNING:
+            while BROKER in node.roles and only in (None, node.node_id) and self._supervisor.node(node.node_id).state is RunState.RUNNING:
                 if accepts_connections(address.strip("[]"), int(port)):
                     break
                 if self._closing.wait(LISTENING_RETRY_S) or seconds_left(deadline) <= 0:

@@ -31,7 +31,7 @@ NICENESS: Final = 5
 
 HOST_CALLS: Final = frozenset({"start", "wait_until_ready", "wait_until_healthy", "wait_until_all_gone", "kill_all", "describe", *COMMANDS})
 """Calls that are methods of the host."""
-CHANGES_NODES: Final = frozenset({"start", "add_controller", "remove_controller"})
+CHANGES_NODES: Final = frozenset({"start", "add_broker", "remove_broker", "add_controller", "remove_controller"})
 
 
 class HostProcess:

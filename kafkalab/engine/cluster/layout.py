@@ -48,9 +48,9 @@ class NodePlan:
     listeners: tuple[Endpoint, ...]
     """First those for clients and other brokers, then that of a controller. The first of all gives the node's address."""
     has_joined: bool = False
-    """A controller that was added later. It finds the voters in the metadata log, not in its settings."""
+    """A node that was added later, and is started whatever the options. Such a controller finds the voters in the metadata log."""
     has_left: bool = False
-    """A controller that was removed from the quorum and is not started any more."""
+    """A node that was removed and is not started any more. Its id is not used again."""
     is_folder_itself: bool = False
     """A node of Apache Kafka: the cluster's folder itself is its log directory."""
     rack: str | None = None
@@ -107,7 +107,7 @@ class NodePlan:
 
 @dataclass(frozen=True, slots=True)
 class ClusterPlan:
-    """All nodes of a cluster, ordered by id."""
+    """All nodes of a cluster, ordered by id, then those that were added since its start."""
 
     cluster_id: str
     nodes: tuple[NodePlan, ...]
@@ -172,6 +172,21 @@ def roles_of_nodes(brokers: int, controllers: int, *, combined: bool) -> dict[in
     return {node_id: frozenset(names) for node_id, names in sorted(roles.items())}
 
 
+def roles_in_folder(data_dir: Path, brokers: int, controllers: int, *, combined: bool) -> dict[int, frozenset[str]]:
+    """The roles of the nodes that a start in this folder has: with those that were added, without those that were removed.
+
+    :raises HostError: when a number is out of its range, or ``cluster.json`` is invalid.
+    """
+    roles = roles_of_nodes(brokers, controllers, combined=combined)
+    known = remembered_plan(data_dir)
+    for node in () if known is None else known.nodes:
+        if node.has_left:
+            roles.pop(node.node_id, None)
+        elif node.has_joined:
+            roles[node.node_id] = node.roles
+    return roles
+
+
 def check_options(brokers: int, controllers: int, *, combined: bool, log_dirs: int, listeners: ListenerPlans) -> None:
     """Check the options as far as that is possible without the data folder.
 
@@ -214,36 +229,38 @@ def plan(
     else:
         roles = {node.node_id: node.roles for node in left_by_kafka.nodes}
         known = left_by_kafka
-    broker_ids = [node_id for node_id, names in sorted(roles.items()) if BROKER in names]
+    places = {node_id: place for place, node_id in enumerate(sorted(node_id for node_id, names in roles.items() if BROKER in names))}
     gone: set[int] = set()
     if known is not None:
         roles |= {node.node_id: node.roles for node in known.nodes if node.has_joined}
         gone = {node.node_id for node in known.nodes if node.has_left}
         _check_log_dirs(data_dir, known, log_dirs)
         _check_same_quorum(data_dir, known, {node_id for node_id, names in roles.items() if CONTROLLER in names}, roles)
+    if not any(BROKER in names for node_id, names in roles.items() if node_id not in gone):
+        raise HostError(f"The brokers {listed(places)} were removed from the cluster in {data_dir}: start it with more brokers.")
     remembered = {node.node_id: node for node in known.nodes} if known is not None else {}
 
     kept = {listener.port for node in remembered.values() for listener in node.listeners}
-    ports = _Ports(_check_broker_ports(listeners, len(broker_ids)), kept, rng)
+    ports = _Ports(_check_broker_ports(listeners, [place for node_id, place in places.items() if node_id not in gone]), kept, rng)
     voters = {node_id: remembered.get(node_id) for node_id, names in roles.items() if CONTROLLER in names}
     quorum = _quorum_ports(listeners.controller, voters, ports)
     nodes = []
     for node_id, names in sorted(roles.items()):
         if node_id in gone:
             continue
-        old = remembered.get(node_id)
-        own = _broker_listeners(listeners, broker_ids.index(node_id), old, ports) if BROKER in names else []
+        old, place = remembered.get(node_id), places.get(node_id, node_id - 1)
+        own = _broker_listeners(listeners, place, old, ports, is_added=node_id not in places) if BROKER in names else []
         if CONTROLLER in names:
             own.append(_on_port(listeners.controller, ports.take(listeners.controller.host, quorum.get(node_id))))
         node = replace(old or NodePlan(node_id, names, ()), roles=names, listeners=tuple(own))
-        if racks and BROKER in names:
-            node = replace(node, rack=racks[broker_ids.index(node_id) % len(racks)] or None)
+        if racks and node_id in places:
+            node = replace(node, rack=racks[place % len(racks)] or None)
         nodes.append(node)
     # Brokers that are not started this time stay in the file, with their ports and folders.
     cluster_id = known.cluster_id if known is not None else uuid_to_text(random_uuid(rng))
     result = ClusterPlan(cluster_id, tuple(nodes), listeners.inter_broker)
     absent = tuple(node for node_id, node in remembered.items() if node_id not in roles or node_id in gone)
-    _write(data_dir / FILE_NAME, replace(result, nodes=tuple(sorted((*result.nodes, *absent), key=lambda node: node.node_id))))
+    remember_plan(data_dir, replace(result, nodes=tuple(sorted((*result.nodes, *absent), key=lambda node: node.node_id))))
     return result
 
 
@@ -256,6 +273,10 @@ class _Ports:
         self._kept = kept
         self._rng = rng
 
+    def is_open(self, port: int, old: int | None) -> bool:
+        """Whether a listener with this old port may ask for a port: it exists, and is not kept for another listener."""
+        return port <= PORT_MAX and (port == old or port not in self._kept)
+
     def take(self, host: str, old: int | None, preferred: int | None = None) -> int:
         """The listener's old port, or else the preferred one, or else any; always one that is free."""
         wishes = (old, preferred if preferred not in self._kept else None)
@@ -266,17 +287,17 @@ class _Ports:
         return port
 
 
-def _check_broker_ports(listeners: ListenerPlans, brokers: int) -> set[int]:
-    """The configured ports of all brokers.
+def _check_broker_ports(listeners: ListenerPlans, places: Sequence[int]) -> set[int]:
+    """The configured ports of the brokers at these places, counted from 0.
 
     :raises PortInUse: when another program uses one.
     """
     taken: set[int] = set()
-    span = range(0, brokers * listeners.step, listeners.step)
+    span = range(0, (max(places, default=0) + 1) * listeners.step, listeners.step)
     for asked in listeners.brokers:
         is_main = asked is listeners.main
         if asked.port:
-            for port in (asked.port + above for above in span):
+            for port in (asked.port + span[place] for place in places):
                 if (address := busy_address(asked.host, port)) is not None:
                     proposed = propose_port(asked.host, asked.port, span)
                     raise PortInUse(address, port, proposed, span[-1] + 1, listener=None if is_main else asked.name)
@@ -284,7 +305,9 @@ def _check_broker_ports(listeners: ListenerPlans, brokers: int) -> set[int]:
     return taken
 
 
-def _broker_listeners(listeners: ListenerPlans, brokers_before: int, old: NodePlan | None, ports: _Ports) -> list[Endpoint]:
+def _broker_listeners(
+    listeners: ListenerPlans, brokers_before: int, old: NodePlan | None, ports: _Ports, *, is_added: bool
+) -> list[Endpoint]:
     above = brokers_before * listeners.step
     own = []
     for asked in listeners.brokers:
@@ -293,6 +316,9 @@ def _broker_listeners(listeners: ListenerPlans, brokers_before: int, old: NodePl
             base = listeners.main.port
             preferred = base + OWN_LISTENER_ABOVE + above if asked.name == OWN_LISTENER and base else None
             port = ports.take(asked.host, _port_of(old, asked.name), preferred)
+        elif is_added:
+            # The options promise no port to an added broker: it takes another one if the next in the row is busy.
+            port = ports.take(asked.host, port if ports.is_open(port, _port_of(old, asked.name)) else _port_of(old, asked.name))
         own.append(_on_port(asked, port, above))
     return own
 
@@ -335,7 +361,7 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
 
     :raises HostError: when there are too many, or no port is free.
     """
-    known = _read(data_dir / FILE_NAME) or cluster
+    known = remembered_plan(data_dir) or cluster
     first = max(FIRST_CONTROLLER_ID, *(node.node_id + 1 for node in known.nodes))
     if first >= FIRST_CONTROLLER_ID + NODES_MAX:
         raise HostError(f"There are no more than {NODES_MAX} controllers, those that have left among them.")
@@ -343,15 +369,32 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
     assert like is not None, "controllers have a listener"
     port = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng).take(like.host, None)
     added = NodePlan(first, frozenset({CONTROLLER}), (_on_port(like, port),), has_joined=True)
-    _write(data_dir / FILE_NAME, replace(known, nodes=(*known.nodes, added)))
+    remember_plan(data_dir, replace(known, nodes=(*known.nodes, added)))
     return replace(cluster, nodes=(*cluster.nodes, added))
 
 
-def without_controller(data_dir: Path, cluster: ClusterPlan, node_id: int) -> ClusterPlan:
-    """Remove a controller from the plan, and mark it as removed in ``cluster.json``."""
-    known = _read(data_dir / FILE_NAME) or cluster
+def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, racks: Sequence[str], rng: Random) -> ClusterPlan:
+    """Add a broker to the plan, as its last node, and to ``cluster.json``.
+
+    :param racks: the racks that brokers get in turn.
+    :raises HostError: when there are too many, or no port is free.
+    """
+    known = remembered_plan(data_dir) or cluster
+    place = max(node.node_id for node in known.nodes if node.node_id < FIRST_CONTROLLER_ID)
+    if place >= NODES_MAX:
+        raise HostError(f"There are no more than {NODES_MAX} brokers, those that have left among them.")
+    ports = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng)
+    own = _broker_listeners(listeners, place, None, ports, is_added=True)
+    added = NodePlan(place + 1, frozenset({BROKER}), tuple(own), has_joined=True, rack=racks[place % len(racks)] or None if racks else None)
+    remember_plan(data_dir, replace(known, nodes=(*known.nodes, added)))
+    return replace(cluster, nodes=(*cluster.nodes, added))
+
+
+def without_node(data_dir: Path, cluster: ClusterPlan, node_id: int) -> ClusterPlan:
+    """Remove a node from the plan, and mark it as removed in ``cluster.json``."""
+    known = remembered_plan(data_dir) or cluster
     left = tuple(replace(node, has_left=True) if node.node_id == node_id else node for node in known.nodes)
-    _write(data_dir / FILE_NAME, replace(known, nodes=left))
+    remember_plan(data_dir, replace(known, nodes=left))
     return replace(cluster, nodes=tuple(node for node in cluster.nodes if node.node_id != node_id))
 
 
@@ -361,7 +404,7 @@ def with_rack(data_dir: Path, cluster: ClusterPlan, node_id: int, rack: str | No
     def moved(plan: ClusterPlan) -> ClusterPlan:
         return replace(plan, nodes=tuple(replace(node, rack=rack) if node.node_id == node_id else node for node in plan.nodes))
 
-    _write(data_dir / FILE_NAME, moved(remembered_plan(data_dir) or cluster))
+    remember_plan(data_dir, moved(remembered_plan(data_dir) or cluster))
     return moved(cluster)
 
 
@@ -383,14 +426,18 @@ def _check_same_quorum(data_dir: Path, known: ClusterPlan, voters: Collection[in
 def _check_log_dirs(data_dir: Path, known: ClusterPlan, asked: int) -> None:
     # Data in a directory that no node opens would seem lost. Additional directories are made, as Kafka does.
     for node in known.nodes:
-        folder = data_dir / node.directory_name
-        found = max((count for count in range(1, LOG_DIRS_MAX + 1) if _holds_a_log_dir(log_directories(folder, count)[-1])), default=0)
+        found = log_dirs_of(data_dir / node.directory_name)
         if found > asked or (found == 1 and asked > 1):
             raise HostError(
                 f"The data folder {data_dir} holds nodes with {found} log {'directory' if found == 1 else 'directories'} each; "
                 f"asked for {'was' if asked == 1 else 'were'} {asked}. What is in them would not be found: start it with {found}"
                 f"{'' if found == 1 else ' or more'}, or choose another folder."
             )
+
+
+def log_dirs_of(folder: Path) -> int:
+    """How many log directories the folder of a node contains."""
+    return max((count for count in range(1, LOG_DIRS_MAX + 1) if _holds_a_log_dir(log_directories(folder, count)[-1])), default=0)
 
 
 def _holds_a_log_dir(folder: Path) -> bool:
@@ -407,10 +454,7 @@ def remembered_plan(data_dir: Path) -> ClusterPlan | None:
 
     :raises HostError: when the file is invalid.
     """
-    return _read(data_dir / FILE_NAME)
-
-
-def _read(path: Path) -> ClusterPlan | None:
+    path = data_dir / FILE_NAME
     try:
         text = path.read_text(encoding="utf-8")
     except FileNotFoundError:
@@ -475,7 +519,9 @@ def _usual_listeners(broker_port: int | None, controller_port: int | None) -> tu
     return tuple(plan.moved_to(port) for plan, port in ports if port is not None)
 
 
-def _write(path: Path, cluster: ClusterPlan) -> None:
+def remember_plan(data_dir: Path, cluster: ClusterPlan) -> None:
+    """Replace ``cluster.json``."""
+    path = data_dir / FILE_NAME
     nodes: dict[str, dict[str, object]] = {}
     for node in cluster.nodes:
         entry: dict[str, object] = {"roles": sorted(node.roles)}

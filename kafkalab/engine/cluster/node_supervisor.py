@@ -118,6 +118,11 @@ class NodeSupervisor:
         self._clocks = clocks
         self._closing = closing
 
+    @property
+    def is_closing(self) -> bool:
+        """Whether the host is being closed."""
+        return self._closing.is_set()
+
     def node(self, node_id: int) -> SupervisedNode:
         """A node by its id.
 

@@ -12,6 +12,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.entities import Node, Quorum
 from kafkalab.ui.model.feed import EventHandlers, LevelsByKind
@@ -36,7 +37,11 @@ class Nodes:
         self._state_changed = state_changed
         self._away: dict[int, NodeState] = {}  # nodes without a process or with a paused one, and how they went
         self._earlier_epochs: dict[int, int] = {}  # brokers that have not registered since they went down or started
+        self._sighted: dict[int, NodeState] = {}  # the nodes of an attached cluster, as a client sees them
+        self._removed: set[int] = set()  # nodes that have left the cluster; late reports may still name them
         self.event_handlers: Final[EventHandlers] = {
+            NodeSighted: self._node_sighted,
+            NodeRemoved: self._node_removed,
             ev.NodeStarted: self._started,
             ev.LogRecovered: self._log_recovered,
             ev.NodeStopped: partial(self._ended, NodeState.STOPPED),
@@ -49,6 +54,11 @@ class Nodes:
             ev.BrokerUnfenced: self._broker_unfenced,
         }
 
+    @property
+    def are_polled(self) -> bool:
+        """Whether a client asks the nodes now and then. Their reports then say nothing of the time in between."""
+        return bool(self._sighted)
+
     def is_away(self, node_id: int) -> bool:
         """Whether a node has no process, or a paused one."""
         return node_id in self._away
@@ -59,7 +69,7 @@ class Nodes:
 
     def is_offline(self, node_id: int) -> bool:
         """Whether a node is away, or a broker that has not registered since it started: its replicas cannot be reached."""
-        return node_id in self._away or node_id in self._earlier_epochs
+        return node_id in self._away or node_id in self._earlier_epochs or self._sighted.get(node_id) is NodeState.FENCED
 
     def get_or_add(self, node_id: int, at_ms: float, change: ChangeSet) -> Node:
         """A node by its id; an unknown one is added."""
@@ -107,9 +117,9 @@ class Nodes:
         self._state_changed(node, old_state, at_ms, change)
 
     def _state_of(self, node: Node) -> NodeState:
-        away = self._away.get(node.node_id)
-        if away is not None:
-            return away
+        known = self._away.get(node.node_id) or self._sighted.get(node.node_id)
+        if known is not None:
+            return known
         if node.is_broker:
             if node.node_id in self._earlier_epochs or node.broker_epoch < 0:
                 return NodeState.STARTING
@@ -161,6 +171,28 @@ class Nodes:
         node.cause = event.cause
         self._away.pop(event.node_id, None)
         self.refresh(node, event.at_ms, change)
+
+    # --- membership --------------------------------------------------------------------------------
+
+    def _node_sighted(self, event: NodeSighted, change: ChangeSet) -> None:
+        node = self.get_or_add(event.node_id, event.at_ms, change)
+        node.is_broker, node.is_controller, node.address, node.rack = event.is_broker, event.is_controller, event.address, event.rack
+        node.cause, node.fenced = event.cause, event.presence == "fenced"
+        self._sighted[event.node_id] = NodeState(event.presence)
+        self._removed.discard(event.node_id)
+        change.touch_node(event.node_id)
+        self.refresh(node, event.at_ms, change)
+
+    def _node_removed(self, event: NodeRemoved, change: ChangeSet) -> None:
+        self._removed.add(event.node_id)
+        self.forget_removed(change)
+
+    def forget_removed(self, change: ChangeSet) -> None:
+        """Drop the nodes that have left the cluster, once no partition names them."""
+        for node_id in self._removed & self.by_id.keys():
+            if not self.by_id[node_id].hosts:
+                del self.by_id[node_id]
+                change.touch_node(node_id)
 
     # --- registrations, as the active controller reports them -----------------------------------------
 

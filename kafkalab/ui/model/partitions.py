@@ -91,6 +91,7 @@ class Partitions:
                 self._forget_partition(key.topic, key.partition, change)
             else:
                 self._update_partition(key, partition, now_ms, change)
+        self._nodes.forget_removed(change)
 
     def _update_topic(self, name: str, level: lv.TopicLevel, change: ChangeSet) -> None:
         topic = self.topics.get(name)

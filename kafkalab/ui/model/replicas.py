@@ -5,7 +5,7 @@ from __future__ import annotations
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.model.changes import ChangeSet
-from kafkalab.ui.model.entities import Partition, Replica
+from kafkalab.ui.model.entities import Partition
 from kafkalab.ui.model.feed import LevelsByKind
 from kafkalab.ui.model.nodes import Nodes
 from kafkalab.ui.model.offsets import refresh_lags
@@ -43,24 +43,23 @@ class ReplicaReports:
         if level is None:
             return  # the last offsets of a node that went away stay on show
         partition = self._partitions.find(key.topic, key.partition)
-        if partition is None:
-            # The topic is new, and the controller's report is still to come; or it is deleted, and the broker is late.
+        replica = None if partition is None else partition.replicas.get(key.node_id)
+        if partition is None or replica is None:
+            # The replica is new, and the controller's report is still to come; or it is deleted, and the broker is late.
             self._unplaced[key] = level
             return
-        replica = partition.replicas.get(key.node_id)
-        if replica is None:
-            replica = partition.replicas[key.node_id] = Replica(key.node_id)
         tp = partition.topic_partition
         if level.is_leader and key.node_id == partition.leader:
             moved = level.high_watermark != replica.high_watermark
-            self._partitions.commits.update(partition, moved, level, now_ms)
+            if not self._nodes.are_polled:
+                self._partitions.commits.update(partition, moved, level, now_ms)
             if partition.is_stalled and moved:
                 # The next sample would find this too, but the time that producers waited should be exact.
                 partition.is_stalled = False
                 self._partitions.refresh_roles(partition, now_ms, change)
             if level.open_producer_id >= 0 or partition.open_producer_id >= 0:
                 self._transactions.stable_offset_reported(partition, level, now_ms, change)
-            partition.records.update(level.log_end_offset)
+            partition.records.update(max(level.log_end_offset, level.high_watermark), may_shrink=self._nodes.are_polled)
             partition.appended.update(level.size_bytes, may_shrink=True)
             self._moving.add(tp)
         replica.leader_epoch, replica.believes_to_lead, replica.believed_isr = level.leader_epoch, level.is_leader, level.isr

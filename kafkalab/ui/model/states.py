@@ -7,6 +7,8 @@ from enum import StrEnum
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
+from kafkalab.ui.language import tr, translatable
+
 
 class Tone(StrEnum):
     """The colour token in which a text is drawn."""
@@ -24,8 +26,13 @@ class Sign(NamedTuple):
     """How a state is shown."""
 
     glyph: str
-    word: str
+    english: str
     tone: Tone
+
+    @property
+    def word(self) -> str:
+        """The state in the user's language."""
+        return tr(self.english)
 
 
 class NodeState(StrEnum):
@@ -39,18 +46,20 @@ class NodeState(StrEnum):
     KILLED = "killed"
     CRASHED = "crashed"
     PAUSED = "paused"
+    UNREACHED = "unreached"  # a node of an attached cluster that does not answer, for whatever reason
 
 
 NODE_SIGNS: Final[Mapping[NodeState, Sign]] = MappingProxyType(
     {
-        NodeState.STARTING: Sign("◌", "starting", Tone.ACCENT),
-        NodeState.IN_SERVICE: Sign("●", "in service", Tone.OK),
-        NodeState.FENCED: Sign("▲", "fenced", Tone.WARN),
-        NodeState.STOPPING: Sign("◌", "stopping", Tone.WARN),
-        NodeState.STOPPED: Sign("■", "stopped", Tone.MUTED),
-        NodeState.KILLED: Sign("✕", "killed", Tone.ERROR),
-        NodeState.CRASHED: Sign("✕", "crashed", Tone.ERROR),
-        NodeState.PAUSED: Sign("‖", "paused", Tone.WARN),
+        NodeState.STARTING: Sign("◌", translatable("starting"), Tone.ACCENT),
+        NodeState.IN_SERVICE: Sign("●", translatable("in service"), Tone.OK),
+        NodeState.FENCED: Sign("▲", translatable("fenced"), Tone.WARN),
+        NodeState.STOPPING: Sign("◌", translatable("stopping"), Tone.WARN),
+        NodeState.STOPPED: Sign("■", translatable("stopped"), Tone.MUTED),
+        NodeState.KILLED: Sign("✕", translatable("killed"), Tone.ERROR),
+        NodeState.CRASHED: Sign("✕", translatable("crashed"), Tone.ERROR),
+        NodeState.PAUSED: Sign("‖", translatable("paused"), Tone.WARN),
+        NodeState.UNREACHED: Sign("?", translatable("not reached"), Tone.WARN),
     }
 )
 
@@ -69,45 +78,45 @@ class ReplicaRole(StrEnum):
 
 REPLICA_SIGNS: Final[Mapping[ReplicaRole, Sign]] = MappingProxyType(
     {
-        ReplicaRole.LEADER: Sign("★", "leader", Tone.TEXT),
-        ReplicaRole.IN_SYNC: Sign("●", "in sync", Tone.TEXT),
-        ReplicaRole.BEHIND: Sign("○", "behind", Tone.WARN),
-        ReplicaRole.OFFLINE: Sign("✕", "offline", Tone.OFF),
+        ReplicaRole.LEADER: Sign("★", translatable("leader"), Tone.TEXT),
+        ReplicaRole.IN_SYNC: Sign("●", translatable("in sync"), Tone.TEXT),
+        ReplicaRole.BEHIND: Sign("○", translatable("behind"), Tone.WARN),
+        ReplicaRole.OFFLINE: Sign("✕", translatable("offline"), Tone.OFF),
     }
 )
 
 
 GROUP_SIGNS: Final[Mapping[str, Sign]] = MappingProxyType(
     {
-        "Empty": Sign("○", "empty", Tone.MUTED),
-        "PreparingRebalance": Sign("◌", "rebalancing", Tone.WARN),
-        "CompletingRebalance": Sign("◌", "rebalancing", Tone.WARN),
-        "Assigning": Sign("◌", "assigning", Tone.WARN),
-        "Reconciling": Sign("◌", "reconciling", Tone.WARN),
-        "Stable": Sign("●", "stable", Tone.OK),
-        "Dead": Sign("✕", "dead", Tone.MUTED),
+        "Empty": Sign("○", translatable("empty"), Tone.MUTED),
+        "PreparingRebalance": Sign("◌", translatable("rebalancing"), Tone.WARN),
+        "CompletingRebalance": Sign("◌", translatable("rebalancing"), Tone.WARN),
+        "Assigning": Sign("◌", translatable("assigning"), Tone.WARN),
+        "Reconciling": Sign("◌", translatable("reconciling"), Tone.WARN),
+        "Stable": Sign("●", translatable("stable"), Tone.OK),
+        "Dead": Sign("✕", translatable("dead"), Tone.MUTED),
     }
 )
 """By Kafka's name for the state."""
 REBALANCING: Final = frozenset({"PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"})
 """The states of classic and of consumer groups in which members join or partitions move."""
-NO_COORDINATOR: Final = Sign("▲", "no coordinator", Tone.WARN)
+NO_COORDINATOR: Final = Sign("▲", translatable("no coordinator"), Tone.WARN)
 """Shown instead of a group's last state while no broker is its coordinator."""
 
 TRANSACTION_SIGNS: Final[Mapping[str, Sign]] = MappingProxyType(
     {
-        "Empty": Sign("○", "empty", Tone.MUTED),
-        "Ongoing": Sign("◌", "ongoing", Tone.ACCENT),
-        "PrepareCommit": Sign("◌", "committing", Tone.ACCENT),
-        "PrepareAbort": Sign("◌", "aborting", Tone.WARN),
-        "CompleteCommit": Sign("✓", "committed", Tone.OK),
-        "CompleteAbort": Sign("✕", "aborted", Tone.MUTED),
+        "Empty": Sign("○", translatable("empty"), Tone.MUTED),
+        "Ongoing": Sign("◌", translatable("ongoing"), Tone.ACCENT),
+        "PrepareCommit": Sign("◌", translatable("committing"), Tone.ACCENT),
+        "PrepareAbort": Sign("◌", translatable("aborting"), Tone.WARN),
+        "CompleteCommit": Sign("✓", translatable("committed"), Tone.OK),
+        "CompleteAbort": Sign("✕", translatable("aborted"), Tone.MUTED),
     }
 )
 """By Kafka's name for the state."""
 
-NO_LEADER: Final = Sign("✕", "no leader", Tone.ERROR)
-NO_LEADER_YET: Final = Sign("◌", "no leader yet", Tone.ACCENT)
+NO_LEADER: Final = Sign("✕", translatable("no leader"), Tone.ERROR)
+NO_LEADER_YET: Final = Sign("◌", translatable("no leader yet"), Tone.ACCENT)
 """Shown while the cluster starts."""
 
 
@@ -123,10 +132,10 @@ class HealthLevel(StrEnum):
 
 HEALTH_SIGNS: Final[Mapping[HealthLevel, Sign]] = MappingProxyType(
     {
-        HealthLevel.STARTING: Sign("◌", "Starting", Tone.ACCENT),
-        HealthLevel.HEALTHY: Sign("●", "Healthy", Tone.OK),
-        HealthLevel.DEGRADED: Sign("▲", "Degraded", Tone.WARN),
-        HealthLevel.OFFLINE: Sign("✕", "Offline", Tone.ERROR),
-        HealthLevel.NO_QUORUM: Sign("✕", "No quorum", Tone.ERROR),
+        HealthLevel.STARTING: Sign("◌", translatable("Starting"), Tone.ACCENT),
+        HealthLevel.HEALTHY: Sign("●", translatable("Healthy"), Tone.OK),
+        HealthLevel.DEGRADED: Sign("▲", translatable("Degraded"), Tone.WARN),
+        HealthLevel.OFFLINE: Sign("✕", translatable("Offline"), Tone.ERROR),
+        HealthLevel.NO_QUORUM: Sign("✕", translatable("No quorum"), Tone.ERROR),
     }
 )

@@ -1,0 +1,130 @@
+"""Takes a broker out of a running cluster: moves its replicas away, stops it and unregisters it.
+
+After each step the cluster is whole. If the host is killed in between, the broker starts with the others next time.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping
+from itertools import groupby
+from typing import Any, Final
+
+from kafkalab.engine.cluster.admin import AdminClient
+from kafkalab.engine.cluster.errors import HostError, RequestRefused
+from kafkalab.engine.cluster.evacuation import Levels, Moves, partitions_on, plan_evacuation
+from kafkalab.engine.cluster.layout import BROKER
+from kafkalab.engine.cluster.node_supervisor import NodeSupervisor, RunState, seconds_left
+from kafkalab.engine.cluster.snapshot import active_controller
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.levels import BrokerKey
+
+REPLAN_S: Final = 1.0
+"""While replicas move, the plan is made again this often: topics are created and brokers die meanwhile."""
+REQUEST_S_MIN: Final = 5.0
+_REPLICATION_FACTORS: Final = ("default.replication.factor", "offsets.topic.replication.factor", "transaction.state.log.replication.factor")
+
+
+class BrokerRemoval:
+    """The removal of one broker."""
+
+    def __init__(
+        self,
+        broker_id: int,
+        supervisor: NodeSupervisor,
+        admin: AdminClient,
+        hub: TelemetryHub,
+        wait_for_levels: Callable[[Callable[[Levels], bool], float], bool],
+        timeout_s: float,
+    ) -> None:
+        self._broker_id = broker_id
+        self._supervisor = supervisor
+        self._admin = admin
+        self._hub = hub
+        self._wait_for_levels = wait_for_levels
+        self._deadline = time.monotonic() + timeout_s
+
+    def check(self, settings: Mapping[str, str]) -> None:
+        """Change nothing, and refuse a removal that cannot succeed or would leave too few brokers.
+
+        :raises HostError: with the reason.
+        """
+        if self._supervisor.node(self._broker_id).plan.roles != {BROKER}:
+            raise HostError(translatable("Node {node} is a controller, and cannot be removed as a broker.").format(node=self._broker_id))
+        left = sum(BROKER in node.roles for node in self._supervisor.facts()) - 1
+        if not left:
+            raise HostError(translatable("It is the only broker. Add another one first."))
+        self._plan()
+        for key in _REPLICATION_FACTORS:
+            if int(settings[key]) > left:
+                text = translatable("{setting} is {value}, so topics could not be created with fewer brokers. Add a broker first.")
+                raise HostError(text.format(setting=key, value=settings[key]))
+        if active_controller(self._hub.levels())[0] < 0:
+            raise HostError(translatable("The quorum has no leader."))
+
+    def run(self) -> None:
+        """Return when the broker has no replica, no process and no registration.
+
+        :raises HostError: when it did not come to that. The broker still belongs to the cluster then.
+        """
+        self._evacuate()
+        while not self._supervisor.is_down(self._broker_id):
+            self._supervisor.stop(self._broker_id)
+            if not self._is_empty(self._hub.levels()):
+                # A topic was created just before the stop, and may have its only replica there.
+                self._supervisor.start(self._broker_id)
+                self._evacuate()
+        self._unregister()
+        # The controller places replicas on a fenced broker until it is unregistered.
+        self._evacuate()
+
+    def _is_empty(self, levels: Levels) -> bool:
+        return not partitions_on(self._broker_id, levels)
+
+    def _plan(self) -> Moves:
+        running = {node.node_id for node in self._supervisor.facts() if node.state == RunState.RUNNING}
+        return plan_evacuation(self._broker_id, self._hub.levels(), running)
+
+    def _evacuate(self) -> None:
+        while True:
+            if moves := self._plan():
+                self._reassign(moves)
+            if self._wait_for_levels(self._is_empty, min(REPLAN_S, seconds_left(self._deadline))):
+                return
+            if seconds_left(self._deadline) <= 0 or self._supervisor.is_closing:
+                text = translatable(
+                    "Replicas are still moving away from broker {node} ({count} left). Remove it again when they have moved."
+                )
+                raise HostError(text.format(node=self._broker_id, count=len(partitions_on(self._broker_id, self._hub.levels()))))
+
+    def _reassign(self, moves: Moves) -> None:
+        topics = [
+            {"name": topic, "partitions": [{"partition_index": key.partition, "replicas": list(moves[key])} for key in keys]}
+            for topic, keys in groupby(moves, lambda key: key.topic)
+        ]
+
+        def first_failure(response: Any) -> Any:
+            results = (one for topic in response.responses for one in topic.partitions)
+            # A topic that was deleted meanwhile needs no move.
+            return next((one for one in results if one.error_code not in (0, Errors.UNKNOWN_TOPIC_OR_PARTITION)), response)
+
+        body = {"timeout": int(self._request_s * 1000), "allow_replication_factor_change": True, "topics": topics}
+        what = f"Moving the replicas of broker {self._broker_id}"
+        self._admin.ask(what, ApiKey.ALTER_PARTITION_REASSIGNMENTS, body, first_failure, timeout_s=self._request_s)
+
+    def _unregister(self) -> None:
+        what, body = f"Unregistering broker {self._broker_id}", {"broker_id": self._broker_id}
+        try:
+            self._admin.ask(what, ApiKey.UNREGISTER_BROKER, body, lambda response: response, timeout_s=self._request_s)
+        except RequestRefused as refusal:
+            if refusal.error is not Errors.BROKER_ID_NOT_REGISTERED:
+                raise
+        # Once this is reported, so are all partitions that were created before.
+        self._wait_for_levels(lambda levels: BrokerKey(self._broker_id) not in levels, REQUEST_S_MIN)
+
+    @property
+    def _request_s(self) -> float:
+        return max(REQUEST_S_MIN, seconds_left(self._deadline))
