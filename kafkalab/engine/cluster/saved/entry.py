@@ -1,0 +1,83 @@
+"""One saved cluster, and its form in a file."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass, fields, replace
+from pathlib import Path
+from types import NoneType
+from typing import Any, Final
+
+from kafkalab.engine.cluster.options import ClusterOptions
+
+FILE_VERSION: Final = 1
+_ENTRY_TYPES: Final = {"name": str, "preset": str, "address": str, "is_read_only": bool, "opened_ms": int}
+_OPTION_TYPES: Final = {
+    **{one.name: type(one.default) for one in fields(ClusterOptions)},
+    "port": (int, NoneType),
+    "host": (str, NoneType),
+    "advertised_host": (str, NoneType),
+    "data_dir": str,
+    "config": dict,
+    "racks": list,
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SavedCluster:
+    """A cluster of KafkaLab, which has options, or another cluster, which has an address."""
+
+    key: str
+    """Never changes, and names the entry's file."""
+    name: str
+    options: ClusterOptions | None = None
+    preset: str = ""
+    """The key of the preset that it was made from, if any."""
+    address: str = ""
+    is_read_only: bool = False
+    opened_ms: int = 0
+    """When it was last opened; 0 if never."""
+
+    @property
+    def folder(self) -> Path | None:
+        """Its data folder; None for an attached cluster."""
+        return None if self.options is None else self.options.data_dir
+
+
+def to_json(entry: SavedCluster) -> str:
+    """The text of an entry's file."""
+    data: dict[str, Any] = {"version": FILE_VERSION, **{name: getattr(entry, name) for name in _ENTRY_TYPES}}
+    if entry.options is not None:
+        options = {name: getattr(entry.options, name) for name in _OPTION_TYPES}
+        data["options"] = {**options, "data_dir": str(entry.folder), "config": dict(entry.options.config)}
+    return json.dumps(data, indent=2) + "\n"
+
+
+def from_json(key: str, content: bytes) -> SavedCluster:
+    """The entry in a file, which may be in any encoding of Unicode.
+
+    :raises ValueError: when it is not a saved cluster.
+    """
+    data = json.loads(content)
+    entry = SavedCluster(key=key, **{"name": key, **_checked(data, _ENTRY_TYPES)})
+    if data.get("version") != FILE_VERSION:
+        raise ValueError(f"its version is {data.get('version')!r}, and this KafkaLab knows {FILE_VERSION}")
+    if entry.address:
+        return entry
+    given = _checked(data.get("options", {}), _OPTION_TYPES)
+    given["data_dir"] = Path(given.get("data_dir", ""))
+    if not given["data_dir"].is_absolute():
+        raise ValueError("it has neither an address nor the full path of a data folder")
+    given["racks"] = tuple(map(str, given.get("racks", ())))
+    given["config"] = {name: str(value) for name, value in given.get("config", {}).items()}
+    return replace(entry, options=ClusterOptions(**given))
+
+
+def _checked(data: object, types: dict[str, Any]) -> dict[str, Any]:
+    """The known members of a JSON object."""
+    if not isinstance(data, dict):
+        raise ValueError("a JSON object was expected")
+    for name in data.keys() & types.keys():
+        if not isinstance(data[name], types[name]):
+            raise ValueError(f"{name} cannot be {data[name]!r}")
+    return {name: value for name, value in data.items() if name in types}

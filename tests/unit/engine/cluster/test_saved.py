@@ -1,0 +1,115 @@
+"""The list of saved clusters, and what it does to their folders."""
+
+from __future__ import annotations
+
+import shutil
+import sys
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from kafkalab import Lab
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.layout import remembered_plan
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.saved.library import Library
+from kafkalab.engine.cluster.saved.presets import PRESETS
+from kafkalab.engine.cluster.settings import node_settings
+from kafkalab.engine.common.config import definition_of
+from kafkalab.engine.log.dir_lock import DirLock
+from tests.support.steady_load import Load, check
+
+
+@pytest.fixture(scope="module")
+def written(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, Load]:
+    folder = tmp_path_factory.mktemp("written")
+    with Lab(1, 1, folder, log_dirs=2) as lab:
+        lab.create_topic("dir", 2)
+        with Load(lab.bootstrap_servers, "dir") as load:
+            load.wait_for(20)
+    return folder, load
+
+
+@pytest.fixture
+def folder(written: tuple[Path, Load], tmp_path: Path) -> Path:
+    return Path(shutil.copytree(written[0], tmp_path / "mine"))
+
+
+@pytest.fixture
+def library(tmp_path: Path) -> Library:
+    return Library(tmp_path / "list", tmp_path / "data" / "cluster")
+
+
+def _files(folder: Path) -> set[str]:
+    return {path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file() and path.name != ".lock"}
+
+
+def test_an_existing_default_folder_is_the_first_cluster(folder: Path, tmp_path: Path) -> None:
+    library = Library(tmp_path / "list", folder)
+    library.attach("A", "127.0.0.1:1", is_read_only=True)
+    assert library.entries()[0].options == ClusterOptions(brokers=1, controllers=1, port=9092, data_dir=folder, log_dirs=2)
+    assert library.of_options(ClusterOptions(data_dir=folder / ".." / "mine")).name == "Default"
+    assert library.of_address("127.0.0.1:1", is_read_only=False).is_read_only
+
+
+def test_a_copy_has_all_records_and_another_id(library: Library, folder: Path, written: tuple[Path, Load]) -> None:
+    copy, original = library.duplicate(library.of_folder(folder), "Copy"), remembered_plan(folder)
+    assert copy.folder is not None and _files(copy.folder) == _files(folder)
+    with Lab(1, 1, copy.folder, log_dirs=2, config={"offsets.topic.num.partitions": 1}) as lab:
+        assert original is not None and lab.cluster_id != original.cluster_id
+        check(lab.bootstrap_servers, "dir", written[1])
+    assert not library.delete(copy, with_files=True) and not copy.folder.exists()
+
+
+def test_deleting_keeps_all_files_of_others(library: Library, folder: Path) -> None:
+    others = {"notes.txt", "broker-1/notes.txt", "broker-1/dir-1/dir-0/dump.log", "broker-1/photos-2024/a.jpg", "broker-9/meta.properties"}
+    for name in others:
+        (folder / name).parent.mkdir(exist_ok=True)
+        (folder / name).write_text("mine")
+    assert library.delete(library.of_folder(folder), with_files=True)
+    assert _files(folder) == others
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="links need a privilege")
+def test_links_are_not_followed(library: Library, folder: Path, tmp_path: Path) -> None:
+    elsewhere = (folder / "broker-1").rename(tmp_path / "elsewhere")
+    (folder / "broker-1").symlink_to(elsewhere)
+    before = _files(elsewhere)
+    with pytest.raises(HostError, match="is a link"):
+        library.duplicate(library.of_folder(folder), "Copy")
+    library.delete(library.of_folder(folder), with_files=True)
+    assert _files(elsewhere) == before
+
+
+def test_a_folder_in_use_or_of_kafka_is_left_alone(library: Library, folder: Path) -> None:
+    before, lock = _files(folder), DirLock(folder)
+    for place, reason in ((folder, "in use by process"), (folder / "broker-1" / "dir-1", "Apache Kafka wrote")):
+        entry = library.save(library.of_folder(place))
+        with pytest.raises(HostError, match=reason):
+            library.delete(entry, with_files=True)
+        with pytest.raises(HostError, match=reason):
+            library.duplicate(entry, "Copy")
+    lock.release()
+    assert _files(folder) == before and len(library.entries()) == 3
+
+
+@pytest.mark.parametrize("content", [b"", b"\xff\x00\x01", b"[]", b'{"version": 2}', b'{"version": 1}', b'{"version": 1, "address": 5}'])
+def test_a_damaged_entry_costs_only_itself(library: Library, tmp_path: Path, content: bytes) -> None:
+    kept = library.create("주문", PRESETS["learn"].options, "learn")
+    path = tmp_path / "list" / f"{kept.key}.json"
+    path.write_text(path.read_text(), encoding="utf-16")
+    (tmp_path / "list" / "broken.json").write_bytes(content)
+    entries, (problem,) = library.read()
+    assert entries[1:] == [kept] and "broken.json is not a saved cluster" in problem
+
+
+def test_a_command_line_does_not_replace_a_preset(library: Library) -> None:
+    made = library.create("Course", PRESETS["learn"].options, "learn")
+    library.note_opened(library.of_options(ClusterOptions(data_dir=made.folder)))
+    assert replace(library.entries()[1], opened_ms=0) == made
+
+
+def test_presets_are_valid_and_one_has_the_defaults_of_kafka() -> None:
+    settings = {key: node_settings(preset.options.config, preset.options.brokers) for key, preset in PRESETS.items()}
+    assert settings["kafka"] == {key: str(definition_of(key).default) for key in settings["kafka"]}
