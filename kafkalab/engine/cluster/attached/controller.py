@@ -1,0 +1,41 @@
+"""Asks for what only the active controller knows: the quorum, and reassignments in progress."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_to_text
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, QuorumKey, QuorumLevel
+
+SILENT_AFTER_MS: Final = 5_000
+"""A voter that has not fetched for so long is not taken for a follower. Idle followers fetch twice a second."""
+
+
+def survey_controller(survey: Survey) -> None:
+    """Add a level for each voter that the leader hears from, and one with only the moves of each partition that is reassigned."""
+    body = {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
+    partitions = [one for topic in survey.ask(ApiKey.DESCRIBE_QUORUM, body, "topics") for one in topic.partitions]
+    for quorum in survey.granted(ApiKey.DESCRIBE_QUORUM, partitions):
+        # The leader's own entry has its present time, which need not be this machine's.
+        now_ms = max((one.last_fetch_timestamp for one in quorum.current_voters), default=-1)
+        for voter in quorum.current_voters:
+            leads = voter.replica_id == quorum.leader_id
+            if leads or now_ms - voter.last_fetch_timestamp < SILENT_AFTER_MS:
+                survey.levels[QuorumKey(voter.replica_id)] = QuorumLevel(
+                    state="leader" if leads else "follower",
+                    epoch=quorum.leader_epoch,
+                    leader_id=quorum.leader_id,
+                    high_watermark=quorum.high_watermark if leads else -1,
+                    log_end_offset=voter.log_end_offset,
+                    directory_id=uuid_to_text(voter.replica_directory_id) if voter.replica_directory_id else "",
+                    voters=tuple(one.replica_id for one in quorum.current_voters),
+                )
+    survey.node_id = survey.client.controller()
+    for topic in survey.ask(ApiKey.LIST_PARTITION_REASSIGNMENTS, {"topics": None}, "topics"):
+        for one in topic.partitions:
+            moves = PartitionLevel(
+                -1, -1, -1, tuple(one.replicas), (), adding=tuple(one.adding_replicas), removing=tuple(one.removing_replicas)
+            )
+            survey.levels[PartitionKey(topic.name, one.partition_index)] = moves

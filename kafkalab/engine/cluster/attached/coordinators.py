@@ -1,0 +1,128 @@
+"""Asks a broker for the groups and transactions that it coordinates.
+
+Each broker lists its own. FindCoordinator is never sent, because it would make the cluster create its internal topics.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any, Final
+
+from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.coordinator.group.embedded import decode_assignment
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.levels import (
+    GroupKey,
+    GroupLevel,
+    GroupMemberLevel,
+    GroupOffsetKey,
+    GroupOffsetLevel,
+    TransactionKey,
+    TransactionLevel,
+)
+
+_MANY_GROUPS_SINCE: Final = 8
+"""The version of OffsetFetch that takes several groups (KIP-709)."""
+_CONSUMER: Final = "consumer"
+
+
+def survey_groups(survey: Survey, node_id: int) -> None:
+    """Add levels for the broker's groups and their committed offsets."""
+    listed = survey.ask(ApiKey.LIST_GROUPS, {}, "groups")
+    by_type: dict[str, list[str]] = {}
+    for one in listed:
+        by_type.setdefault(one.group_type.lower() or "classic", []).append(one.group_id)
+    groups: dict[str, GroupLevel] = {}
+    if names := by_type.pop("classic", None):
+        groups |= {one.group_id: _classic(one, node_id) for one in survey.ask(ApiKey.DESCRIBE_GROUPS, {"groups": names}, "groups")}
+    if names := by_type.pop(_CONSUMER, None):
+        described = survey.ask(ApiKey.CONSUMER_GROUP_DESCRIBE, {"group_ids": names}, "groups")
+        groups |= {one.group_id: _consumer(one, node_id) for one in described}
+    for group_type in by_type:
+        survey.gaps[f"{group_type.title()}GroupDescribe"] = "UNSUPPORTED_VERSION"
+    survey.levels.update((GroupKey(group_id), level) for group_id, level in groups.items())
+    for group_id, topics in _committed(survey, list(groups)):
+        for topic in topics:
+            for one in survey.granted(ApiKey.OFFSET_FETCH, topic.partitions):
+                if one.committed_offset >= 0:
+                    survey.levels[GroupOffsetKey(group_id, topic.name, one.partition_index)] = GroupOffsetLevel(
+                        offset=one.committed_offset, leader_epoch=one.committed_leader_epoch, metadata=one.metadata or "", commit_ms=-1
+                    )
+
+
+def _committed(survey: Survey, group_ids: Sequence[str]) -> list[tuple[str, Any]]:
+    asked = [{"group_id": group_id, "topics": None} for group_id in group_ids]
+    if asked and survey.client.version(survey.node_id, ApiKey.OFFSET_FETCH, _MANY_GROUPS_SINCE) == _MANY_GROUPS_SINCE:
+        groups = survey.ask(ApiKey.OFFSET_FETCH, {"groups": asked}, "groups", version_max=_MANY_GROUPS_SINCE)
+        return [(one.group_id, one.topics) for one in groups]
+    return [(group_id, survey.ask(ApiKey.OFFSET_FETCH, body, "topics")) for group_id, body in zip(group_ids, asked, strict=True)]
+
+
+def _classic(group: Any, node_id: int) -> GroupLevel:
+    members = []
+    for one in group.members:
+        assignment = decode_assignment(one.member_assignment) if group.protocol_type == _CONSUMER else None
+        members.append(_member(one, one.group_instance_id, () if assignment is None else _flat(assignment.partitions.items())))
+    return GroupLevel(
+        coordinator_id=node_id,
+        state=group.group_state,
+        generation=-1,
+        protocol_type=group.protocol_type,
+        protocol=group.protocol_data,
+        leader_id="",
+        members=tuple(members),
+    )
+
+
+def _consumer(group: Any, node_id: int) -> GroupLevel:
+    def places(assignment: Any) -> tuple[tuple[str, int], ...]:
+        return _flat((topic.topic_name, topic.partitions) for topic in assignment.topic_partitions)
+
+    return GroupLevel(
+        coordinator_id=node_id,
+        state=group.group_state,
+        generation=group.group_epoch,
+        protocol_type=_CONSUMER,
+        protocol=group.assignor_name,
+        leader_id="",
+        members=tuple(
+            _member(one, one.instance_id, places(one.assignment), epoch=one.member_epoch, target=places(one.target_assignment))
+            for one in group.members
+        ),
+        group_type=_CONSUMER,
+        assignment_epoch=group.assignment_epoch,
+    )
+
+
+def _member(one: Any, instance_id: str | None, assignment: tuple[tuple[str, int], ...], **more: Any) -> GroupMemberLevel:
+    return GroupMemberLevel(
+        member_id=one.member_id,
+        instance_id=instance_id,
+        client_id=one.client_id,
+        client_host=one.client_host,
+        assignment=assignment,
+        **more,
+    )
+
+
+def survey_transactions(survey: Survey, node_id: int) -> None:
+    """Add a level for each transactional id of the broker."""
+    ids = [one.transactional_id for one in survey.ask(ApiKey.LIST_TRANSACTIONS, {}, "transaction_states")]
+    if not ids:
+        return
+    for one in survey.ask(ApiKey.DESCRIBE_TRANSACTIONS, {"transactional_ids": ids}, "transaction_states"):
+        survey.levels[TransactionKey(one.transactional_id)] = TransactionLevel(
+            coordinator_id=node_id,
+            state=one.transaction_state,
+            producer_id=one.producer_id,
+            producer_epoch=one.producer_epoch,
+            partitions=_flat((topic.topic, topic.partitions) for topic in one.topics),
+            timeout_ms=one.transaction_timeout,
+            started_ms=one.transaction_start_time,
+            changed_ms=-1,
+            coordinator_epoch=-1,
+        )
+
+
+def _flat(topics: Iterable[tuple[str, Iterable[int]]]) -> tuple[tuple[str, int], ...]:
+    return tuple(sorted((name, partition) for name, partitions in topics for partition in partitions))

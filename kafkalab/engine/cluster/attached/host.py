@@ -1,0 +1,99 @@
+"""An attached cluster with the commands that a client can give."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Mapping
+from typing import Any, Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import ClientError, ConnectionFailed
+from kafkalab.engine.client.metadata import ClusterMetadata, parse_bootstrap_servers
+from kafkalab.engine.cluster.admin import AdminClient
+from kafkalab.engine.cluster.attached.poller import CLIENT_ID, Poller, fetch_metadata
+from kafkalab.engine.cluster.command import Call
+from kafkalab.engine.cluster.commands import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER, ClientCommands
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
+from kafkalab.engine.common.endpoints import Address
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.levels import Level, LevelKey
+
+LOOK_S: Final = 0.1
+
+
+def probe(address: str, cancel: threading.Event | None = None) -> ClusterMetadata:
+    """Check that a cluster answers at an address, and at one of those that its brokers advertise.
+
+    :raises ClientError: with the reason why not.
+    """
+    with KafkaClient(address, CLIENT_ID, cancel=cancel) as client:
+        metadata = fetch_metadata(client)
+        reason = translatable("No broker is running.")
+        for node_id in metadata.brokers:
+            try:
+                client.version(node_id, ApiKey.METADATA)
+            except ConnectionFailed as e:
+                reason = str(e)
+            else:
+                return metadata
+    text = translatable("The cluster answers, but its brokers cannot be reached at their advertised.listeners. {reason}")
+    raise ClientError(text.format(reason=reason))
+
+
+class AttachedCluster(ClientCommands):
+    """Reports to the hub from its creation to :meth:`close`.
+
+    :raises HostError: when the text is no address.
+    """
+
+    def __init__(self, address: str, hub: TelemetryHub, *, is_read_only: bool) -> None:
+        try:
+            self._bootstrap = parse_bootstrap_servers(address)
+        except ClientError as e:
+            raise HostError(str(e)) from e
+        self._address = address
+        self._hub = hub
+        self._is_read_only = is_read_only
+        self._closing = threading.Event()
+        self._admin = AdminClient(self._brokers, self._closing)
+        self._poller = Poller(address, hub)
+        self._poller.start()
+
+    def carry_out(self, call: Call) -> Any:
+        """Carry out a command, if a client can and may."""
+        if call.name not in CLIENT_COMMANDS:
+            raise HostError(NEEDS_OWN_CLUSTER)
+        if self._is_read_only:
+            raise HostError(translatable("This cluster is attached read-only."))
+        try:
+            return call.carry_out(self)
+        finally:
+            self._poller.hurry()
+
+    def describe(self) -> ClusterSnapshot:
+        """The topics and groups of the last poll."""
+        metadata = self._poller.metadata
+        cluster_id = "" if metadata is None else metadata.cluster_id or ""
+        return build_snapshot(cluster_id=cluster_id, bootstrap_servers=self._address, nodes=(), levels=self._hub.levels())
+
+    def wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
+        """Wait until a poll meets a condition; False after the timeout."""
+        deadline = time.monotonic() + timeout
+        self._poller.hurry()
+        while not settled(self._hub.levels()):
+            if time.monotonic() >= deadline or self._closing.wait(LOOK_S):
+                return False
+        return True
+
+    def close(self) -> None:
+        """Close all connections. The cluster goes on."""
+        self._closing.set()
+        self._poller.close()
+
+    def _brokers(self) -> list[Address]:
+        metadata = self._poller.metadata
+        return self._bootstrap if metadata is None else [broker.address for broker in metadata.brokers.values()]

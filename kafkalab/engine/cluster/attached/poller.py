@@ -1,0 +1,180 @@
+"""Polls a cluster, and reports it to a telemetry hub as the nodes of KafkaLab report themselves.
+
+Brokers are asked side by side, and a poll does not wait long for any of them: one that hangs holds up only its own figures.
+"""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor, wait
+from functools import partial
+from typing import Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import ClientError, ConnectionFailed, Unreachable
+from kafkalab.engine.client.metadata import ClusterMetadata
+from kafkalab.engine.cluster.attached.controller import survey_controller
+from kafkalab.engine.cluster.attached.coordinators import survey_groups, survey_transactions
+from kafkalab.engine.cluster.attached.replicas import survey_replicas
+from kafkalab.engine.cluster.attached.sightings import Sightings
+from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.cluster.attached.topics import differences, survey_topics
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey, TopicLevel
+from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
+
+_log = logging.getLogger(__name__)
+
+CLIENT_ID: Final = "kafkalab-window-poller"
+INTERVAL_S: Final = 1.0
+CPU_SHARE: Final = 0.05
+"""A large cluster is polled less often, so that polling takes no more than this share of a processor."""
+PATIENCE_S: Final = 1.0
+WORKERS: Final = 16
+
+
+def fetch_metadata(client: KafkaClient) -> ClusterMetadata:
+    """The metadata of all topics, from a second broker if the first one fails in the middle.
+
+    :raises ClientError: with what the user can do.
+    """
+    try:
+        return client.metadata()
+    except Unreachable:
+        raise
+    except ConnectionFailed:
+        _log.debug("asking for metadata once more")
+    try:
+        return client.metadata()
+    except ConnectionFailed as e:
+        if isinstance(e, Unreachable) or not isinstance(e.__cause__, ConnectionError):
+            raise
+        # A listener with SASL answers ApiVersions, and hangs up at any other request.
+        raise ClientError(translatable("The broker hangs up after the greeting. It may need SASL: use a PLAINTEXT listener.")) from e
+
+
+class Poller:
+    """Polls in a thread of its own from :meth:`start` on, also while the cluster does not answer."""
+
+    def __init__(self, bootstrap: str, hub: TelemetryHub) -> None:
+        self.metadata: ClusterMetadata | None = None
+        """The latest; None until the cluster has answered."""
+        self._hub = hub
+        self._client = KafkaClient(bootstrap, CLIENT_ID)
+        self._workers = ThreadPoolExecutor(WORKERS, "kafkalab-poll")
+        self._thread = threading.Thread(target=self._run, name="kafkalab-poller", daemon=True)
+        self._due = threading.Event()
+        self._pending: dict[int | None, Future[Survey]] = {}  # by broker; None is the controller
+        self._latest: dict[int | None, Survey] = {}
+        self._levels: dict[LevelKey, Level] = {}
+        self._sightings = Sightings()
+
+    def start(self) -> None:
+        """Begin to poll."""
+        self._thread.start()
+
+    def hurry(self) -> None:
+        """Poll without the usual pause, because the cluster was just changed."""
+        self._due.set()
+
+    def close(self) -> None:
+        """End all requests and threads."""
+        self._client.close()
+        self._due.set()
+        if self._thread.is_alive():
+            self._thread.join()
+        self._workers.shutdown(cancel_futures=True)
+
+    def _run(self) -> None:
+        while not self._client.is_cancelled():
+            cpu_s = 0.0
+            try:
+                cpu_s = self.poll()
+            except ClientError as e:
+                self._lose(str(e))
+            except Exception as e:  # Old figures must not pass for present ones, whatever a foreign broker has sent.
+                _log.exception("polling failed")
+                self._lose(f"{type(e).__name__}: {e}")
+            self._due.wait(max(INTERVAL_S, cpu_s / CPU_SHARE))
+            self._due.clear()
+
+    def poll(self) -> float:
+        """Poll once, and return the processor time that it took, in seconds.
+
+        :raises ClientError: when no broker answers.
+        """
+        began_s = time.thread_time()
+        metadata = fetch_metadata(self._client)
+        self._ask_all(metadata)
+        controller = self._latest.get(None)
+        of_controller = {} if controller is None or controller.failure else controller.levels
+        topics = self._survey(None, partial(survey_topics, metadata=metadata, moves=of_controller))
+        if topics.failure:
+            return 0.0  # That broker has just failed. The next poll asks another one, or finds that none answers.
+        levels = topics.levels | {key: level for key, level in of_controller.items() if isinstance(key, QuorumKey)}
+        brokers = {node_id: survey for node_id, survey in self._latest.items() if node_id is not None}
+        # A group's new coordinator wins over the last report of one that no longer answers.
+        for survey in sorted(brokers.values(), key=lambda survey: not survey.failure):
+            levels |= survey.levels
+        at_ms = time.time() * 1000
+        gaps = {api: error for survey in (topics, *self._latest.values()) for api, error in survey.gaps.items()}
+        events = self._sightings.update(metadata, {node_id: survey.failure for node_id, survey in brokers.items()}, of_controller, at_ms)
+        events.append(ContactMade(at_ms=at_ms, node_id=-1, cluster_id=metadata.cluster_id or "", gaps=tuple(sorted(gaps.items()))))
+        is_first, self.metadata = self.metadata is None, metadata
+        self._report(events, levels, at_ms, is_first=is_first)
+        # The first poll also compiles the codecs.
+        return 0.0 if is_first else time.thread_time() - began_s + sum(survey.cpu_s for survey in self._latest.values())
+
+    def _ask_all(self, metadata: ClusterMetadata) -> None:
+        asks: dict[int | None, Callable[[Survey], None]] = {None: survey_controller}
+        asks |= {node_id: partial(_survey_broker, node_id=node_id, metadata=metadata) for node_id in metadata.brokers}
+        begun = {node_id: self._workers.submit(self._survey, node_id, ask) for node_id, ask in asks.items() if node_id not in self._pending}
+        self._pending |= begun
+        wait(begun.values(), PATIENCE_S)
+        for node_id in [node_id for node_id, future in self._pending.items() if future.done()]:
+            survey = self._pending.pop(node_id).result()
+            if survey.failure and node_id in self._latest:
+                survey.levels = self._latest[node_id].levels
+            self._latest[node_id] = survey
+        self._latest = {node_id: survey for node_id, survey in self._latest.items() if node_id in asks}
+
+    def _survey(self, node_id: int | None, ask: Callable[[Survey], None]) -> Survey:
+        survey, began_s = Survey(self._client, node_id), time.thread_time()
+        try:
+            ask(survey)
+        except ClientError as e:
+            survey.failure = str(e)
+        survey.cpu_s = time.thread_time() - began_s
+        return survey
+
+    def _report(self, events: list[Event], levels: dict[LevelKey, Level], at_ms: float, *, is_first: bool) -> None:
+        before, self._levels = self._levels, levels
+        changed: dict[LevelKey, Level | None] = {key: level for key, level in levels.items() if before.get(key) != level}
+        changed |= dict.fromkeys(before.keys() - levels.keys())
+        if not is_first:
+            events += differences(before, changed, at_ms)
+        if any(_is_replaced(before.get(key), level) for key, level in changed.items()):
+            # Readers drop all they know of a topic that was deleted and created again, also the levels that are as before.
+            changed |= levels
+        self._hub.take_in(events, changed, 0)
+
+    def _lose(self, cause: str) -> None:
+        if not self._client.is_cancelled():
+            at_ms = time.time() * 1000
+            self._hub.take_in([ContactLost(at_ms=at_ms, node_id=-1, cause=cause), *self._sightings.lose_all(at_ms)], {}, 0)
+
+
+def _survey_broker(survey: Survey, node_id: int, metadata: ClusterMetadata) -> None:
+    # Commits first, so that none is beyond the high watermark.
+    survey_groups(survey, node_id)
+    survey_transactions(survey, node_id)
+    survey_replicas(survey, node_id, metadata)
+
+
+def _is_replaced(old: Level | None, new: Level | None) -> bool:
+    return isinstance(old, TopicLevel) and isinstance(new, TopicLevel) and old.topic_id != new.topic_id

@@ -1,0 +1,47 @@
+"""One round of requests to one broker, and what it found."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import Unsupported
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.codec import Body
+from kafkalab.engine.telemetry.levels import Level, LevelKey
+
+
+class Survey:
+    """A request that the broker refuses leaves a gap, and the round goes on. A failed connection raises :class:`ClientError`.
+
+    :param node_id: the broker to ask; None for any.
+    """
+
+    def __init__(self, client: KafkaClient, node_id: int | None) -> None:
+        self.client = client
+        self.node_id = node_id
+        self.levels: dict[LevelKey, Level] = {}
+        self.gaps: dict[str, str] = {}
+        """Kafka's name of the error, by the name of the API."""
+        self.failure = ""
+        """Why the broker could not be asked."""
+        self.cpu_s = 0.0
+
+    def ask(self, api_key: ApiKey, body: Body, part: str, *, version_max: int | None = None) -> list[Any]:
+        """The entries without an error in one list of the response."""
+        try:
+            response = self.client.send(self.node_id, api_key, body, version_max=version_max)
+        except Unsupported:
+            self.gaps[API_SPECS[api_key].name] = Errors.UNSUPPORTED_VERSION.name
+            return []
+        return [entry for whole in self.granted(api_key, [response]) for entry in self.granted(api_key, getattr(whole, part))]
+
+    def granted(self, api_key: ApiKey, entries: Iterable[Any]) -> Iterator[Any]:
+        """The entries without an error. Only a missing right is a gap: other errors pass, as leaders and coordinators move."""
+        for entry in entries:
+            if not (code := getattr(entry, "error_code", 0)):
+                yield entry
+            elif (name := Errors.of(code).name).endswith("AUTHORIZATION_FAILED"):
+                self.gaps[API_SPECS[api_key].name] = name

@@ -1,0 +1,101 @@
+"""Turns a cluster's metadata into the levels of topics and partitions, and the differences between two polls into events."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, Final
+
+from kafkalab.engine.client.metadata import ClusterMetadata, TopicMetadata
+from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.common.ids import uuid_to_text
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry import levels as lv
+
+_TOPIC_RESOURCE: Final = 2
+_MIN_ISR: Final = "min.insync.replicas"
+
+Levels = Mapping[lv.LevelKey, lv.Level]
+
+
+def survey_topics(survey: Survey, metadata: ClusterMetadata, moves: Levels) -> None:
+    """Add levels for all topics and partitions. Their order of creation is unknown, so views sort them by name.
+
+    :param moves: the reassignments in progress.
+    """
+    topics = [topic for _, topic in sorted(metadata.topics.items()) if topic.partitions]
+    min_isr = _min_insync_replicas(survey, topics)
+    eligible = _eligible(survey, [topic.name for topic in topics if any(len(one.isr) < len(one.replicas) for one in topic.partitions)])
+    for topic in topics:
+        for one in topic.partitions:
+            key = lv.PartitionKey(topic.name, one.partition)
+            level = lv.PartitionLevel(one.leader, one.leader_epoch, -1, one.replicas, one.isr, *eligible.get(key, ((), ())))
+            move = moves.get(key)
+            if isinstance(move, lv.PartitionLevel) and move.replicas == level.replicas:
+                level = level._replace(adding=move.adding, removing=move.removing)
+            survey.levels[key] = level
+        survey.levels[lv.TopicKey(topic.name)] = lv.TopicLevel(
+            topic_id=uuid_to_text(topic.topic_id) if topic.topic_id else "",
+            partitions=len(topic.partitions),
+            replication_factor=len(level.replicas) - len(level.adding),
+            internal=topic.is_internal,
+            min_insync_replicas=min_isr.get(topic.name, -1),
+            order=0,
+        )
+
+
+def _min_insync_replicas(survey: Survey, topics: list[TopicMetadata]) -> dict[str, int]:
+    resources = [{"resource_type": _TOPIC_RESOURCE, "resource_name": topic.name, "configuration_keys": [_MIN_ISR]} for topic in topics]
+    results = survey.ask(ApiKey.DESCRIBE_CONFIGS, {"resources": resources}, "results") if resources else []
+    return {
+        result.resource_name: int(one.value)
+        for result in results
+        for one in result.configs
+        if one.name == _MIN_ISR and str(one.value).isdecimal()
+    }
+
+
+def _eligible(survey: Survey, names: list[str]) -> dict[lv.PartitionKey, tuple[tuple[int, ...], tuple[int, ...]]]:
+    """The ELR and the last known ELR of these topics' partitions, as far as one response has room."""
+    topics = survey.ask(ApiKey.DESCRIBE_TOPIC_PARTITIONS, {"topics": [{"name": name} for name in names]}, "topics") if names else []
+    return {
+        lv.PartitionKey(topic.name, one.partition_index): (tuple(one.eligible_leader_replicas or ()), tuple(one.last_known_elr or ()))
+        for topic in topics
+        for one in topic.partitions
+    }
+
+
+def differences(before: Levels, changed: Mapping[lv.LevelKey, lv.Level | None], at_ms: float) -> Iterator[ev.Event]:
+    """What has happened between two polls. A client learns neither the cause nor the exact time."""
+    seen: dict[str, Any] = {"at_ms": at_ms, "node_id": -1}
+    for key, level in changed.items():
+        match key, before.get(key), level:
+            case lv.TopicKey(topic), None, lv.TopicLevel() as made:
+                yield ev.TopicCreated(**seen, topic=topic, partitions=made.partitions, replication_factor=made.replication_factor)
+            case lv.TopicKey(topic), _, None:
+                yield ev.TopicDeleted(**seen, topic=topic)
+            case lv.TopicKey(topic), lv.TopicLevel(partitions=old_count), lv.TopicLevel(partitions=count) if count > old_count:
+                yield ev.PartitionsAdded(**seen, topic=topic, old_count=old_count, new_count=count)
+            case lv.PartitionKey(topic, number), lv.PartitionLevel() as old, lv.PartitionLevel() as new:
+                yield ev.PartitionChanged(
+                    **seen,
+                    topic=topic,
+                    partition=number,
+                    old_leader=old.leader,
+                    new_leader=new.leader,
+                    old_leader_epoch=old.leader_epoch,
+                    new_leader_epoch=new.leader_epoch,
+                    old_isr=tuple(sorted(old.isr)),
+                    new_isr=tuple(sorted(new.isr)),
+                    cause="",
+                )
+            case lv.GroupKey(group_id), lv.GroupLevel(state=state), lv.GroupLevel() as group if group.state != state:
+                yield ev.GroupStateChanged(
+                    **seen,
+                    group_id=group_id,
+                    old_state=state,
+                    new_state=group.state,
+                    generation=group.generation,
+                    members=len(group.members),
+                    cause="",
+                )

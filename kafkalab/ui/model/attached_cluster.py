@@ -1,0 +1,98 @@
+"""The model of a cluster that is polled by a client.
+
+It differs from the model of an own cluster in what it leaves out: causes, durations, and whatever happens between two polls.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeSighted
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.attachment import Attachment
+from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.health import Health, judge
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.states import NODE_SIGNS, HealthLevel, NodeState, Tone
+from kafkalab.ui.theme.formats import UNKNOWN
+
+
+class AttachedModel(ClusterModel):
+    """Fed by ``engine.cluster.attached.poller``."""
+
+    def __init__(self, attachment: Attachment) -> None:
+        super().__init__()
+        self.attachment = attachment
+        self.contact: ContactMade | None = None
+        """The last poll that was answered."""
+        self.loss: ContactLost | None = None
+        """Why the cluster does not answer now."""
+        self._address = attachment.address
+        self._event_handlers = {**self._event_handlers, ContactMade: self._contact_made, ContactLost: self._contact_lost}
+        self._event_writers[NodeSighted] = self._write_sighting
+        self._judge()
+
+    @property
+    def client_words(self) -> str:
+        return UNKNOWN
+
+    def apply(self, events: Iterable[ev.Event], levels: Mapping[lv.LevelKey, lv.Level | None], dropped: int, now_ms: float) -> ChangeSet:
+        before = self.contact
+        change = super().apply(events, levels, dropped, now_ms)
+        if before is not None and self.contact is not None and self.contact is not before:
+            # Offsets move only with a poll: rates over any other interval would jump between zero and double.
+            self._replicas.sample(self.contact.at_ms - before.at_ms)
+        return change
+
+    def _sample(self, span_ms: float, change: ChangeSet) -> None:
+        if self.loss is None:
+            self._transactions.sample(self.now_ms, change)
+            self._groups.sample(self.topics, self.now_ms, change)
+        change.parts.add(Part.RATES)
+
+    def _contact_made(self, event: ContactMade, change: ChangeSet) -> None:
+        before = self.contact
+        if before is not None and before.cluster_id != event.cluster_id:
+            self.quorum.epoch = 0  # Another cluster has the address now.
+        if before is None or self.loss is not None or before.cluster_id != event.cluster_id:
+            detail = tr("cluster id {id}").format(id=event.cluster_id or UNKNOWN)
+            self._timeline.add(event, "●", Tone.OK, tr("connected to {address}").format(address=self._address), detail, Link.cluster())
+            change.parts.add(Part.NODES)
+        for api, error in event.gaps:
+            if before is None or (api, error) not in before.gaps:
+                self._timeline.add(event, "▲", Tone.WARN, tr("what {api} tells stays unknown").format(api=api), error, Link.cluster())
+        self.contact, self.loss = event, None
+
+    def _contact_lost(self, event: ContactLost, change: ChangeSet) -> None:
+        if self.loss is None:
+            headline = tr("no connection to {address}").format(address=self._address)
+            self._timeline.add(event, "✕", Tone.ERROR, headline, tr_message(event.cause), Link.cluster())
+            self.loss = event
+            change.parts.add(Part.NODES)
+
+    def _write_sighting(self, event: NodeSighted) -> None:
+        # With the connection all nodes come and go, and its row says so.
+        if event.cause or (self.contact is not None and self.loss is None):
+            sign = NODE_SIGNS[NodeState(event.presence)]
+            headline = f"{self.node_name(event.node_id)}: {sign.word}"
+            self._timeline.add(event, sign.glyph, sign.tone, headline, tr_message(event.cause), Link.node(event.node_id))
+
+    def _partition_changed(self, event: ev.PartitionChanged, change: ChangeSet) -> None:
+        self._partition_narrator.partition_changed(event, None)
+
+    def _group_state_changed(self, event: ev.GroupStateChanged, change: ChangeSet) -> None:
+        self._timeline.add(event, "◌", Tone.TEXT, f"{event.group_id} {event.old_state} → {event.new_state}", "", Link.group(event.group_id))
+
+    def _judge(self) -> None:
+        if self.loss is not None:
+            self.health = replace(self.health, level=HealthLevel.OFFLINE, text=tr("No connection"), link=Link.cluster())
+        elif self.contact is None:
+            self.health = Health(HealthLevel.STARTING, tr("Connecting"))
+        else:
+            # A quorum that is not described may be well. Controllers that fall silent count as nodes in trouble.
+            nodes = [node for _, node in sorted(self.nodes.items())]
+            self.health = judge(nodes, quorum_leader=0, had_quorum=True, under_replicated=self.under_replicated, leaderless=self.leaderless)
