@@ -18,7 +18,7 @@ from typing import Annotated, Final
 import typer
 
 from kafkalab import __version__
-from kafkalab.cli.cluster_options import Given, read_options, takes_cluster_options
+from kafkalab.cli.cluster_options import Given, read_attachment, read_options, takes_cluster_options
 
 LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
 EXIT_FAILED: Final = 1
@@ -68,21 +68,26 @@ def _default(
 
 @commands.command()
 @takes_cluster_options
-def app(given: Given, log_level: LogLevel = "info") -> None:
+def app(
+    given: Given,
+    attach: Annotated[str | None, typer.Option("--attach", metavar="HOST:PORT", help="Show this Kafka cluster, and start none.")] = None,
+    read_only: Annotated[bool, typer.Option("--read-only", help="With --attach: change nothing in the cluster.")] = False,
+    log_level: LogLevel = "info",
+) -> None:
     """The window, over a cluster that is kept in your user data folder unless --data-dir says otherwise."""
     from kafkalab.cli.display import no_display
     from kafkalab.cli.log_file import default_log_file, log_to_file_if_unheard
 
     log_file = log_to_file_if_unheard(default_log_file())
     _set_up_log(log_level)
-    options = read_options("app", given, os.environ)
+    options = read_options("app", given, os.environ) if attach is None and not read_only else read_attachment(attach, read_only, given)
     if (why := no_display(os.environ)) is not None:
         typer.echo(f"kafkalab app: {why}", err=True)
         raise typer.Exit(EXIT_FAILED)
     from kafkalab.engine.cluster.remote_host import start_host_process
 
     # The new process loads the engine while this one loads the window.
-    process = start_host_process()
+    process = start_host_process() if attach is None else None
     from kafkalab.app import run as run_window
 
     raise typer.Exit(run_window(options, process=process, log_file=log_file))

@@ -13,6 +13,7 @@ import typer
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.options import ClusterOptions
+    from kafkalab.ui.model.attachment import Attachment
 
 EXIT_USAGE: Final = 2
 _IN_ENVIRONMENT: Final[Mapping[str, Callable[[str], Any]]] = {
@@ -104,6 +105,26 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
         typer.echo(f"kafkalab {command}: {e}", err=True)
         raise typer.Exit(EXIT_USAGE) from None
     return options
+
+
+def read_attachment(address: str | None, is_read_only: bool, given: Given) -> Attachment:
+    """The cluster of ``--attach``. If the options do not fit, the command prints the error and exits."""
+    from kafkalab.engine.cluster.errors import HostError
+    from kafkalab.engine.cluster.saved.library import bootstrap_address
+    from kafkalab.ui.model.attachment import Attachment
+
+    others = [f"--{name.replace('_', '-')}" for name, value in given.items() if value not in (NOTHING_GIVEN[name], [])]
+    if address is None:
+        complaint = "--read-only needs --attach."
+    elif others:
+        complaint = f"--attach starts no cluster: leave out {', '.join(others)}."
+    else:
+        try:
+            return Attachment(bootstrap_address(address), is_read_only)
+        except HostError as e:
+            complaint = str(e)
+    typer.echo(f"kafkalab app: {complaint}", err=True)
+    raise typer.Exit(EXIT_USAGE)
 
 
 def _said_by(environment: Mapping[str, str]) -> dict[str, Any]:

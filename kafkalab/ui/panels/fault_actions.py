@@ -37,6 +37,7 @@ OFFERED: Final = frozenset(
         *("kill", "stop", "restart", "pause", "resume", "power_loss"),
         *("fill_disk", "break_disk", "heal_disk", "jump_clock"),
         *("isolate", "cut", "delay", "lose", "slow", "heal"),
+        *("add_broker", "remove_broker"),
         *("add_controller", "remove_controller", "create_topic", "delete_topic", "elect_leaders", "reassign"),
     }
 )

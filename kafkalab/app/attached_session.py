@@ -1,0 +1,34 @@
+"""The window over a cluster that runs elsewhere."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QSettings
+from PySide6.QtWidgets import QApplication
+
+from kafkalab.app.hosts import AttachedHost, DeferredReader
+from kafkalab.app.session import Session
+from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.bridge.saved_clusters import Switcher
+from kafkalab.ui.features.clusters.attached import AttachedWindow
+from kafkalab.ui.language import tr_message
+from kafkalab.ui.model.attached_cluster import AttachedModel
+from kafkalab.ui.model.attachment import Attachment
+
+
+class AttachedSession(Session):
+    """Has no sample traffic, and leaves the cluster running at its end."""
+
+    def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings) -> None:
+        attachment, reader = Attachment(switcher.current.address, switcher.current.is_read_only), DeferredReader()
+        cluster, host = AttachedModel(attachment), AttachedHost(attachment, reader)
+        super().__init__(app, switcher, settings, cluster, CommandGateway(host, node_name=cluster.node_name), reader)
+        self.host = host
+        AttachedWindow(self.window.context, cluster).first_contact.connect(self._opened)
+
+    def _begin(self) -> None:
+        context = self.window.context
+        context.jobs.start(lambda _: self.host.start(), on_error=lambda error: context.tell(tr_message(str(error)), error=True))
+
+    def _end_all(self) -> None:
+        self.host.close()
+        self.gateway.close()

@@ -1,0 +1,187 @@
+"""What a window sends its commands to: a cluster in a child process, or an attached one."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from kafkalab.app.places import with_folder
+from kafkalab.engine.cluster.child_process import ChildProcess
+from kafkalab.engine.cluster.commands import ForwardedCommands
+from kafkalab.engine.cluster.errors import ClusterStartError, HostError
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.remote_host import RemoteClusterHost
+from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.ui.model.attachment import Attachment
+
+if TYPE_CHECKING:
+    from kafkalab.engine.cluster.attached.host import AttachedCluster
+    from kafkalab.engine.cluster.command import Call
+    from kafkalab.engine.telemetry.hub import Reader
+
+
+class DeferredReader:
+    """A reader of the telemetry hub that can be read before there is a hub; it is empty then."""
+
+    def __init__(self) -> None:
+        self._reader: Reader | None = None
+
+    def attach(self, hub: TelemetryHub) -> None:
+        """Read from this hub from now on. Later calls do nothing."""
+        if self._reader is None:
+            self._reader = hub.open_reader()
+
+    def drain(self, events_max: int = 1_000, /) -> tuple[list[Event], Mapping[LevelKey, Level | None], int]:
+        """Take everything new; see :meth:`Reader.drain`."""
+        reader = self._reader
+        return ([], {}, 0) if reader is None else reader.drain(events_max)
+
+
+class RestartableHost(ForwardedCommands):
+    """The cluster host, which is only made when the cluster is started.
+
+    The cluster can be started again, also with other options, if a start failed before any node ran (a port or folder was in
+    use), or if its process has died.
+
+    :param process: a process for the first start, which is already loading the engine.
+    """
+
+    def __init__(self, options: ClusterOptions, reader: DeferredReader, process: ChildProcess | None = None) -> None:
+        self.options = options
+        self.failure: HostError | None = None
+        """Why the last start failed; None if it did not."""
+        self.on_ended: Callable[[str], None] = lambda why: None
+        """Called from any thread with the reason when the cluster's process has died."""
+        self._reader = reader
+        self._process = process
+        self._hub = TelemetryHub()
+        self._host: RemoteClusterHost | None = None
+        self._closing = threading.Event()
+        self._starting = threading.Lock()
+
+    @property
+    def may_start(self) -> bool:
+        """Whether the cluster can be started: it does not run, and the window is not closing."""
+        host = self._host
+        return (host is None or not host.is_alive) and not self._closing.is_set()
+
+    def start(self) -> None:
+        """Make the host and start all nodes."""
+        with self._starting:
+            if self._closing.is_set():
+                raise HostError(translatable("The window is closing."))
+            if not self.may_start:
+                raise HostError(translatable("The cluster runs already."))
+            if self._host is not None:
+                self._host.close()
+            process, self._process = self._process, None
+            host = RemoteClusterHost(with_folder(self.options), process=process, hub=self._hub, on_ended=lambda why: self.on_ended(why))
+            self._reader.attach(self._hub)
+            self._host, self.failure = host, None
+            try:
+                host.start()
+            except HostError as error:
+                self.failure = error
+                if not isinstance(error, ClusterStartError):
+                    # No node runs. After a ClusterStartError some do, and the window shows which.
+                    self._host = None
+                    host.close()
+                raise
+
+    def wait_until_ready(self, timeout: float) -> None:
+        """Wait until records can be written."""
+        self.running().wait_until_ready(timeout)
+
+    def carry_out(self, call: Call) -> object:
+        """Carry out a command on the present host."""
+        return self.running().carry_out(call)
+
+    @property
+    def bootstrap_servers(self) -> str:
+        """The addresses of all brokers."""
+        return self.running().bootstrap_servers
+
+    @property
+    def reach(self) -> tuple[ListenerReach, ...]:
+        """For each listener, which machines can connect and which addresses it advertises."""
+        return self.running().reach
+
+    @property
+    def data_dir(self) -> Path:
+        """The folder that contains the nodes' folders."""
+        return self.running().data_dir
+
+    def close(self) -> None:
+        """Stop the cluster, and return when its process has ended."""
+        self._closing.set()
+        with self._starting:
+            process, self._process = self._process, None
+        if process is not None:
+            process.close()
+        host = self._host
+        if host is not None:
+            host.close()
+
+    def kill_all(self) -> None:
+        """Kill all nodes at once."""
+        self._closing.set()
+        host = self._host
+        if host is not None:
+            host.kill_all()
+
+    def running(self) -> RemoteClusterHost:
+        """The present host.
+
+        :raises HostError: when there is none.
+        """
+        host = self._host
+        if host is None:
+            raise HostError(translatable("The cluster is not running."))
+        return host
+
+
+class AttachedHost(ForwardedCommands):
+    """A cluster that runs elsewhere. Kafka's protocol is loaded at the start, in the background."""
+
+    reach: tuple[ListenerReach, ...] = ()
+    """A client cannot know which machines can connect."""
+
+    def __init__(self, attachment: Attachment, reader: DeferredReader) -> None:
+        self.bootstrap_servers = attachment.address
+        self._is_read_only = attachment.is_read_only
+        self._reader = reader
+        self._cluster: AttachedCluster | None = None
+        self._is_closed = False
+        self._starting = threading.Lock()
+
+    def start(self) -> None:
+        """Begin to poll. The telemetry says whether the cluster answers."""
+        from kafkalab.engine.cluster.attached.host import AttachedCluster
+
+        with self._starting:
+            if self._cluster is None and not self._is_closed:
+                hub = TelemetryHub()
+                self._reader.attach(hub)
+                self._cluster = AttachedCluster(self.bootstrap_servers, hub, is_read_only=self._is_read_only)
+
+    def wait_until_ready(self, timeout: float) -> None:
+        """Return at once: no test record is written to a cluster of others."""
+
+    def carry_out(self, call: Call) -> object:
+        """Carry out a command as a client."""
+        if self._cluster is None:
+            raise HostError(translatable("The cluster is not attached."))
+        return self._cluster.carry_out(call)
+
+    def close(self) -> None:
+        """Close the connections."""
+        with self._starting:
+            self._is_closed = True
+        if self._cluster is not None:
+            self._cluster.close()

@@ -1,0 +1,161 @@
+"""The window over a cluster that KafkaLab runs.
+
+The cluster runs in a process of its own, so that busy nodes do not delay the window's frames. That process loads the engine while
+the window is painted, and the window shows the nodes as they start.
+"""
+
+from __future__ import annotations
+
+import logging
+import threading
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from PySide6.QtCore import QSettings, Qt, Signal
+from PySide6.QtWidgets import QApplication
+
+from kafkalab.app.hosts import DeferredReader, RestartableHost
+from kafkalab.app.places import folder_of
+from kafkalab.app.session import Session
+from kafkalab.engine.cluster.child_process import ChildProcess
+from kafkalab.engine.cluster.errors import DataDirInUse, HostError, PortInUse
+from kafkalab.engine.cluster.layout import BROKER, CONTROLLER, ClusterPlan, remembered_plan, roles_in_folder, roles_of_nodes
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.saved.folders import is_of_kafka
+from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
+from kafkalab.ui.bridge.saved_clusters import Switch, Switcher
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.workload.remote import RemoteWorkload
+
+if TYPE_CHECKING:
+    from kafkalab.ui.bridge.one_window import WindowSocket
+
+_log = logging.getLogger(__name__)
+
+GOODBYE_TIMEOUT_S: Final = 2.0
+
+
+def _find_kafka_node(folder: Path) -> ClusterPlan | None:
+    """The node of Apache Kafka in this folder, if any. The code that reads its metadata is only loaded for such a folder."""
+    known = remembered_plan(folder)
+    if not is_of_kafka(folder) or (known is not None and not known.is_left_by_kafka):
+        return None
+    from kafkalab.engine.cluster.kafka_folder import find_kafka_node
+
+    return find_kafka_node(folder)
+
+
+class DesktopApp(Session):
+    """Starts the cluster and the sample traffic, and offers another start when one fails."""
+
+    _cluster_ended = Signal(str)
+
+    def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings, process: ChildProcess | None = None) -> None:
+        options, reader, cluster = switcher.current.options, DeferredReader(), ClusterModel()
+        assert options is not None, "the cluster is KafkaLab's own"
+        host = RestartableHost(options, reader, process)
+        gateway = CommandGateway(host, lambda _: RemoteWorkload(host.running), node_name=cluster.node_name)
+        _expect_nodes(cluster, options)
+        super().__init__(app, switcher, settings, cluster, gateway, reader)
+        self.host = host
+        self._settings = settings
+        # Do not write among a user's own records unless asked to.
+        self._begins_traffic = not is_of_kafka(folder_of(options))
+        self._socket: WindowSocket | None = None
+        self._start_again = self.window.registry.add("cluster.start", tr("Start the cluster"), self.start_cluster, in_palette=False)
+        self.window.data_folder = folder_of(options)
+        host.on_ended = self._cluster_ended.emit
+        self._cluster_ended.connect(self._tell_end, Qt.ConnectionType.QueuedConnection)
+        gateway.finished.connect(self._command_finished)
+
+    async def run(self) -> Switch | None:
+        switch = await super().run()
+        if self._socket is not None:
+            self._socket.close()
+        return switch
+
+    def _begin(self) -> None:
+        self.gateway.start_cluster()
+        self._be_found()
+
+    def _be_found(self) -> None:
+        """Let a second start of the program on the same folder find this window."""
+        # Imported once the window is visible, because Qt's network library takes time to load.
+        try:
+            from kafkalab.ui.bridge.one_window import WindowSocket
+        except ImportError as error:
+            _log.warning("a second start will not find this window: %s", error)
+            return
+        self._socket = WindowSocket(self)
+        self._socket.raise_asked.connect(self.window.come_to_front)
+        self._socket.listen(folder_of(self.host.options))
+
+    def start_cluster(self) -> None:
+        """Start the cluster in the background."""
+        self.window.stage.banner.dismiss()
+        self.gateway.start_cluster()
+
+    def _command_finished(self, result: CommandResult) -> None:
+        command = result.command
+        if command.name == "start_cluster":
+            self._cluster_started(result)
+        elif command.name in ("start_workload", "stop_workload") and result.ok:
+            # The next start restores the user's choice.
+            self._settings.setValue("traffic", command.name == "start_workload")
+
+    def _cluster_started(self, result: CommandResult) -> None:
+        if self._closing is not None:
+            return
+        failure = result.failure
+        if failure is None:
+            self._opened()
+            if self._begins_traffic and self._settings.value("traffic", True) in (True, "true"):
+                self.gateway.start_workload()
+            return
+        # Offer a way to continue beside the error.
+        error = self.host.failure
+        if isinstance(error, PortInUse) and error.proposed_port is not None:
+            self.host.options = replace(self.host.options, port=error.proposed_port)
+            self._start_again.setText(tr("Start on port {port}").format(port=error.proposed_port))
+        elif isinstance(error, DataDirInUse):
+            self._start_again.setText(tr("Try again"))
+        else:
+            self._start_again.setText(tr("Start again"))
+        offered = self._start_again if self.host.may_start else None
+        if offered is not None:
+            self.window.apply(self.cluster.nothing_started())
+        self.window.tell(str(failure), error=True, action=offered)
+
+    def _tell_end(self, why: str) -> None:
+        if self._closing is None and self.host.may_start:
+            self._start_again.setText(tr("Start again"))
+            self.window.tell(
+                tr("{reason} Its nodes are gone with it.").format(reason=tr_message(why)), error=True, action=self._start_again
+            )
+
+    def _end_all(self) -> None:
+        # The traffic's clients can leave their group while brokers run. A command in progress, such as a controlled shutdown,
+        # may take longer than this waits; it fails when the host closes.
+        commands = threading.Thread(target=self.gateway.close, name="kafkalab-gateway-close", daemon=True)
+        commands.start()
+        commands.join(GOODBYE_TIMEOUT_S)
+        self.host.close()
+        commands.join(GOODBYE_TIMEOUT_S)
+
+    def _kill_all(self) -> None:
+        self.host.kill_all()
+
+
+def _expect_nodes(cluster: ClusterModel, options: ClusterOptions) -> None:
+    nodes = {}
+    with suppress(HostError):  # The start will fail and show the reason.
+        nodes = roles_of_nodes(options.brokers, options.controllers, combined=options.combined)
+        if (left_by_kafka := _find_kafka_node(folder_of(options))) is not None:
+            nodes = {node.node_id: node.roles for node in left_by_kafka.nodes}
+        else:
+            nodes = roles_in_folder(folder_of(options), options.brokers, options.controllers, combined=options.combined)
+    for node_id, roles in nodes.items():
+        cluster.expect_node(node_id, is_broker=BROKER in roles, is_controller=CONTROLLER in roles)

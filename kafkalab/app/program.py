@@ -1,0 +1,152 @@
+"""One run of the desktop program: sets up Qt, and shows one cluster after another."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import signal
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from types import FrameType
+from typing import Any, Final
+
+from PySide6.QtCore import QSettings, Qt, QTimer
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QApplication
+
+from kafkalab.app.own_session import DesktopApp
+from kafkalab.app.places import NAME, default_data_dir, settings_path
+from kafkalab.app.second_start import with_free_folder
+from kafkalab.app.session import Session
+from kafkalab.engine.cluster.child_process import ChildProcess
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.remote_host import start_host_process
+from kafkalab.engine.cluster.saved.entry import SavedCluster
+from kafkalab.engine.cluster.saved.library import Library
+from kafkalab.engine.cluster.signals import end_signals
+from kafkalab.ui.bridge.saved_clusters import Switcher
+from kafkalab.ui.language import SYSTEM
+from kafkalab.ui.model.attachment import Attachment
+from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.theme.translator import apply_language
+
+_log = logging.getLogger(__name__)
+
+SIGNALS_CHECKED_MS: Final = 200
+
+
+@dataclass
+class _Program:
+    """What stays while the user switches clusters. Each cluster gets a new window, so nothing of one can reach the next."""
+
+    app: QApplication
+    settings: QSettings
+    library: Library
+    log_file: Path | None
+    on_shown: Callable[[Any], None] | None
+
+    async def run(self, entry: SavedCluster, process: ChildProcess | None) -> int:
+        session = self._open(entry, process)
+        with _signals_call(lambda: session.quit()):
+            while (switch := await session.run()) is not None:
+                # The old window stays until the new one covers it.
+                old, session = session, self._open(switch.target, None if switch.target.address else start_host_process())
+                old.discard()
+                if switch.complaint:
+                    session.window.tell(switch.complaint, error=True)
+        return 0
+
+    def _open(self, entry: SavedCluster, process: ChildProcess | None) -> Session:
+        switcher = Switcher(self.library, entry)
+        session: Session
+        if entry.options is None:
+            from kafkalab.app.attached_session import AttachedSession
+
+            session = AttachedSession(self.app, switcher, self.settings)
+        else:
+            session = DesktopApp(self.app, switcher, self.settings, process)
+        session.window.log_file = self.log_file
+        if self.on_shown is not None:
+            self.on_shown(session)
+        session.window.show()
+        return session
+
+
+@contextmanager
+def _signals_call(end: Callable[[], None]) -> Iterator[None]:
+    """Call a function in the event loop when a signal asks the process to end."""
+
+    def leave(_number: int, _frame: FrameType | None) -> None:
+        QTimer.singleShot(0, end)
+
+    before = {number: signal.signal(number, leave) for number in end_signals()}
+    # Python runs signal handlers only between instructions: this timer makes Qt's event loop run some regularly.
+    waker = QTimer()
+    waker.setInterval(SIGNALS_CHECKED_MS)
+    waker.timeout.connect(lambda: None)
+    waker.start()
+    try:
+        yield
+    finally:
+        waker.stop()
+        for number, handler in before.items():
+            signal.signal(number, handler)
+
+
+def run(
+    options: ClusterOptions | Attachment | None = None,
+    arguments: Sequence[str] = (),
+    *,
+    settings_file: Path | None = None,
+    on_shown: Callable[[Any], None] | None = None,
+    process: ChildProcess | None = None,
+    log_file: Path | None = None,
+) -> int:
+    """Run the desktop program and return its exit status.
+
+    :param options: of the first cluster, or the address of one to attach to.
+    :param settings_file: the saved clusters are listed beside it.
+    :param on_shown: called with each :class:`Session` before its window is shown.
+    :param process: the cluster's process, if it was started before this module was imported.
+    :param log_file: the file that standard error is redirected to, if any.
+    """
+    if process is None and not isinstance(options, Attachment):
+        process = start_host_process()
+    import qasync
+
+    QGuiApplication.setDesktopFileName(NAME)
+    app = QApplication.instance()
+    if not isinstance(app, QApplication):
+        app = QApplication([NAME, *arguments])
+    app.setApplicationName("KafkaLab")
+    app.setStyle("Fusion")
+    app.setAttribute(Qt.ApplicationAttribute.AA_DontShowIconsInMenus)
+    # Closing a dialog while there is no window must not end the program.
+    app.setQuitOnLastWindowClosed(False)
+    path = settings_file if settings_file is not None else settings_path()
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        _log.warning("the layout of the window will not be kept: %s", error)
+    settings = QSettings(str(path), QSettings.Format.IniFormat)
+    apply_language(app, WindowSettings(settings).text("language", SYSTEM))
+    # The client library logs every lost connection. The window shows those with their real cause.
+    logging.getLogger("librdkafka").setLevel(logging.CRITICAL)
+    library = Library(path.parent / "saved-clusters", default_data_dir())
+    if isinstance(options, Attachment):
+        entry = library.of_address(options.address, is_read_only=options.is_read_only)
+    elif (free := with_free_folder(app, options or ClusterOptions(), settings)) is not None:
+        entry = library.of_options(free)
+    else:
+        assert process is not None
+        process.close()
+        return 0
+    loop = qasync.QEventLoop(app)
+    asyncio.set_event_loop(loop)
+    try:
+        with loop:
+            return int(loop.run_until_complete(_Program(app, settings, library, log_file, on_shown).run(entry, process)))
+    finally:
+        asyncio.set_event_loop(None)

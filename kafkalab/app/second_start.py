@@ -1,0 +1,41 @@
+"""A start on a data folder that another process uses."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+from PySide6.QtCore import QSettings
+from PySide6.QtWidgets import QApplication, QFileDialog
+
+from kafkalab.app.places import folder_of
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.log.dir_lock import WINDOW, DirLock
+from kafkalab.ui.bridge.saved_clusters import tell_window
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.panels.style import build_panel_sheet
+from kafkalab.ui.theme.style import CHOICES, apply_theme, chosen_theme
+
+
+def with_free_folder(app: QApplication, options: ClusterOptions, settings: QSettings) -> ClusterOptions | None:
+    """The options with a data folder that no other process uses. If the given one is in use, the user is asked for another.
+
+    None if the user chose to show the other window or to quit.
+    """
+    while (holder := DirLock.holder(folder_of(options))) is not None:
+        from kafkalab.ui.dialogs.folder_in_use import Choice, FolderInUseDialog
+
+        theme = chosen_theme(WindowSettings(settings).text("theme", "system", CHOICES))
+        apply_theme(app, theme)
+        can_show = tell_window(folder_of(options), show=False)
+        dialog = FolderInUseDialog(folder_of(options), holder.pid, has_window=can_show or holder.note == WINDOW, can_show=can_show)
+        dialog.setStyleSheet(build_panel_sheet(theme))
+        dialog.exec()
+        if dialog.choice is Choice.OTHER_FOLDER:
+            chosen = QFileDialog.getExistingDirectory(None, tr("A folder for another cluster"), str(folder_of(options).parent))
+            if chosen:
+                options = replace(options, data_dir=Path(chosen))
+        elif (dialog.choice is Choice.SHOW and tell_window(folder_of(options), show=True)) or dialog.choice is Choice.LEAVE:
+            return None
+    return options

@@ -1,0 +1,179 @@
+"""One cluster in one window: connects window, model and bridge, and closes them in order.
+
+When the user closes the window or switches to another cluster, it shows the progress of the shutdown, and offers to kill the nodes instead.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import threading
+from collections.abc import Callable
+from concurrent.futures import Future
+from functools import partial
+from typing import Final, TypeVar
+
+from PySide6.QtCore import QObject, QSettings, QTimer
+from PySide6.QtWidgets import QApplication
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.bridge.event_pump import EventPump, HubReader
+from kafkalab.ui.bridge.frame_meter import FrameMeter
+from kafkalab.ui.bridge.saved_clusters import Switch, Switcher
+from kafkalab.ui.features.clusters.switching import install_switching
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.cluster import ClusterModel
+
+_log = logging.getLogger(__name__)
+
+T = TypeVar("T")
+
+FIRST_PAINT_MS: Final = 30
+"""The window has this long to appear before the cluster is started."""
+CLOSE_TIMEOUT_S: Final = 60.0
+"""After this time the nodes are killed. Their files are recovered at the next start."""
+KILLED_TIMEOUT_S: Final = 10.0
+
+
+class Session(QObject):
+    """The part that own and attached clusters have in common."""
+
+    def __init__(
+        self, app: QApplication, switcher: Switcher, settings: QSettings, cluster: ClusterModel, gateway: CommandGateway, reader: HubReader
+    ) -> None:
+        super().__init__()
+        self._app = app
+        self.switcher = switcher
+        self.cluster = cluster
+        self.gateway = gateway
+        meter = FrameMeter()
+        self.pump = EventPump(reader, cluster, meter=meter, parent=self)
+        self.window = MainWindow(cluster, gateway, settings, meter=meter)
+        install_switching(self.window.context, switcher)
+        self.pump.changed.connect(self.window.apply)
+        self.window.closing.connect(self._begin_closing)
+        self.window.quit_now.connect(self._quit_now)
+        switcher.switch_asked.connect(self._switch_to)
+        self._switch: Switch | None = None
+        self._done = asyncio.Event()
+        self._closing: asyncio.Task[None] | None = None
+
+    async def run(self) -> Switch | None:
+        """Open the cluster, and wait until it is closed. Returns the cluster to show next; the window is still there then."""
+        self._app.aboutToQuit.connect(self._end_with_session)
+        self.pump.start()
+        QTimer.singleShot(FIRST_PAINT_MS, self, self._begin)
+        await self._done.wait()
+        self._app.aboutToQuit.disconnect(self._end_with_session)
+        self.pump.stop()
+        if self._switch is None:
+            self.window.finish_closing()
+        return self._switch
+
+    def quit(self) -> None:
+        """End the program, also in the middle of a switch."""
+        self._switch = None
+        self.window.leave()
+
+    def discard(self) -> None:
+        """Close and free the window after a switch."""
+        # A command that has outlived its cluster has no window to report to.
+        self.gateway.blockSignals(True)
+        self.window.finish_closing()
+        self.window.deleteLater()
+        self.deleteLater()
+
+    def _begin(self) -> None:
+        """Start or attach the cluster in the background."""
+        raise NotImplementedError
+
+    def _end_all(self) -> None:
+        """Close the cluster and the gateway. Called from any thread."""
+        raise NotImplementedError
+
+    def _kill_all(self) -> None:
+        """Cut :meth:`_end_all` short, where it can take long."""
+
+    def _opened(self) -> None:
+        """The cluster works, so its place and options are worth remembering."""
+        library, entry = self.switcher.library, self.switcher.current
+        self.window.context.jobs.start(
+            lambda _: library.note_opened(entry), on_error=lambda error: _log.warning("the cluster is not saved in the list: %s", error)
+        )
+
+    def _switch_to(self, switch: Switch) -> None:
+        if self._closing is None:
+            self._switch = switch
+            self.window.leave()
+
+    # --- closing ---------------------------------------------------------------------------------------------
+
+    def _begin_closing(self) -> None:
+        if self._closing is None:
+            self._closing = asyncio.get_running_loop().create_task(self._close(), name="kafkalab-close")
+
+    async def _close(self) -> None:
+        """Stop the traffic, the brokers and the controllers, while the window is still painted."""
+        ended = _in_thread(self._end_all, name="kafkalab-closing")
+        try:
+            await asyncio.wait_for(asyncio.shield(ended), CLOSE_TIMEOUT_S)
+        except TimeoutError:
+            _log.error("the cluster did not end within %s s: killing it", CLOSE_TIMEOUT_S)
+            self._kill_in_background()
+            try:
+                await asyncio.wait_for(asyncio.shield(ended), KILLED_TIMEOUT_S)
+            except TimeoutError:
+                _log.error("some node did not even end when killed")
+        except Exception:
+            _log.exception("closing failed")
+        if self._switch is not None and self._switch.copy_name:
+            await self._copy(self._switch)
+        self._done.set()
+
+    async def _copy(self, switch: Switch) -> None:
+        """Copy the cluster that has just stopped, and switch to the copy; or back to the original, with the reason."""
+
+        def check_wanted(_done: int, _total: int) -> None:
+            if self._switch is None:
+                raise InterruptedError
+
+        self.window.tell(tr("Copying {name}…").format(name=switch.target.name))
+        copy = partial(self.switcher.library.duplicate, switch.target, switch.copy_name, check_wanted)
+        try:
+            outcome = Switch(await _in_thread(copy, name="kafkalab-copy"))
+        except (HostError, OSError) as error:
+            outcome = Switch(switch.target, complaint=tr("The cluster was not copied: {reason}").format(reason=tr_message(str(error))))
+        if self._switch is not None:
+            self._switch = outcome
+
+    def _end_with_session(self) -> None:
+        """The user logs off or shuts the machine down. Windows ends this process when this returns, so the cluster is stopped here."""
+        self._switch = None
+        if not self._done.is_set():
+            self.window.save_settings()
+            self._end_all()
+            self._done.set()
+
+    def _quit_now(self) -> None:
+        self._switch = None
+        self._kill_in_background()
+
+    def _kill_in_background(self) -> None:
+        threading.Thread(target=self._kill_all, name="kafkalab-kill-all", daemon=True).start()
+
+
+def _in_thread(job: Callable[[], T], *, name: str) -> asyncio.Future[T]:
+    """Run a job in a daemon thread, which does not keep the interpreter from exiting."""
+    done: Future[T] = Future()
+    done.set_running_or_notify_cancel()
+
+    def work() -> None:
+        try:
+            done.set_result(job())
+        except Exception as error:  # Raised where the future is awaited.
+            done.set_exception(error)
+
+    threading.Thread(target=work, name=name, daemon=True).start()
+    return asyncio.wrap_future(done)

@@ -1,0 +1,120 @@
+"""The saved clusters for use in the window, and its request to show another one."""
+
+from __future__ import annotations
+
+import threading
+from dataclasses import dataclass
+from pathlib import Path
+
+from PySide6.QtCore import QObject, Signal
+
+from kafkalab.engine.cluster.commands import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.layout import BROKER, NODES_MAX, remembered_plan, roles_in_folder
+from kafkalab.engine.cluster.listeners import DEFAULT_PORT
+from kafkalab.engine.cluster.saved.entry import SavedCluster
+from kafkalab.engine.cluster.saved.folders import holds_cluster, is_of_kafka, size_of
+from kafkalab.engine.cluster.saved.library import DEFAULT_KEY, Library, bootstrap_address, free_name, why_not_name
+from kafkalab.engine.cluster.saved.presets import PRESETS
+from kafkalab.engine.log.dir_lock import LOCK_FILE, DirLock
+
+__all__ = [
+    "CLIENT_COMMANDS",
+    "DEFAULT_KEY",
+    "DEFAULT_PORT",
+    "NEEDS_OWN_CLUSTER",
+    "NODES_MAX",
+    "PRESETS",
+    "Listed",
+    "SavedCluster",
+    "Switch",
+    "Switcher",
+    "bootstrap_address",
+    "check_address",
+    "free_name",
+    "holds_cluster",
+    "tell_window",
+    "why_not_name",
+]
+
+
+@dataclass(frozen=True, slots=True)
+class Switch:
+    """The cluster to show next."""
+
+    target: SavedCluster
+    copy_name: str = ""
+    """If given, the target is copied once the open cluster has stopped, and the copy is shown."""
+    complaint: str = ""
+    """An error for the next window to show."""
+
+
+@dataclass(frozen=True, slots=True)
+class Listed:
+    """A saved cluster with what its folder says. Unknown numbers are -1."""
+
+    entry: SavedCluster
+    is_open: bool
+    is_used_elsewhere: bool = False
+    is_of_kafka: bool = False
+    is_missing: bool = False
+    """It has run, but its folder has no cluster now."""
+    brokers: int = -1
+    size_bytes: int = -1
+    problem: str = ""
+
+
+class Switcher(QObject):
+    """The library, and which of its clusters the window shows."""
+
+    switch_asked = Signal(object)  # Switch
+    renamed = Signal()
+
+    def __init__(self, library: Library, current: SavedCluster) -> None:
+        super().__init__()
+        self.library = library
+        self.current = current
+
+    def listing(self) -> tuple[list[Listed], list[str]]:
+        """All clusters, and messages about entries that cannot be read. This reads folders: not for the Qt thread."""
+        entries, problems = self.library.read()
+        if all(entry.key != self.current.key for entry in entries):
+            entries.append(self.current)
+        return [self.look_at(entry) for entry in entries], problems
+
+    def look_at(self, entry: SavedCluster) -> Listed:
+        """The present state of a cluster's folder."""
+        is_open, options, folder = entry.key == self.current.key, entry.options, entry.folder
+        if options is None or folder is None:
+            return Listed(entry, is_open)
+        try:
+            plan, of_kafka = remembered_plan(folder), is_of_kafka(folder)
+            roles = roles_in_folder(folder, options.brokers, options.controllers, combined=options.combined)
+            return Listed(
+                entry,
+                is_open,
+                is_used_elsewhere=not is_open and (folder / LOCK_FILE).exists() and DirLock.holder(folder) is not None,
+                is_of_kafka=of_kafka,
+                is_missing=bool(entry.opened_ms) and entry.key != DEFAULT_KEY and not holds_cluster(folder),
+                brokers=1 if of_kafka else sum(BROKER in names for names in roles.values()),
+                size_bytes=-1 if plan is None else size_of(folder, plan),
+            )
+        except (HostError, OSError) as error:
+            return Listed(entry, is_open, problem=str(error))
+
+
+def check_address(address: str, cancel: threading.Event) -> None:
+    """Raise an error with the reason unless a Kafka cluster answers at the address."""
+    from kafkalab.engine.cluster.attached.host import probe
+
+    probe(address, cancel)
+
+
+def tell_window(folder: Path, *, show: bool) -> bool:
+    """Whether a window shows the cluster of this folder and responds; with ``show`` it comes to the front."""
+    try:
+        from kafkalab.ui.bridge.one_window import has_window, raise_window
+    except ImportError:
+        # Qt's network library needs system libraries that the rest of Qt does not need.
+        return False
+    return raise_window(folder) if show else has_window(folder)

@@ -1,0 +1,1 @@
+"""Saved clusters, attached clusters, and brokers that come and go."""

@@ -1,0 +1,76 @@
+"""Fits the window to an attached cluster: says what a client cannot do or know, and when the connection is lost."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QObject, Signal
+
+from kafkalab.ui.bridge.saved_clusters import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
+from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.model.attached_cluster import AttachedModel
+from kafkalab.ui.model.attachment import why_read_only
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage import CLIENTS, FAILOVER, GROUPS, TOPIC
+from kafkalab.ui.theme.formats import format_clock
+
+_NO_PAGE: Final = {
+    (FAILOVER, ""): translatable("A client does not learn when and why leaders change. The timeline lists the changes that it sees."),
+    (CLIENTS, ""): translatable("Brokers do not tell a client about other clients. The members of consumer groups are under Groups."),
+    (TOPIC, "segments"): translatable("Brokers do not tell a client about the segments of their logs."),
+    (GROUPS, "rebalances"): translatable("A client does not see the steps of a rebalance. The timeline lists the states that it sees."),
+}
+"""By view and tab; an empty tab stands for all."""
+_NEED_NODES: Final = ("node.", "link.", "disk.", "clock.", "quorum.", "broker.", "cluster.restart_down")
+_CHANGE: Final = ("command.", "topic.create", "topic.delete", "partition.", "cluster.elect")
+"""The beginnings of the names of actions. Features refuse their own changes, and the host refuses every command."""
+
+
+class AttachedWindow(QObject):
+    """Lives as long as the window."""
+
+    first_contact = Signal()
+
+    def __init__(self, context: WindowContext, cluster: AttachedModel) -> None:
+        super().__init__(context)
+        self._context = context
+        self._cluster = cluster
+        self._had_contact = False
+        self._complaint = ""
+        context.restrict(pages=_why_no_page, actions=self._why_no_action)
+        context.changed.connect(self._follow_contact)
+
+    def _why_no_action(self, name: str) -> str:
+        kind, _, command = name.partition(".")
+        if name.startswith(_NEED_NODES) or (kind == "command" and command not in CLIENT_COMMANDS):
+            return tr(NEEDS_OWN_CLUSTER)
+        if kind == "traffic":
+            return tr("The sample traffic runs only in KafkaLab's own clusters.")
+        if name == "clients.connect":
+            return tr("Clients use the address in the top bar. Other listeners of this cluster are unknown.")
+        return why_read_only(self._cluster.attachment) if name.startswith(_CHANGE) else ""
+
+    def _follow_contact(self) -> None:
+        if self._cluster.contact is not None and not self._had_contact:
+            self._had_contact = True
+            self.first_contact.emit()
+        complaint, banner = self._complaint_now(), self._context.stage.banner
+        if complaint and complaint != self._complaint:
+            self._context.tell(complaint, error=True, action=self._context.registry["clusters.show"])
+        elif not complaint and self._complaint and banner.text() == self._complaint:
+            banner.dismiss()
+        self._complaint = complaint
+
+    def _complaint_now(self) -> str:
+        contact, loss = self._cluster.contact, self._cluster.loss
+        if loss is None:
+            return ""
+        if contact is None:
+            return tr("No connection. {reason} KafkaLab keeps trying.").format(reason=tr_message(loss.cause))
+        text = tr("The connection is lost, and all figures are those of {time}. {reason} KafkaLab keeps trying.")
+        return text.format(time=format_clock(contact.at_ms), reason=tr_message(loss.cause))
+
+
+def _why_no_page(view: str, tab: str) -> str:
+    reason = _NO_PAGE.get((view, tab)) or _NO_PAGE.get((view, ""))
+    return "" if reason is None else f"{tr('Not available for an attached cluster.')}\n{tr(reason)}"

@@ -1,0 +1,53 @@
+"""The columns of the table of saved clusters."""
+
+from __future__ import annotations
+
+import time
+from typing import Final
+
+from kafkalab.ui.bridge.saved_clusters import PRESETS, Listed
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.formats import UNKNOWN, format_ago, format_bytes, format_offset
+
+
+def _kind(row: Listed) -> str:
+    if row.entry.address:
+        return tr("attached, read-only") if row.entry.is_read_only else tr("attached")
+    if row.is_of_kafka:
+        return tr("folder of Apache Kafka")
+    preset = PRESETS.get(row.entry.preset)
+    return tr("local") if preset is None else tr(preset.title)
+
+
+def _state(row: Listed) -> tuple[str, Tone]:
+    if row.is_open:
+        return "● " + tr("in this window"), Tone.OK
+    if row.is_used_elsewhere:
+        return "▲ " + tr("in use elsewhere"), Tone.WARN
+    if row.problem or row.is_missing:
+        return "✕ " + (tr("cannot be read") if row.problem else tr("folder is missing")), Tone.ERROR
+    return format_ago(time.time() * 1000 - row.entry.opened_ms) if row.entry.opened_ms else UNKNOWN, Tone.MUTED
+
+
+COLUMNS: Final[tuple[Column[Listed], ...]] = (
+    Column(translatable("Name"), lambda row: row.entry.name, name=True),
+    Column(translatable("Kind"), _kind),
+    Column(
+        translatable("Opened"),
+        lambda row: _state(row)[0],
+        lambda row: row.entry.opened_ms,
+        tone=lambda row: _state(row)[1],
+        detail=lambda row: tr_message(row.problem),
+    ),
+    Column(translatable("Brokers"), lambda row: format_offset(row.brokers), lambda row: row.brokers, mono=True),
+    Column(
+        translatable("Size"),
+        lambda row: format_bytes(row.size_bytes) if row.size_bytes >= 0 else UNKNOWN,
+        lambda row: row.size_bytes,
+        mono=True,
+    ),
+    Column(translatable("Folder or address"), lambda row: row.entry.address or str(row.entry.folder), name=True),
+)
+WIDTHS: Final = (170, 150, 140, 75, 85)

@@ -1,0 +1,50 @@
+"""The actions that add and remove brokers."""
+
+from __future__ import annotations
+
+from kafkalab.ui.bridge.calls import COMMANDS, PYTHON_PREFIX, call
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.entities import Node
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.panels.context import WindowContext
+
+
+def install(context: WindowContext) -> None:
+    """Add the actions to the menus and the inspector."""
+    cluster = context.cluster
+
+    def selected() -> Node | None:
+        link = context.selection.link
+        node = cluster.nodes.get(link.node_id) if link is not None and link.kind is LinkKind.NODE else None
+        return node if node is not None and node.is_broker else None
+
+    def why_no_change() -> str:
+        return "" if cluster.quorum.leader_id >= 0 else tr("The quorum has no leader.")
+
+    def why_no_removal() -> str:
+        if (node := selected()) is None:
+            return tr("Select a broker first.")
+        if node.is_controller:
+            return tr("Node {node} is a controller, and cannot be removed as a broker.").format(node=node.node_id)
+        return why_no_change() if len(cluster.brokers) > 1 else tr("It is the only broker. Add another one first.")
+
+    def ask_to_remove() -> None:
+        from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
+
+        if (node := selected()) is not None:
+            RemoveBrokerDialog(context, node).open()
+
+    context.registry.add(
+        "broker.add",
+        tr("Add broker"),
+        lambda: context.gateway.do(call("add_broker")),
+        menu="Cluster",
+        tip=f"{tr(COMMANDS['add_broker'].marks.tip)} {PYTHON_PREFIX}lab.add_broker()",
+        why_not=why_no_change,
+    )
+    tip = tr(COMMANDS["remove_broker"].marks.tip)
+    context.registry.add("broker.remove", tr("Remove broker…"), ask_to_remove, menu="Cluster", tip=tip, why_not=why_no_removal)
+    context.add_menu_entries([LinkKind.NODE], "broker.add", "broker.remove")
+    context.add_menu_entries([LinkKind.CLUSTER], "broker.add")
+    if cluster.attachment is None:
+        context.add_inspector_button([LinkKind.CLUSTER], "broker.add")

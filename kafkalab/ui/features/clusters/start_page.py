@@ -1,0 +1,227 @@
+"""The start page: presets for a new cluster, and the saved clusters with what can be done to them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import Any, Final
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QKeySequence, QShortcut
+from PySide6.QtWidgets import QDialog, QFileDialog, QHBoxLayout, QPushButton, QSizePolicy, QVBoxLayout
+
+from kafkalab.ui.bridge.saved_clusters import PRESETS, Listed, SavedCluster, Switch, Switcher, tell_window
+from kafkalab.ui.features.clusters.columns import COLUMNS, WIDTHS
+from kafkalab.ui.features.clusters.forms import AttachForm, ClusterForm, DeleteForm, DuplicateForm, NewClusterForm, RenameForm
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.widgets.basic import Banner, label
+
+SIZE: Final = QSize(920, 540)
+CARD_WIDTH_MIN: Final = 180
+
+
+class _Card(QPushButton):
+    """A large button with a title and a sentence."""
+
+    def __init__(self, title: str, sentence: str, choose: Callable[[], object]) -> None:
+        super().__init__()
+        self.setAccessibleName(title)
+        self.setAccessibleDescription(sentence)
+        self.setAutoDefault(False)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Minimum)
+        self.clicked.connect(lambda *_: choose())
+        self._column = QVBoxLayout(self)
+        self._column.setContentsMargins(12, 10, 12, 10)
+        for text in (label(title, "strong"), label(sentence, "muted", wrap=True)):
+            text.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+            self._column.addWidget(text)
+        self._column.addStretch(1)
+
+    def sizeHint(self) -> QSize:
+        return QSize(CARD_WIDTH_MIN, self._column.totalHeightForWidth(CARD_WIDTH_MIN))
+
+
+class StartPage(QDialog):
+    """The open cluster goes on behind it until another one is opened."""
+
+    def __init__(self, context: WindowContext, switcher: Switcher) -> None:
+        super().__init__(context.window)
+        self.setWindowTitle(tr("Clusters"))
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.resize(SIZE)
+        self._jobs = context.jobs
+        self._switcher = switcher
+        self.banner = Banner()
+        self.list: TablePanel[Listed] = TablePanel(
+            context, "clusters", tr("Saved clusters"), COLUMNS, lambda row: row.entry.key, widths=WIDTHS
+        )
+        self.list.current_changed.connect(self._follow_selection)
+        self.list.activated.connect(self._open_selected)
+        cards = QHBoxLayout()
+        for key, preset in PRESETS.items():
+            cards.addWidget(_Card(tr(preset.title), tr(preset.summary), partial(self.ask_new, key)), 1)
+        sentence = tr("Any Kafka cluster by its address: records, topics, groups and lag.")
+        cards.addWidget(_Card(tr("Attach to a cluster"), sentence, self.ask_attach), 1)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(16, 16, 16, 16)
+        column.setSpacing(10)
+        column.addWidget(label(tr("New cluster"), "heading"))
+        column.addLayout(cards)
+        column.addSpacing(6)
+        column.addWidget(label(tr("Saved clusters"), "heading"))
+        column.addWidget(self.list, 1)
+        column.addWidget(self.banner)
+        self._buttons = QHBoxLayout()
+        column.addLayout(self._buttons)
+        self.duplicate_button = self._button(tr("Duplicate…"), self._ask_duplicate)
+        self.edit_button = self._button(tr("Rename…"), self._ask_edit)
+        self.delete_button = self._button(tr("Delete…"), self._ask_delete)
+        self._buttons.addStretch(1)
+        self._button(tr("Open a folder…"), self._choose_folder)
+        self._button(tr("Close"), self.reject)
+        self.open_button = self._button(tr("Open cluster"), self._open_selected)
+        self.open_button.setDefault(True)
+        for keys, button in (("F2", self.edit_button), ("Del", self.delete_button), ("Ctrl+D", self.duplicate_button)):
+            QShortcut(QKeySequence(keys), self).activated.connect(button.click)
+        QShortcut(QKeySequence.StandardKey.HelpContents, self).activated.connect(lambda: context.show_help("clusters.md"))
+        context.closing.connect(self.reject)
+        self.list.table.setFocus()
+        self._follow_selection()
+        self._reload(switcher.current)
+
+    def _button(self, text: str, run: Callable[[], object]) -> QPushButton:
+        button = QPushButton(text)
+        button.setAutoDefault(False)
+        button.clicked.connect(lambda *_: run())
+        self._buttons.addWidget(button)
+        return button
+
+    # --- the list ------------------------------------------------------------------------------------
+
+    def select(self, key: str) -> None:
+        """Select the cluster with this key."""
+        for number in range(self.list.model.rowCount()):
+            index = self.list.model.index(number, 0)
+            if (row := self.list.row_at(index)) is not None and row.entry.key == key:
+                self.list.table.setCurrentIndex(index)
+        self._follow_selection()
+
+    def _reload(self, selected: SavedCluster) -> None:
+        def show(listing: tuple[list[Listed], list[str]]) -> None:
+            rows, problems = listing
+            self.list.set_rows(rows, tr("Opening a cluster closes the one in this window. Its records are kept."))
+            self.select(selected.key)
+            if problems:
+                self._complain(problems[0])
+
+        self._jobs.start(lambda _: self._switcher.listing(), owner=self, on_result=show, on_error=self._complain)
+
+    def _follow_selection(self) -> None:
+        row = self.list.current
+        unselected = tr("Select a cluster first.") if row is None else ""
+        busy = tr("Another process uses this cluster. Stop it there first.") if row and row.is_used_elsewhere else unselected
+        reasons = {
+            self.open_button: unselected,
+            self.edit_button: unselected,
+            self.duplicate_button: tr("Only the intact folder of a KafkaLab cluster can be copied.")
+            if row and (row.is_of_kafka or row.is_missing or row.problem)
+            else busy,
+            self.delete_button: tr("This cluster is open. Open another one first.") if row and row.is_open else busy,
+        }
+        for button, reason in reasons.items():
+            button.setEnabled(not reason)
+            button.setToolTip(reason)
+        self.edit_button.setText(tr("Edit…") if row and row.entry.address else tr("Rename…"))
+
+    def _names(self, but: SavedCluster | None = None) -> list[str]:
+        entries = (*self._switcher.library.entries(), self._switcher.current)
+        return [entry.name for entry in entries if but is None or entry.key != but.key]
+
+    def _complain(self, error: Exception | str) -> None:
+        self.banner.say(tr_message(str(error)), error=True)
+
+    # --- opening -------------------------------------------------------------------------------------
+
+    def open_folder(self, folder: Path) -> None:
+        """Open the cluster in a folder, which need not be in the list."""
+        self._jobs.start(lambda _: self._switcher.library.of_folder(folder), owner=self, on_result=self._open, on_error=self._complain)
+
+    def _choose_folder(self) -> None:
+        if chosen := QFileDialog.getExistingDirectory(self, tr("The folder of a cluster")):
+            self.open_folder(Path(chosen))
+
+    def _open_selected(self) -> None:
+        if (row := self.list.current) is not None:
+            self._open(row.entry)
+
+    def _open(self, entry: SavedCluster) -> None:
+        # The list may be old, and the open cluster is not stopped for one that cannot start.
+        self._jobs.start(lambda _: self._switcher.look_at(entry), owner=self, on_result=self._open_if_free)
+
+    def _open_if_free(self, row: Listed) -> None:
+        folder = row.entry.folder
+        if row.is_open or (row.is_used_elsewhere and folder is not None and tell_window(folder, show=True)):
+            self.accept()
+        elif row.is_used_elsewhere:
+            self._complain(tr("Another process uses this cluster. Stop it there first."))
+        elif row.is_missing:
+            self._complain(tr("{folder} has no cluster any more. Connect its disk, or delete the entry.").format(folder=folder))
+        elif row.problem:
+            self._complain(row.problem)
+        else:
+            self._switch(Switch(row.entry))
+
+    def _switch(self, switch: Switch) -> None:
+        self.accept()
+        self._switcher.switch_asked.emit(switch)
+
+    # --- changing the list ---------------------------------------------------------------------------
+
+    def ask_new(self, preset: str = "learn") -> None:
+        """Ask for the name and size of a new cluster, and open it."""
+        self._ask(NewClusterForm(self, self._jobs, self._switcher, self._names(), preset), self._open)
+
+    def ask_attach(self) -> None:
+        """Ask for an address, and attach to it."""
+        self._ask(AttachForm(self, self._jobs, self._switcher, self._names()), self._open)
+
+    def _ask(self, form: ClusterForm, then: Callable[[Any], None]) -> None:
+        self.banner.dismiss()
+        form.succeeded.connect(then)
+        form.open()
+
+    def _ask_edit(self) -> None:
+        if (row := self.list.current) is not None:
+            form = AttachForm if row.entry.address else RenameForm
+            self._ask(form(self, self._jobs, self._switcher, self._names(but=row.entry), row.entry), self._edited)
+
+    def _edited(self, entry: SavedCluster) -> None:
+        current = self._switcher.current
+        if entry.key == current.key:
+            if (entry.address, entry.is_read_only) != (current.address, current.is_read_only):
+                self._switch(Switch(entry))
+                return
+            self._switcher.current = replace(current, name=entry.name)
+            self._switcher.renamed.emit()
+        self._reload(entry)
+
+    def _ask_duplicate(self) -> None:
+        if (row := self.list.current) is not None:
+            form = DuplicateForm(self, self._jobs, self._switcher, self._names(), row)
+            self._ask(form, lambda result: self._switch(result) if isinstance(result, Switch) else self._reload(result))
+
+    def _ask_delete(self) -> None:
+        if (row := self.list.current) is not None:
+            self._ask(DeleteForm(self, self._jobs, self._switcher, row), partial(self._deleted, row.entry))
+
+    def _deleted(self, entry: SavedCluster, is_folder_left: bool) -> None:
+        if is_folder_left:
+            self.banner.say(
+                tr("{folder} stays, because it contains files that the cluster did not write.").format(folder=entry.folder), error=False
+            )
+        self._reload(self._switcher.current)

@@ -1,0 +1,48 @@
+"""The ways to the start page: the cluster's name in the top bar, the File menu, and a folder that is dropped on the window."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QPushButton
+
+from kafkalab.ui.bridge.saved_clusters import Switcher, holds_cluster
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.context import WindowContext
+
+if TYPE_CHECKING:
+    from kafkalab.ui.features.clusters.start_page import StartPage
+
+NAME_WIDTH_MAX: Final = 110
+
+
+def install_switching(context: WindowContext, switcher: Switcher) -> None:
+    """Let the user of a window go to other clusters. The program calls this, because a window alone cannot."""
+
+    def page() -> StartPage:
+        from kafkalab.ui.features.clusters.start_page import StartPage
+
+        shown = StartPage(context, switcher)
+        shown.open()
+        return shown
+
+    def show_name() -> None:
+        entry = switcher.current
+        name = button.fontMetrics().elidedText(entry.name, Qt.TextElideMode.ElideMiddle, NAME_WIDTH_MAX)
+        marked = tr("{name} (read-only)") if entry.is_read_only else "{name}"
+        button.setText(marked.format(name=name).replace("&", "&&") + " ▾")
+        button.setAccessibleName(tr("Clusters; {name} is open").format(name=entry.name))
+        context.window.setWindowTitle(f"{marked.format(name=entry.name)} – KafkaLab")
+
+    add, tip = context.registry.add, tr("Opens, creates and attaches clusters")
+    show = add("clusters.show", tr("Clusters…"), page, menu="File", shortcut="Ctrl+O", tip=tip)
+    add("clusters.new", tr("New cluster…"), lambda: page().ask_new(), menu="File", shortcut="Ctrl+Shift+N")
+    add("clusters.attach", tr("Attach to a cluster…"), lambda: page().ask_attach(), menu="File", shortcut="Ctrl+Shift+A")
+    context.add_drop_handler(tr("Open as a cluster"), holds_cluster, lambda folder: page().open_folder(folder))
+    button = QPushButton()
+    button.setToolTip(tip)
+    button.clicked.connect(show.trigger)
+    context.top_bar.add_widget(button)
+    switcher.renamed.connect(show_name)
+    show_name()

@@ -1,0 +1,139 @@
+"""The whole program as a client of a cluster that it does not run."""
+
+from __future__ import annotations
+
+import socket
+from contextlib import ExitStack, closing
+from pathlib import Path
+
+import pytest
+from confluent_kafka import Consumer, Producer, TopicPartition
+from PySide6.QtWidgets import QLabel
+from pytestqt.qtbot import QtBot
+
+from kafkalab import Lab
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.features.clusters.forms import AttachForm
+from kafkalab.ui.model.attachment import Attachment
+from kafkalab.ui.model.states import HealthLevel, NodeState
+from kafkalab.ui.panels.stage import CLIENTS
+from tests.support import apache_kafka
+from tests.support.whole_program import Steps, User, use_program
+
+pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300)]
+
+SMALL = {"offsets.topic.num.partitions": "1", "transaction.state.log.num.partitions": "1"}
+
+
+def _work_is_shown(user: User, address: str) -> Steps:
+    model, common = user.session.cluster, {"bootstrap.servers": address, "log_level": 0}
+    yield lambda: model.quorum.leader_id >= 0 and not model.topics
+    assert not (yield from user.do(call("create_topic", "orders", 1)))
+    yield lambda: model.topics
+    assert set(model.topics) == {"orders"}, "watching creates nothing, not even internal topics"
+    producer = Producer({**common, "transactional.id": "till"})
+    producer.init_transactions(60)
+    producer.begin_transaction()
+    for number in range(10):
+        producer.produce("orders", str(number))
+    assert producer.flush(60) == 0
+    partition = model.topics["orders"].partitions[0]
+    yield (
+        lambda: (
+            partition.high_watermark == 10 and all(one.log_end_offset == 10 and one.size_bytes > 0 for one in partition.replicas.values())
+        )
+    )
+    yield lambda: (held_by := model.transaction_of(partition)) and (held_by.transactional_id, held_by.state) == ("till", "Ongoing")
+    producer.commit_transaction(60)
+    yield lambda: model.transactions["till"].state == "CompleteCommit" and partition.open_producer_id < 0
+    with ExitStack() as stack:
+        consumers = [
+            stack.enter_context(closing(Consumer({**common, "group.id": kind, "group.protocol": kind, "enable.auto.commit": False})))
+            for kind in ("classic", "consumer")
+        ]
+        for consumer in consumers:
+            consumer.subscribe(["orders"])
+        yield lambda: all(one.poll(0) is None and one.assignment() for one in consumers)
+        for consumer in consumers:
+            consumer.commit(offsets=[TopicPartition("orders", 0, 4)], asynchronous=False)
+        # Ten records and the transaction's marker.
+        expected = {(kind, 7, (("orders", 0),)) for kind in ("classic", "consumer")}
+        yield lambda: {(one.group_type, one.lag, member.assignment) for one in model.groups.values() for member in one.members} == expected
+    assert model.groups["classic"].generation == -1, "no request tells it"
+    assert not (yield from user.do(call("alter_topic", "orders", {"min.insync.replicas": 2})))
+    yield lambda: model.topics["orders"].min_insync_replicas == 2
+
+
+def _loss_is_said(user: User) -> Steps:
+    model = user.session.cluster
+    yield lambda: "The connection is lost" in user.banner
+    assert model.health.text == "No connection" and {node.state for node in model.nodes.values()} == {NodeState.UNREACHED}
+    assert model.topics["orders"].partitions[0].high_watermark == 11, "the last figures stay"
+
+
+def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path: Path) -> None:
+    def script(user: User) -> Steps:
+        yield user.sees(lab.bootstrap_servers)
+        window, model = user.session.window, user.session.cluster
+        yield from _work_is_shown(user, lab.bootstrap_servers)
+        assert "only a client" in user.why_not("node.kill") and "only a client" in (yield from user.do(call("kill", 1)))
+        assert "own clusters" in user.why_not("traffic.toggle")
+        window.show_view(CLIENTS)
+        assert any("about other clients" in one.text() for one in window.stage.findChildren(QLabel) if one.isVisible())
+        lab.stop(2)
+        yield lambda: model.nodes[2].state is NodeState.FENCED and model.topics["orders"].partitions[0].isr == (1,)
+        lab.stop(1)
+        yield from _loss_is_said(user)
+        lab.restart(1)
+        lab.restart(2)
+        yield lambda: model.health.level is HealthLevel.HEALTHY and not user.banner
+
+    with Lab(brokers=2, controllers=1, config=SMALL) as lab:
+        use_program(Attachment(lab.bootstrap_servers), tmp_path, script)
+
+
+def test_wrong_addresses_are_explained_and_read_only_changes_nothing(qtbot: QtBot, tmp_path: Path) -> None:
+    def script(user: User) -> Steps:
+        yield lambda: user.banner.startswith("No connection.")
+        user.trigger("clusters.attach")
+        form = user.dialog(AttachForm)
+        for text, reason in (("", "Enter the address"), ("127.0.0.1:99999", "not an address"), (f"SSL://{dead}", "without TLS")):
+            form.address.setText(text)
+            form.confirm.click()
+            assert reason in form.status.text()
+        form.address.setText(f"127.0.0.1:{web.getsockname()[1]}")
+        form.confirm.click()
+        with web.accept()[0] as connection:
+            connection.sendall(b"HTTP/1.1 400 Bad Request\r\n\r\n")
+            yield lambda: "Kafka" in form.status.text()
+        form.address.setText(f" bootstrap.servers=PLAINTEXT://{lab.bootstrap_servers} ")
+        form.name.setText("Staging")
+        form.confirm.click()
+        yield user.sees("Staging")
+        assert [entry.name for entry in user.session.switcher.library.entries()] == ["Default", "Staging"]
+        assert "read-only" in user.why_not("topic.create") and "read-only" in (yield from user.do(call("create_topic", "orders")))
+        assert "orders" not in lab.describe().topics
+        (yield from user.start_page("Staging")).edit_button.click()
+        user.dialog(AttachForm).read_only.setChecked(False)
+        user.dialog(AttachForm).confirm.click()
+        yield lambda: not user.why_not("topic.create")
+
+    with Lab(brokers=1, controllers=1, combined=True) as lab, socket.socket() as unused, socket.create_server(("127.0.0.1", 0)) as web:
+        unused.bind(("127.0.0.1", 0))
+        dead = f"127.0.0.1:{unused.getsockname()[1]}"
+        use_program(Attachment(dead), tmp_path, script)
+
+
+@pytest.mark.oracle
+def test_apache_kafka_is_followed_until_it_ends(qtbot: QtBot, tmp_path: Path) -> None:
+    def script(user: User) -> Steps:
+        yield user.sees(address)
+        yield from _work_is_shown(user, address)
+        running.close()
+        yield from _loss_is_said(user)
+
+    if (reason := apache_kafka.missing()) is not None:
+        pytest.skip(reason)
+    with ExitStack() as running:
+        address = running.enter_context(apache_kafka.combined_node(tmp_path / "kafka", config=SMALL))
+        use_program(Attachment(address), tmp_path, script)

@@ -1,0 +1,101 @@
+"""Saved clusters and their brokers in the whole program."""
+
+from __future__ import annotations
+
+import errno
+from pathlib import Path
+
+import pytest
+from pytestqt.qtbot import QtBot
+from shiboken6 import isValid
+
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.log.dir_lock import DirLock
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.features.clusters.forms import DeleteForm, DuplicateForm, NewClusterForm, RenameForm
+from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
+from kafkalab.ui.model.links import Link
+from tests.support.whole_program import Steps, User, use_program
+
+pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300)]
+
+SMALL = ClusterOptions(brokers=1, controllers=1, port=0)
+
+
+@pytest.fixture
+def home(qtbot: QtBot, tmp_path: Path) -> Path:
+    (tmp_path / "window.ini").write_text("[General]\ntraffic=false\n")
+    return tmp_path
+
+
+def test_clusters_are_changed_copied_made_renamed_and_deleted(home: Path) -> None:
+    def script(user: User) -> Steps:
+        yield user.sees("Default")
+        first = user.session.window
+        assert not (yield from user.do(call("create_topic", "orders", 2, 1)))
+        user.trigger("broker.add")
+        yield lambda: 2 in first.cluster.nodes and not first.gateway.under_way
+        first.selection.select(Link.node(1))
+        user.trigger("broker.remove")
+        user.dialog(RemoveBrokerDialog).submit()
+        yield lambda: set(first.cluster.nodes) == {2, 101} and not first.gateway.under_way
+
+        page = yield from user.start_page("Default")
+        assert not page.delete_button.isEnabled()
+        page.duplicate_button.click()
+        user.dialog(DuplicateForm).confirm.click()
+        yield user.sees("Default 2")
+        assert set(user.session.cluster.nodes) == {2, 101} and "orders" in user.session.cluster.topics
+        yield lambda: not isValid(first)
+        copy = user.session.window.data_folder
+        assert copy is not None
+
+        user.trigger("clusters.new")
+        form = user.dialog(NewClusterForm)
+        form.preset.setCurrentText("One node")
+        form.port.setValue(0)
+        form.name.setText("default")
+        form.confirm.click()
+        assert "Another cluster is called default" in form.status.text()
+        form.name.setText("../주문: <b>")
+        form.confirm.click()
+        yield user.sees("../주문: <b>")
+        assert set(user.session.cluster.nodes) == {1} and "orders" not in user.session.cluster.topics
+
+        page = yield from user.start_page("../주문: <b>")
+        page.edit_button.click()
+        user.dialog(RenameForm).name.setText("Shop")
+        user.dialog(RenameForm).confirm.click()
+        yield lambda: user.session.window.windowTitle() == "Shop – KafkaLab"
+        page.reject()
+
+        page = yield from user.start_page("Default 2")
+        lock = DirLock(copy)
+        page.open_button.click()
+        yield lambda: "Another process uses" in page.banner.text()
+        lock.release()
+        page.open_folder(home)
+        yield lambda: "contains no cluster" in page.banner.text()
+        page.delete_button.click()
+        user.dialog(DeleteForm).confirm.click()
+        yield lambda: [row.entry.name for row in page.list.source.rows] == ["Default", "Shop"]
+        assert not copy.exists() and (home / "data" / "cluster" / "cluster.json").exists()
+
+    use_program(SMALL, home, script)
+
+
+@pytest.mark.thorough
+def test_a_copy_that_fails_leads_back_to_the_original(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def disk_full(*_: object) -> None:
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    def script(user: User) -> Steps:
+        yield user.sees("mine")
+        (yield from user.start_page("mine")).duplicate_button.click()
+        user.dialog(DuplicateForm).confirm.click()
+        yield lambda: "No space left" in user.banner
+        yield user.sees("mine")
+        assert not list((home / "data" / "clusters").iterdir())
+
+    monkeypatch.setattr("shutil.copystat", disk_full)
+    use_program(ClusterOptions(brokers=1, controllers=1, port=0, data_dir=home / "mine"), home, script)
