@@ -34,7 +34,7 @@ from kafkalab.app import DesktopApp, run  # noqa: E402
 from kafkalab.engine.cluster.options import ClusterOptions  # noqa: E402
 from kafkalab.ui.bridge.calls import call  # noqa: E402
 from kafkalab.ui.bridge.command_gateway import CommandResult  # noqa: E402
-from kafkalab.ui.main_window import HEIGHT, WIDTH  # noqa: E402
+from kafkalab.ui.panels.layouts import HEIGHT, WIDTH  # noqa: E402
 from kafkalab.ui.scene.cluster_view import ANIMATION_INTERVAL_MS  # noqa: E402
 
 LOAD = Path(__file__).with_name("load.py")

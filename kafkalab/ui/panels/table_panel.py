@@ -49,6 +49,7 @@ class TablePanel(QWidget, Generic[Row]):
         empty: QWidget | None = None,
     ) -> None:
         super().__init__()
+        self._key = key
         self.source = TableModel(columns, key, link, self)
         self.model = SortedTable(self.source, self)
         self.table = RowTable(self.model, name, widths=widths, edge=DOCK_PADDING)
@@ -100,6 +101,13 @@ class TablePanel(QWidget, Generic[Row]):
     def current(self) -> Row | None:
         """The selected row."""
         return self.row_at(self.table.currentIndex())
+
+    def select_key(self, key: Hashable) -> None:
+        """Select the row with this key, or none if no shown row has it."""
+        current = self.current
+        if current is None or self._key(current) != key:
+            place = next((place for place, row in enumerate(self.model.rows) if self._key(row) == key), -1)
+            self.table.setCurrentIndex(self.model.index(place, 0))
 
     def row_at(self, index: QModelIndex) -> Row | None:
         """The row at an index of the table."""
