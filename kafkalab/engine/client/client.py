@@ -21,7 +21,7 @@ from typing import Any, Final, Self, TypeVar
 
 from kafkalab.engine.client.connection import Connection
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, ConnectionFailed, NotKafka, TimedOut, Unreachable, check
-from kafkalab.engine.client.metadata import ClusterMetadata, TopicMetadata, parse_bootstrap_servers, read_metadata
+from kafkalab.engine.client.metadata import ClusterMetadata, PartitionMetadata, TopicMetadata, parse_bootstrap_servers, read_metadata
 from kafkalab.engine.client.transport import CANCELLED
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
@@ -86,6 +86,11 @@ class KafkaClient:
             for connection in connections:
                 connection.close()
 
+    @property
+    def broker_timeout_ms(self) -> int:
+        """The value for a request's ``timeout`` field: the broker gives up, and says why, before the client does."""
+        return int(self.request_timeout_s * 800)
+
     def is_cancelled(self) -> bool:
         """Whether the client was cancelled or closed."""
         return self._is_closed or self._cancel.is_set()
@@ -126,12 +131,16 @@ class KafkaClient:
         check(topic.error, name)
         return topic
 
-    def leader(self, partition: TopicPartition) -> int:
-        """The id of a partition's leader, as last known."""
+    def partition(self, partition: TopicPartition) -> PartitionMetadata:
+        """A partition's metadata, as last known."""
         partitions = self.topic(partition.topic).partitions
         if not 0 <= partition.partition < len(partitions):
             raise BrokerError(Errors.UNKNOWN_TOPIC_OR_PARTITION, f"There is no partition {partition}.")
-        leader = partitions[partition.partition].leader
+        return partitions[partition.partition]
+
+    def leader(self, partition: TopicPartition) -> int:
+        """The id of a partition's leader, as last known."""
+        leader = self.partition(partition).leader
         if leader < 0:
             raise BrokerError(Errors.LEADER_NOT_AVAILABLE, f"{partition} has no leader.")
         return leader

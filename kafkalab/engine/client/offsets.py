@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from typing import Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed
+from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed, check
 from kafkalab.engine.client.metadata import by_topic
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.batch import iter_records
 
 LATEST: Final = -1
 EARLIEST: Final = -2
@@ -33,7 +35,7 @@ def list_offsets(
     :param partial: make one attempt and leave out the partitions that fail, instead of retrying until all succeed.
     """
     found: dict[TopicPartition, ListedOffset] = {}
-    options = {"replica_id": -1, "isolation_level": int(read_committed), "timeout": int(client.request_timeout_s * 1000)}
+    options = {"replica_id": -1, "isolation_level": int(read_committed), "timeout": client.broker_timeout_ms}
 
     def attempt() -> dict[TopicPartition, ListedOffset]:
         failure: ClientError | None = None
@@ -70,3 +72,16 @@ def log_ranges(client: KafkaClient, partitions: Iterable[TopicPartition]) -> dic
     starts = list_offsets(client, dict.fromkeys(partitions, EARLIEST))
     ends = list_offsets(client, dict.fromkeys(starts, LATEST))
     return {partition: range(starts[partition].offset, ends[partition].offset) for partition in sorted(starts)}
+
+
+def timestamp_at(client: KafkaClient, partition: TopicPartition, offset: int) -> int:
+    """The timestamp of the record at an offset, or of the next one in its batch; -1 if there is none. One attempt."""
+    # A broker returns the first batch whole, whatever the limit (KIP-74).
+    topics = by_topic([(partition, {"partition": partition.partition, "fetch_offset": offset, "partition_max_bytes": 1})], "topic")
+    response = client.send(client.leader(partition), ApiKey.FETCH, {"replica_id": -1, "topics": topics})
+    check(response.error_code)
+    for result in (one for topic in response.responses for one in topic.partitions):
+        check(result.error_code, str(partition))
+        with suppress(ApiError):
+            return next((record.timestamp for record in iter_records(result.records or b"") if record.offset >= offset), -1)
+    return -1

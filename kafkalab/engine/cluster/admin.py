@@ -8,12 +8,17 @@ from __future__ import annotations
 import itertools
 import threading
 import time
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any, Final
 
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.configs import TOPIC_RESOURCE, alter_request
 from kafkalab.engine.client.connection import Connection, preferred_version
-from kafkalab.engine.client.errors import ClientError, ConnectionFailed
+from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed
 from kafkalab.engine.cluster.errors import HostError, RequestRefused
+from kafkalab.engine.cluster.moves import ReplicaMoves
+from kafkalab.engine.common.config.definition import ConfigSource
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
@@ -24,10 +29,6 @@ RETRY_WAIT_S: Final = 0.02
 # A paused broker accepts connections and does not respond: after this time another one is tried.
 ANSWER_TIMEOUT_S: Final = 5.0
 
-_TOPIC: Final = 2
-_TOPIC_CONFIG: Final = 1
-_SET: Final = 0
-_DELETE: Final = 1
 _PREFERRED: Final = 0
 _UNCLEAN: Final = 1
 _NO_ERROR: Final = (0, None)
@@ -48,10 +49,10 @@ def _same(told: str | None, given: str) -> bool:
 
 def _has_configs(connection: Connection, topic: str, configs: Mapping[str, str | None]) -> bool:
     """Whether a topic has these settings of its own, according to a broker; None means that it must not have the setting."""
-    resource = {"resource_type": _TOPIC, "resource_name": topic, "configuration_keys": list(configs)}
+    resource = {"resource_type": TOPIC_RESOURCE, "resource_name": topic, "configuration_keys": list(configs)}
     result = connection.call(ApiKey.DESCRIBE_CONFIGS, {"resources": [resource], "include_synonyms": True}).results[0]
     # The source shows whether a change has arrived: the value alone may be the default.
-    own = {config.name: config.value for config in result.configs if config.config_source == _TOPIC_CONFIG}
+    own = {config.name: config.value for config in result.configs if config.config_source == ConfigSource.TOPIC_CONFIG}
     return all((key in own) == (value is not None) and (value is None or _same(own[key], value)) for key, value in configs.items())
 
 
@@ -62,6 +63,21 @@ class AdminClient:
         self._addresses = addresses
         self._gone = gone
         """Set when the cluster is being closed, which ends all waiting."""
+        self.moves = ReplicaMoves(lambda: self._client(ANSWER_TIMEOUT_S))
+
+    def _client(self, timeout_s: float) -> KafkaClient:
+        return KafkaClient(self._addresses, CLIENT_ID, timeout_s=timeout_s, request_timeout_s=ANSWER_TIMEOUT_S, cancel=self._gone)
+
+    @contextmanager
+    def session(self, what: str, timeout_s: float) -> Iterator[KafkaClient]:
+        """A client for one command. Its errors leave the block as :class:`HostError`."""
+        try:
+            with self._client(timeout_s) as client:
+                yield client
+        except BrokerError as e:
+            raise RequestRefused(what, e.error, e.message) from e
+        except ClientError as e:
+            raise HostError(str(e)) from e
 
     def make_ready(self, *apis: ApiKey) -> None:
         """Compile the codecs of these APIs now, so that the first requests are fast."""
@@ -139,11 +155,9 @@ class AdminClient:
         """
         what = f"Changing topic {name!r}"
         deadline = time.monotonic() + timeout_s
-        changes = [{"name": key, "config_operation": _DELETE if value is None else _SET, "value": value} for key, value in configs.items()]
-        resource = {"resource_type": _TOPIC, "resource_name": name, "configs": changes}
+        body = alter_request(TOPIC_RESOURCE, {name: configs})
 
         def ask(connection: Connection) -> tuple[int, str | None]:
-            body = {"resources": [resource], "validate_only": False}
             result = connection.call(ApiKey.INCREMENTAL_ALTER_CONFIGS, body).responses[0]
             return result.error_code, result.error_message
 

@@ -70,6 +70,8 @@ def link_of(asked: Call | Several) -> Link:
         return Link.between(*pair_of(ends[0], ends[1]))
     if ends:
         return Link.node(ends[0])
+    if "group" in values:
+        return Link.group(values["group"])
     topic, partition = values.get("topic", values.get("name")), values.get("partition")
     if topic is not None:
         return Link.topic(topic) if partition is None else Link.of_partition(topic, partition)

@@ -1,22 +1,27 @@
 """Groups and their lag, in records and in time.
 
 Lag in records is the distance from the committed offset to the high watermark. Lag in time is how
-long ago the high watermark passed the committed offset, read from samples of it.
+long ago the high watermark passed the committed offset, read from samples of it. For an offset
+older than the samples it is the age of the record there, which the table of groups fetches.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections import defaultdict
 from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupOffsetLevel
+from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Topic
 from kafkalab.ui.model.feed import LevelsByKind
 from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS
+from kafkalab.ui.model.rebalances import RebalanceLog
 from kafkalab.ui.theme.formats import format_count, format_lag_time
 
 WATERMARKS_KEPT_MAX: Final = 2_400
@@ -64,6 +69,21 @@ class Groups:
     def __init__(self) -> None:
         self.groups: dict[str, Group] = {}
         self._watermarks: dict[TopicPartition, _Watermarks] = {}
+        self.rebalance_logs: defaultdict[str, RebalanceLog] = defaultdict(RebalanceLog)
+        self.record_times: dict[tuple[str, TopicPartition], tuple[int, int]] = {}
+        """By group and partition: a committed offset that :meth:`is_before_samples`, and the timestamp of its record."""
+        self.is_fetching_times = False
+        """While it is set, a record's time stands in for later commits until the next one is fetched."""
+
+    def stepped(self, event: RebalanceStepped, change: ChangeSet) -> None:
+        """Apply a step of a rebalance."""
+        self.rebalance_logs[event.group_id].step(event)
+        change.parts.add(Part.GROUPS)
+
+    def is_before_samples(self, tp: TopicPartition, offset: int) -> bool:
+        """Whether the high watermark had passed an offset before it was first sampled."""
+        watermarks = self._watermarks.get(tp)
+        return watermarks is not None and 0 <= offset < watermarks.offsets[0]
 
     def state_changed(self, event: ev.GroupStateChanged, change: ChangeSet) -> float:
         """Apply a change of state. Returns the length of the rebalance that ended with it, -1 if none did."""
@@ -89,7 +109,9 @@ class Groups:
         changed = set() if before == after else {member.client_id for member in (*before, *after)}
         if level is None:
             self.groups.pop(group_id, None)
+            self.rebalance_logs.pop(group_id, None)
             return changed
+        self.rebalance_logs[group_id].observe(level, now_ms)
         if group is None:
             group = self.groups[group_id] = Group(group_id, since_ms=now_ms)
         if group.state != level.state:
@@ -135,6 +157,8 @@ class Groups:
         if place is None:
             place = group.partitions[tp] = GroupPartition(tp.topic, tp.partition)
             change.parts.add(Part.GROUPS)
+        if level.offset != place.committed and not self.is_fetching_times:
+            self.record_times.pop((group_id, tp), None)
         place.committed, place.commit_ms, place.metadata = level.offset, level.commit_ms, level.metadata
         change.parts.add(Part.LAG)
         change.groups.add(group_id)
@@ -165,6 +189,8 @@ class Groups:
                     seen[tp] = self._watch(tp, topics, now_ms)
                 watermarks = seen[tp]
                 place.lag, place.lag_ms = _lag(place, watermarks, now_ms)
+                if place.lag and (known := self.record_times.get((group.group_id, tp))) and self.is_before_samples(tp, place.committed):
+                    place.lag_ms = max(place.lag_ms, now_ms - known[1]) if known[1] >= 0 else place.lag_ms
                 place.lag_history.add(now_ms, place.lag)
                 place.lag_ms_history.add(now_ms, place.lag_ms)
                 lag += place.lag
@@ -207,5 +233,5 @@ def _lag(place: GroupPartition, watermarks: _Watermarks | None, now_ms: float) -
 
 def group_words(group: Group) -> str:
     """The second line of a group's card."""
-    first = f"{group.protocol} assignor" if group.standing == "Stable" and group.protocol else group.standing
-    return f"{first} · lag {format_count(group.lag)} · {format_lag_time(group.lag_ms)}"
+    first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.standing
+    return " · ".join((first, tr("lag {lag}").format(lag=format_count(group.lag)), format_lag_time(group.lag_ms)))

@@ -278,6 +278,7 @@ class ClassicGroups:
             awaiting_join=respond,
         )
         group.add(member)
+        self.telemetry.member_joining(group, member)
         self._schedule_expiry(group, member_id, NEW_MEMBER_JOIN_TIMEOUT_MS)
         return self._rebalance_or_complete(group, f"member {member_name(member)} joined")
 
@@ -297,6 +298,7 @@ class ClassicGroups:
         member.rebalance_timeout_ms = rebalance_timeout_of(caller, request)
         member.session_timeout_ms = request.session_timeout
         member.awaiting_join = respond
+        self.telemetry.member_joining(group, member)
         return self._rebalance_or_complete(group, cause)
 
     def _replace_static_member(
@@ -313,8 +315,12 @@ class ClassicGroups:
         member.awaiting_join = respond
         self._await_heartbeat(group, member, member.session_timeout_ms)
         name = member_name(member)
+        keeps_assignment = group.state is GroupState.STABLE and group.select_protocol() == group.protocol
+        if not keeps_assignment:
+            self.telemetry.member_gone(group, old_id)
+            self.telemetry.member_joining(group, member)
         match group.state:
-            case GroupState.STABLE if group.select_protocol() == group.protocol:
+            case GroupState.STABLE if keeps_assignment:
                 # Nothing that the assignment depends on has changed, so only the new id is persisted.
                 assignments = {m.member_id: m.assignment for m in group.members.values()}
 
@@ -394,6 +400,7 @@ class ClassicGroups:
         self._timers.cancel(("join", group.group_id))
         missing = [member for member in group.not_yet_rejoined() if not member.is_static]
         for member in missing:
+            self.telemetry.member_gone(group, member.member_id)
             group.remove(member.member_id)
             self._timers.cancel(("session", group.group_id, member.member_id))
         if group.members and not group.elect_joined_leader():
@@ -489,6 +496,7 @@ class ClassicGroups:
             return None
         names = ", ".join(sorted(member_name(group.members[member_id]) for member_id in late))
         for member_id in late:
+            self.telemetry.member_gone(group, member_id)
             group.remove(member_id)
             self._timers.cancel(("session", group.group_id, member_id))
         return self._prepare_rebalance(group, f"{names} sent no SyncGroup for {milliseconds(group.rebalance_timeout_ms)}")
@@ -550,8 +558,9 @@ class ClassicGroups:
         respond({"error_code": Errors.NONE, "members": results})
         return result
 
-    def _remove_member(self, group: ClassicGroup, member: ClassicMember) -> None:
+    def _remove_member(self, group: ClassicGroup, member: ClassicMember, silent_ms: int = 0) -> None:
         """Remove a member. If it is waiting for a response, it is told to join as a new member."""
+        self.telemetry.member_gone(group, member.member_id, silent_ms)
         self._timers.cancel(("session", group.group_id, member.member_id))
         group.remove(member.member_id)
         member.answer_join({"error_code": Errors.UNKNOWN_MEMBER_ID, "member_id": UNKNOWN_MEMBER_ID, "protocol_name": None})
@@ -578,7 +587,7 @@ class ClassicGroups:
         if member is None or member.has_satisfied_heartbeat:
             return None
         timeout = NEW_MEMBER_JOIN_TIMEOUT_MS if member.is_new else member.session_timeout_ms
-        self._remove_member(group, member)
+        self._remove_member(group, member, silent_ms=timeout)
         self.telemetry.touch_group(group.group_id)
         return self._after_removal(group, f"member {member_name(member)}: no heartbeat for {milliseconds(timeout)}")
 

@@ -10,9 +10,9 @@ from typing import Final, Protocol
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.time import Clock, Timer
-from kafkalab.engine.coordinator.group.classic import GROUP_TYPE, ClassicGroup
+from kafkalab.engine.coordinator.group.classic import GROUP_TYPE, ClassicGroup, ClassicMember
 from kafkalab.engine.coordinator.group.committed import CommittedOffsets
-from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions
+from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions, decode_subscription
 from kafkalab.engine.coordinator.group.states import GroupState
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.protocol.offsets_topic import OffsetCommitValue
@@ -24,9 +24,9 @@ from kafkalab.engine.telemetry.levels import (
     GroupMemberLevel,
     GroupOffsetKey,
     GroupOffsetLevel,
-    LevelKey,
     until_sample_ms,
 )
+from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 
 LEVELS_PER_TURN_MAX: Final = 250
 """How many groups, and how many offsets, are reported before other work of the node gets its turn. After loading, all of
@@ -66,13 +66,47 @@ class GroupTelemetry:
         self._changed_groups: set[str] = set()
         self._changed_offsets: set[tuple[str, TopicPartition]] = set()
         self._timer: Timer | None = None
-        self._left: list[LevelKey] = []  # levels that stand when reporting has stopped
+        self._ids_at_close: list[str] = []
 
     def state_changed(self, group: ClassicGroup, cause: str) -> None:
         """Report a state change of a group."""
+        level = self._group_level(group)
+        is_settled = group.state in (GroupState.STABLE, GroupState.EMPTY)
+        steps = [
+            MemberStep(one.member_id, "active", one.instance_id or one.client_id, one.assignment) for one in level.members if is_settled
+        ]
+        self.stepped(group.group_id, group.generation, steps, cause, is_settled=is_settled)
         # The level comes first, so that the previous state is never reported after the event.
-        self._sink.level(GroupKey(group.group_id), self._group_level(group))
+        self._sink.level(GroupKey(group.group_id), level)
         self._emit(group, group.previous_state, group.state, cause)
+
+    def member_joining(self, group: ClassicGroup, member: ClassicMember) -> None:
+        """Report a JoinGroup. Its subscription lists what a cooperative member keeps reading meanwhile (KIP-429)."""
+        is_consumer = member.protocol_type == CONSUMER_PROTOCOL_TYPE and member.protocols
+        subscription = decode_subscription(member.protocols[0][1]) if is_consumer else None
+        kept = () if subscription is None else tuple((topic, one) for topic, numbers in subscription.owned.items() for one in numbers)
+        self.stepped(
+            group.group_id, group.generation, [MemberStep(member.member_id, "joining", member.instance_id or member.client_id, kept)]
+        )
+
+    def member_gone(self, group: ClassicGroup, member_id: str, silent_ms: int = 0) -> None:
+        """Report that a member has left or was removed."""
+        self.stepped(group.group_id, group.generation, [MemberStep(member_id, "gone", silent_ms=silent_ms)])
+
+    def stepped(self, group_id: str, generation: int, members: Iterable[MemberStep], cause: str = "", *, is_settled: bool = False) -> None:
+        """Report a step in the rebalance of any group."""
+        self._sink.emit(
+            RebalanceStepped(
+                at_ms=float(self._clock.wall_ms()),
+                node_id=self._node_id,
+                group_id=group_id,
+                coordinator_epoch=self._context.leader_epoch,
+                generation=generation,
+                members=tuple(members),
+                cause=cause,
+                is_settled=is_settled,
+            )
+        )
 
     def group_deleted(self, group: ClassicGroup, cause: str) -> None:
         """Report the deletion of a group, whose tombstone is committed."""
@@ -135,15 +169,16 @@ class GroupTelemetry:
         """Stop reporting; the next coordinator reports these groups."""
         if self._timer is not None:
             self._timer.cancel()
-        offsets = (GroupOffsetKey(group_id, tp.topic, tp.partition) for group_id, tp in self._offsets.places())
-        self._left = [*map(GroupKey, self._group_ids()), *offsets]
+        self._ids_at_close = self._group_ids()
         self._changed_groups.clear()
         self._changed_offsets.clear()
 
     def forget(self) -> None:
         """After ``close``: remove the levels of all groups and offsets of the shard."""
-        for key in self._left:
-            self._sink.level(key, None)
+        for group_id in self._ids_at_close:
+            self._sink.level(GroupKey(group_id), None)
+        for group_id, tp in self._offsets.places():
+            self._sink.level(GroupOffsetKey(group_id, tp.topic, tp.partition), None)
 
     def _arm(self) -> None:
         self._timer = self._clock.call_later(until_sample_ms(self._clock.now_ms()), self._flush)

@@ -10,6 +10,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
+from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from tests.unit.engine.coordinator.lab import Lab, assignment, subscription
 
 
@@ -451,6 +452,8 @@ def test_the_level_changes_before_the_event_is_emitted() -> None:
     states: list[str] = []
 
     def emit(event: Event) -> None:
+        if isinstance(event, RebalanceStepped):
+            return
         level = lab.sink.levels[GroupKey("g")]
         assert isinstance(event, GroupStateChanged) and isinstance(level, GroupLevel)
         assert level.state == event.new_state, "a reader between the two calls would see the previous state"

@@ -7,12 +7,14 @@ from collections.abc import Collection, Iterable, Mapping
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.coordinator.group.consumer.assignors import configured_assignors
+from kafkalab.engine.coordinator.group.consumer.change import Change
 from kafkalab.engine.coordinator.group.consumer.group import GROUP_TYPE, ConsumerGroup
 from kafkalab.engine.coordinator.group.consumer.states import VALID_PREVIOUS, ConsumerGroupState
 from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.telemetry import GroupTelemetry
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
+from kafkalab.engine.telemetry.rebalances import MemberStep
 
 
 class ConsumerGroupTelemetry:
@@ -47,6 +49,22 @@ class ConsumerGroupTelemetry:
         elif before is ConsumerGroupState.ASSIGNING:
             cause = f"the target assignment of epoch {group.assignment_epoch} was computed"
         self._emit(group, before, group.state, cause)
+
+    def stepped(self, change: Change, cause: str, silent_ms: int) -> None:
+        """Report the members that a change concerns."""
+        group = change.group
+        if self._groups.get(group.group_id) is not group:
+            return
+        is_settled = group.state in (ConsumerGroupState.STABLE, ConsumerGroupState.EMPTY)
+        concerned = [member_id for key, _ in change.records if (member_id := getattr(key, "member_id", None)) is not None]
+        steps = []
+        for member_id in dict.fromkeys([*concerned, *(group.members if is_settled else ())]):
+            if (member := group.members.get(member_id)) is None:
+                steps.append(MemberStep(member_id, "gone", silent_ms=silent_ms))
+            else:
+                owned, target = self._partitions(member.assigned, member.revoking), self._partitions(group.target_of(member_id))
+                steps.append(MemberStep(member_id, "active", member.instance_id or member.client_id, owned, target))
+        self._shared.stepped(group.group_id, group.epoch, steps, cause, is_settled=is_settled)
 
     def deleted(self, group: ConsumerGroup, cause: str) -> None:
         """Report the deletion of a group."""

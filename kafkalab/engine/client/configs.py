@@ -1,0 +1,110 @@
+"""Settings of topics and brokers (DescribeConfigs, IncrementalAlterConfigs)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import check
+from kafkalab.engine.common.config.definition import ConfigSource
+from kafkalab.engine.common.config.topic_definitions import HOUR_MS, MINUTE_MS, TOPIC_CONFIGS
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.codec import Body
+
+TOPIC_RESOURCE: Final = 2
+BROKER_RESOURCE: Final = 4
+_SET: Final = 0
+_DELETE: Final = 1
+
+Changes = Mapping[str, str | None]
+"""New values by name; None removes a setting."""
+
+
+class Setting(NamedTuple):
+    """A setting in effect."""
+
+    name: str
+    value: str | None
+    source: int
+    """A ``ConfigSource``."""
+    default: str | None
+    """What applies if the topic does not set it."""
+    origin: str
+    """The name under which the value was given, such as ``log.retention.hours``."""
+    documentation: str
+    is_read_only: bool
+
+    @property
+    def own_value(self) -> str | None:
+        """The value that is set on the topic itself, if any."""
+        return self.value if self.source == ConfigSource.TOPIC_CONFIG else None
+
+
+def describe_topic(client: KafkaClient, topic: str) -> dict[str, Setting]:
+    """All settings of a topic, by name."""
+    body = {"resources": [_resource(TOPIC_RESOURCE, topic, None)], "include_synonyms": True, "include_documentation": True}
+
+    def attempt() -> dict[str, Setting]:
+        result = client.send(None, ApiKey.DESCRIBE_CONFIGS, body).results[0]
+        check(result.error_code, result.error_message)
+        return {config.name: _setting(config) for config in result.configs}
+
+    return client.retry(attempt)
+
+
+def topic_values(client: KafkaClient, topics: Collection[str], names: Sequence[str]) -> dict[str, dict[str, str]]:
+    """Some settings of many topics. A topic that is gone or forbidden is left out."""
+    body = {"resources": [_resource(TOPIC_RESOURCE, topic, names) for topic in topics]}
+    results = client.retry(lambda: client.send(None, ApiKey.DESCRIBE_CONFIGS, body)).results
+    return {one.resource_name: {config.name: config.value or "" for config in one.configs} for one in results if not one.error_code}
+
+
+def alter_request(resource_type: int, changes: Mapping[str, Changes], *, validate_only: bool = False) -> Body:
+    """The body of IncrementalAlterConfigs for changes by the name of the resource."""
+    resources = [
+        {
+            "resource_type": resource_type,
+            "resource_name": name,
+            "configs": [
+                {"name": key, "config_operation": _DELETE if value is None else _SET, "value": value} for key, value in own.items()
+            ],
+        }
+        for name, own in changes.items()
+    ]
+    return {"resources": resources, "validate_only": validate_only}
+
+
+def alter_topics(client: KafkaClient, changes: Mapping[str, Changes], *, validate_only: bool = False) -> None:
+    """Change settings of topics, or only have the cluster check the changes. One attempt."""
+    _alter(client, None, alter_request(TOPIC_RESOURCE, changes, validate_only=validate_only))
+
+
+def alter_broker(client: KafkaClient, broker: int, changes: Changes) -> None:
+    """Change settings of a running broker. One attempt."""
+    _alter(client, broker, alter_request(BROKER_RESOURCE, {str(broker): changes}))
+
+
+def _alter(client: KafkaClient, node_id: int | None, body: Body) -> None:
+    for result in client.send(node_id, ApiKey.INCREMENTAL_ALTER_CONFIGS, body).responses:
+        check(result.error_code, result.error_message)
+
+
+def _resource(resource_type: int, name: str, keys: Sequence[str] | None) -> Body:
+    return {"resource_type": resource_type, "resource_name": name, "configuration_keys": keys}
+
+
+def _setting(config: Any) -> Setting:
+    definition = TOPIC_CONFIGS.get(config.name)
+    default = config.value
+    if config.config_source == ConfigSource.TOPIC_CONFIG:
+        inherited = (_in_ms(one.name, one.value) for one in config.synonyms if one.source != ConfigSource.TOPIC_CONFIG and one.value)
+        default = next(inherited, None if definition is None else definition.default)
+    origin = config.synonyms[0].name if config.synonyms else config.name
+    documentation = config.documentation or "" if definition is None else definition.doc
+    return Setting(config.name, config.value, config.config_source, default, origin, documentation, config.read_only)
+
+
+def _in_ms(name: str, value: str) -> str:
+    unit_ms = {"hours": HOUR_MS, "minutes": MINUTE_MS}.get(name.rpartition(".")[2])
+    return value if unit_ms is None else str(max(-1, int(value) * unit_ms))

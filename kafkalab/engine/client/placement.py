@@ -1,0 +1,93 @@
+"""Plans that spread existing replicas evenly and copy few logs."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
+
+Plan = Mapping[TopicPartition, Sequence[int]]
+"""The brokers of each partition, the preferred leader first."""
+
+
+def balance(current: Plan, racks: Mapping[int, str | None], replication_factor: int | None = None) -> dict[TopicPartition, tuple[int, ...]]:
+    """New replicas for the partitions that have to change. Different racks come first, then even counts, then even leaders.
+
+    :param racks: the brokers to use, with their racks. A broker that is left out loses its replicas.
+    :param replication_factor: None keeps that of each partition.
+    """
+    # Partition 0 of every topic comes first, so that the moves are spread over the topics.
+    order = sorted(current, key=lambda one: (one.partition, one.topic))
+    plan = {partition: [broker for broker in current[partition] if broker in racks] for partition in order}
+    spread = _Spread(list(plan.values()), racks)
+    for partition, replicas in plan.items():
+        wanted = len(current[partition]) if replication_factor is None else replication_factor
+        if not 1 <= wanted <= len(racks):
+            text = translatable("{replicas} replicas cannot be placed on {brokers} brokers. Change one of the two numbers.")
+            raise ClientError(text.format(replicas=wanted, brokers=len(racks)))
+        spread.resize(replicas, wanted)
+    spread.even_out_replicas()
+    spread.even_out_leaders()
+    return {partition: tuple(replicas) for partition, replicas in sorted(plan.items()) if replicas != list(current[partition])}
+
+
+class _Spread:
+    """Changes lists of replicas in place."""
+
+    def __init__(self, partitions: list[list[int]], racks: Mapping[int, str | None]) -> None:
+        self._partitions = partitions
+        self._racks = racks
+        self._load = Counter(broker for replicas in partitions for broker in replicas)
+
+    def resize(self, replicas: list[int], wanted: int) -> None:
+        while len(replicas) > wanted:
+            self._remove_worst(replicas)
+        while len(replicas) < wanted:
+            self._add(replicas, self._best(replicas))
+
+    def even_out_replicas(self) -> None:
+        while sum(map(self._improve, self._partitions)):
+            pass
+
+    def even_out_leaders(self) -> None:
+        leads = Counter(replicas[0] for replicas in self._partitions)
+        has_changed = True
+        while has_changed:
+            has_changed = False
+            for replicas in self._partitions:
+                idlest = min(replicas, key=leads.__getitem__)
+                if leads[idlest] + 1 < leads[replicas[0]]:
+                    leads.update({idlest: 1, replicas[0]: -1})
+                    replicas.insert(0, replicas.pop(replicas.index(idlest)))
+                    has_changed = True
+
+    def _improve(self, replicas: list[int]) -> bool:
+        """Move one replica if another broker suits it better. Of equal ones the last goes, so that the leader stays."""
+        for broker in sorted(replicas, key=lambda one: (self._cost(one, replicas), replicas.index(one)), reverse=True):
+            others = [one for one in replicas if one != broker]
+            self._load[broker] -= 1
+            best = min(broker, self._best(others), key=lambda one: self._cost(one, others))
+            self._load[best] += 1
+            if best != broker:
+                replicas[replicas.index(broker)] = best
+                return True
+        return False
+
+    def _cost(self, broker: int, replicas: Sequence[int]) -> tuple[int, int]:
+        rack = self._racks[broker]
+        return 0 if rack is None else sum(self._racks[one] == rack for one in replicas if one != broker), self._load[broker]
+
+    def _best(self, replicas: Sequence[int]) -> int:
+        return min((broker for broker in self._racks if broker not in replicas), key=lambda one: (self._cost(one, replicas), one))
+
+    def _add(self, replicas: list[int], broker: int) -> None:
+        replicas.append(broker)
+        self._load[broker] += 1
+
+    def _remove_worst(self, replicas: list[int]) -> None:
+        worst = max(reversed(replicas), key=lambda one: self._cost(one, replicas))
+        replicas.remove(worst)
+        self._load[worst] -= 1

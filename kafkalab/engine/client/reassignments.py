@@ -1,0 +1,96 @@
+"""Moves of replicas (KIP-455) and their throttles (KIP-73)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Final, NamedTuple
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.configs import Changes
+from kafkalab.engine.client.errors import ClientError, check
+from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.placement import Plan, balance
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import ApiKey
+
+THROTTLED_REPLICAS: Final = ("leader.replication.throttled.replicas", "follower.replication.throttled.replicas")
+THROTTLED_RATES: Final = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
+
+
+class Move(NamedTuple):
+    """The brokers that have a partition's log, and those that copy it."""
+
+    sources: tuple[int, ...]
+    adding: tuple[int, ...]
+
+
+def list_moves(client: KafkaClient) -> dict[TopicPartition, Move]:
+    """The moves in progress, according to the active controller."""
+
+    def attempt() -> dict[TopicPartition, Move]:
+        response = client.send(client.controller(), ApiKey.LIST_PARTITION_REASSIGNMENTS, {"topics": None})
+        check(response.error_code, response.error_message)
+        return {
+            TopicPartition(topic.name, one.partition_index): Move(
+                tuple(broker for broker in one.replicas if broker not in one.adding_replicas), one.adding_replicas
+            )
+            for topic in response.topics
+            for one in topic.partitions
+        }
+
+    return client.retry(attempt)
+
+
+def moves_with(client: KafkaClient, plan: Plan) -> dict[TopicPartition, Move]:
+    """The moves that will be in progress once a plan has started.
+
+    :raises ClientError: for a wrong entry. The controller would refuse only that one, and start the others.
+    """
+    moves = list_moves(client)
+    in_service = client.retry(lambda: client.metadata({partition.topic for partition in plan})).brokers
+    current = client.retry(lambda: {partition: client.partition(partition).replicas for partition in plan})
+    for partition, replicas in plan.items():
+        if not replicas or len(set(replicas)) < len(replicas):
+            raise ClientError(translatable("{partition} needs at least one broker, and each only once.").format(partition=partition))
+        sources = moves[partition].sources if partition in moves else current[partition]
+        moves[partition] = Move(sources, tuple(broker for broker in replicas if broker not in sources))
+        if absent := set(moves[partition].adding) - in_service.keys():
+            raise ClientError(translatable("Broker {broker} is not in service.").format(broker=min(absent)))
+    return moves
+
+
+def propose_plan(client: KafkaClient, topic: str | None, brokers: Sequence[int] | None, replication_factor: int | None) -> Plan:
+    """A plan that spreads a topic, or all, over some or all brokers in service. Partitions that are moving are left alone."""
+    metadata = client.retry(lambda: client.metadata(None if topic is None else ()))
+    topics = list(metadata.topics.values()) if topic is None else [client.retry(lambda: client.topic(topic, fresh=True))]
+    if absent := set(brokers or ()) - metadata.brokers.keys():
+        raise ClientError(translatable("Broker {broker} is not in service.").format(broker=min(absent)))
+    moving = list_moves(client)
+    current = {TopicPartition(one.name, partition.partition): partition.replicas for one in topics for partition in one.partitions}
+    racks = {broker: metadata.brokers[broker].rack for broker in (metadata.brokers if brokers is None else brokers)}
+    return balance({one: replicas for one, replicas in current.items() if one not in moving}, racks, replication_factor)
+
+
+def reassign(client: KafkaClient, plan: Mapping[TopicPartition, Sequence[int] | None]) -> None:
+    """Start moves; None cancels the move of a partition if it has one."""
+    body = {"topics": by_topic((one, {"partition_index": one.partition, "replicas": replicas}) for one, replicas in plan.items())}
+
+    def attempt() -> None:
+        response = client.send(client.controller(), ApiKey.ALTER_PARTITION_REASSIGNMENTS, body)
+        check(response.error_code, response.error_message)
+        for result in (one for topic in response.responses for one in topic.partitions):
+            if result.error_code != Errors.NO_REASSIGNMENT_IN_PROGRESS:
+                check(result.error_code, result.error_message)
+
+    client.retry(attempt)
+
+
+def throttled_replicas(moves: Mapping[TopicPartition, Move]) -> dict[str, Changes]:
+    """The topic settings that throttle these moves: any source may become the leader, and the new replicas are the followers."""
+    lists: dict[str, dict[str, list[str]]] = {}
+    for (topic, partition), move in sorted(moves.items()):
+        for name, brokers in zip(THROTTLED_REPLICAS, move, strict=True):
+            lists.setdefault(topic, {}).setdefault(name, []).extend(f"{partition}:{broker}" for broker in brokers)
+    return {topic: {name: ",".join(entries) or None for name, entries in own.items()} for topic, own in lists.items()}

@@ -1,0 +1,60 @@
+"""Adding partitions to topics, and deleting their records."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, ClientError, check
+from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.offsets import log_ranges
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import ApiKey
+
+
+def add_partitions(client: KafkaClient, topic: str, total: int) -> None:
+    """Raise the number of a topic's partitions, and wait until the new ones have leaders that respond."""
+    before = len(client.retry(lambda: client.topic(topic, fresh=True)).partitions)
+    if total <= before:
+        raise ClientError(translatable("{topic} has {count} partitions, and Kafka can only add more.").format(topic=topic, count=before))
+    body = {"topics": [{"name": topic, "count": total, "assignments": None}], "timeout": client.broker_timeout_ms}
+    is_repeated = False
+
+    def attempt() -> None:
+        nonlocal is_repeated
+        may_be_done, is_repeated = is_repeated, True
+        result = client.send(client.controller(), ApiKey.CREATE_PARTITIONS, body).results[0]
+        if not (may_be_done and result.error_code == Errors.INVALID_PARTITIONS):
+            check(result.error_code, result.error_message)
+
+    def await_leaders() -> None:
+        try:
+            log_ranges(client, [TopicPartition(topic, number) for number in range(before, total)])
+        except BrokerError as e:
+            # The partitions exist, however long a broker takes to learn of them.
+            check(Errors.LEADER_NOT_AVAILABLE if e.error is Errors.UNKNOWN_TOPIC_OR_PARTITION else e.error, e.message)
+
+    client.retry(attempt)
+    client.retry(await_leaders)
+
+
+def delete_records(client: KafkaClient, before: Mapping[TopicPartition, int]) -> None:
+    """Move the log starts of partitions to these offsets. Nothing is deleted if one of them is outside its log."""
+    for partition, offsets in log_ranges(client, before).items():
+        if not 0 <= before[partition] <= offsets.stop:
+            text = translatable("The offset for {partition} must be from 0 to {end}, its high watermark.")
+            raise ClientError(text.format(partition=partition, end=offsets.stop))
+
+    def attempt() -> None:
+        for leader, led in client.by_leader(before).items():
+            topics = by_topic((one, {"partition_index": one.partition, "offset": before[one]}) for one in led)
+            for topic in client.send(leader, ApiKey.DELETE_RECORDS, {"topics": topics, "timeout": client.broker_timeout_ms}).topics:
+                for result in topic.partitions:
+                    if result.error_code == Errors.POLICY_VIOLATION:
+                        text = translatable("Records of {topic} can only be deleted while its cleanup.policy includes delete.")
+                        raise ClientError(text.format(topic=topic.name))
+                    check(result.error_code, f"{topic.name}-{result.partition_index}")
+
+    client.retry(attempt)

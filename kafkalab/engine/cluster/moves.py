@@ -1,0 +1,126 @@
+"""Starts moves of replicas, and removes their throttles when they end.
+
+Kafka never removes a throttle by itself, and one that is forgotten slows every later recovery of these replicas.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import partial
+from typing import Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.configs import alter_broker, alter_topics, topic_values
+from kafkalab.engine.client.errors import Cancelled, ClientError, ConnectionFailed
+from kafkalab.engine.client.placement import Plan
+from kafkalab.engine.client.reassignments import (
+    THROTTLED_RATES,
+    THROTTLED_REPLICAS,
+    Move,
+    list_moves,
+    moves_with,
+    reassign,
+    throttled_replicas,
+)
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
+
+WAIT_INTERVAL_S: Final = 0.1
+WATCH_INTERVAL_S: Final = 0.5
+
+
+class ReplicaMoves:
+    """The moves of one cluster. A thread watches them only while there are throttles to remove."""
+
+    def __init__(self, connect: Callable[[], KafkaClient]) -> None:
+        self._connect = connect
+        self._lock = threading.Lock()
+        """Held from setting a throttle until its move has started, so that the watcher does not take it for a leftover."""
+        self._topics: set[str] = set()
+        self._brokers: set[int] = set()
+        self._is_watched = False
+
+    def start(self, client: KafkaClient, plan: Plan, bytes_per_second: int | None) -> None:
+        """Start the moves of a plan."""
+        with self._lock:
+            moves = moves_with(client, plan)
+            if bytes_per_second is not None:
+                topics = {partition.topic for partition in plan}
+                self._throttle(client, {one: move for one, move in moves.items() if one.topic in topics}, bytes_per_second)
+            reassign(client, plan)
+
+    def wait(self, client: KafkaClient, plan: Plan) -> None:
+        """Wait until the moves of a plan have ended."""
+        deadline = time.monotonic() + client.timeout_s
+        while plan.keys() & list_moves(client).keys():
+            if time.monotonic() >= deadline:
+                text = translatable("The replicas are still moving after {seconds} s. The move goes on; cancel-moves ends it.")
+                raise ClientError(text.format(seconds=f"{client.timeout_s:g}"))
+            client.pause(WAIT_INTERVAL_S)
+        self._remove_ended(client)
+
+    def cancel(self, client: KafkaClient, topic: str | None) -> None:
+        """Cancel the moves of a topic, or all."""
+        reassign(client, {partition: None for partition in list_moves(client) if topic in (None, partition.topic)})
+        self._remove_ended(client)
+
+    def set_throttle(self, client: KafkaClient, bytes_per_second: int | None) -> None:
+        """Throttle the moves in progress; None removes every replication throttle of the cluster."""
+        with self._lock:
+            if bytes_per_second is None:
+                metadata = client.retry(client.metadata)
+                self._topics |= {
+                    topic for topic, own in topic_values(client, metadata.topics, THROTTLED_REPLICAS).items() if any(own.values())
+                }
+                self._brokers |= metadata.brokers.keys()
+                client.retry(lambda: self._remove(client, moving=set()))
+            elif moves := list_moves(client):
+                self._throttle(client, moves, bytes_per_second)
+            else:
+                raise ClientError(translatable("No replicas are moving."))
+
+    def _throttle(self, client: KafkaClient, moves: Mapping[TopicPartition, Move], bytes_per_second: int) -> None:
+        if bytes_per_second < 1:
+            raise ClientError(translatable("A throttle must be at least 1 byte per second."))
+        in_service = client.retry(lambda: client.metadata(())).brokers.keys()
+        brokers = in_service & {broker for move in moves.values() for broker in (*move.sources, *move.adding)}
+        settings = throttled_replicas(moves)
+        self._topics |= settings.keys()
+        self._brokers |= brokers
+        if not self._is_watched:
+            self._is_watched = True
+            threading.Thread(target=self._watch, name="kafkalab-throttles", daemon=True).start()
+        for broker in brokers:
+            client.retry(partial(alter_broker, client, broker, dict.fromkeys(THROTTLED_RATES, str(bytes_per_second))))
+        client.retry(lambda: alter_topics(client, settings))
+
+    def _remove_ended(self, client: KafkaClient) -> None:
+        with self._lock:
+            if self._topics or self._brokers:
+                client.retry(partial(self._remove, client, moving={partition.topic for partition in list_moves(client)}))
+
+    def _remove(self, client: KafkaClient, *, moving: set[str]) -> None:
+        if ended := self._topics - moving:
+            existing = topic_values(client, ended, THROTTLED_REPLICAS)
+            alter_topics(client, {topic: dict.fromkeys(THROTTLED_REPLICAS) for topic in existing})
+            self._topics -= ended
+        # A broker has one rate for all moves, also for those that another program has started.
+        for broker in () if moving else sorted(self._brokers):
+            # Only the broker itself accepts the change. If it is down, the watcher tries again.
+            with suppress(ConnectionFailed):
+                alter_broker(client, broker, dict.fromkeys(THROTTLED_RATES))
+                self._brokers.remove(broker)
+
+    def _watch(self) -> None:
+        with self._connect() as client, suppress(Cancelled):
+            while True:
+                client.pause(WATCH_INTERVAL_S)
+                with suppress(ClientError):
+                    self._remove_ended(client)
+                with self._lock:
+                    if not self._topics and not self._brokers:
+                        self._is_watched = False
+                        return
