@@ -5,7 +5,19 @@ from __future__ import annotations
 import pytest
 
 from kafkalab.ui.theme import formats
-from kafkalab.ui.theme.tokens import BROKER_COLOURS, DARK, DARK_INK, LIGHT, TOPIC_COLOURS, Theme, contrast, ink_on, topic_colour
+from kafkalab.ui.theme.tokens import (
+    BROKER_COLOURS,
+    CONTRAST_DARK,
+    CONTRAST_LIGHT,
+    DARK,
+    DARK_INK,
+    LIGHT,
+    TOPIC_COLOURS,
+    Theme,
+    contrast,
+    ink_on,
+    topic_colour,
+)
 
 TEXT_MIN = 4.5
 SHAPE_MIN = 3.0
@@ -18,6 +30,13 @@ GROUNDS = [(ground, ink) for ground in ("bg", "panel", "raised") for ink in ("te
 @pytest.mark.parametrize(("ground", "ink"), [*GROUNDS, ("selection", "text"), ("selection", "muted")])
 def test_text_can_be_read(theme: Theme, ground: str, ink: str) -> None:
     assert contrast(getattr(theme, ink), getattr(theme, ground)) >= TEXT_MIN
+
+
+@pytest.mark.parametrize("theme", [CONTRAST_DARK, CONTRAST_LIGHT], ids=lambda theme: theme.name)
+def test_high_contrast_meets_wcag_aaa(theme: Theme) -> None:
+    for ground, ink in GROUNDS:
+        assert min(contrast(theme.tone(ink), theme.tone(ground)), contrast(theme.tone(ink), theme.selection)) >= 7, ink
+        assert contrast(theme.line, theme.tone(ground)) >= SHAPE_MIN
 
 
 @pytest.mark.parametrize("fill", TOPIC_COLOURS)

@@ -1,0 +1,146 @@
+"""What the window offers to all features: lazy tabs, preferences, layouts, drops, help, and use by keyboard."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QMimeData, QPointF, Qt, QUrl
+from PySide6.QtGui import QDropEvent, QGuiApplication, QKeySequence
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel, QMenu
+from pytestqt.qtbot import QtBot
+
+from kafkalab.ui.dialogs.manual import ManualDialog
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.panels.appearance import use_saved_scale
+from kafkalab.ui.panels.docks import EXPLORER, INSPECTOR, TIMELINE
+from kafkalab.ui.panels.preferences import PreferencesDialog
+from kafkalab.ui.panels.stage import FAILOVER
+from kafkalab.ui.theme.tokens import CONTRAST_DARK
+from kafkalab.ui.widgets.basic import EmptyState
+from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
+
+__all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+def _preferences(window: MainWindow, action: str) -> PreferencesDialog:
+    window.registry[action].trigger()
+    return window.findChildren(PreferencesDialog)[-1]
+
+
+def test_a_tab_is_built_when_it_is_shown_unless_it_is_withheld(window: MainWindow) -> None:
+    context = window.context
+    assert [page.built for page in window.stage.pages() if page.built] == [window.cluster_view]
+    page = context.add_tab(FAILOVER, "more", "More", QLabel, order=1)
+    context.restrict(pages=lambda view, tab: "Not here." if tab == "more" else "", actions=lambda name: "Not now.")
+    context.show_view(FAILOVER, "more")
+    assert [one.accessibleName() for one in page.findChildren(EmptyState)] == ["Not here."] and not page.built
+    assert {entry.reason for entry in window.commands.palette_entries() if entry.title.startswith(("Kill", "Isolate"))} == {"Not now."}
+    context.restrict(pages=lambda view, tab: "", actions=lambda name: "")
+    assert page.content().isVisible() and window.registry["help.about"].isEnabled()
+
+
+def test_preferences_are_kept_and_restored(window: MainWindow, make_window: MakeWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+    dialog = _preferences(window, "edit.preferences")
+    dialog.theme.setCurrentText("High contrast, dark")
+    dialog.language.setCurrentText("한국어")
+    dialog.scale.setCurrentText("150 %")
+    dialog.motion.click()
+    assert window.cluster_view.theme is CONTRAST_DARK and window.registry["theme.contrast-dark"].isChecked()
+    again = make_window()
+    assert again.theme is CONTRAST_DARK and again.cluster_view.reduce_motion and again.settings.text("language", "") == "ko"
+    with monkeypatch.context() as patch:
+        patch.setattr(os, "environ", {})
+        use_saved_scale(again.settings)
+        assert os.environ["QT_SCALE_FACTOR"] == "1.5"
+    dialog.restore.click()
+    assert [window.settings.text(key, "") for key in ("theme", "language", "scale")] == ["system", "system", "100"]
+    assert not window.cluster_view.reduce_motion
+
+
+def test_shortcuts_are_changed_without_collisions(window: MainWindow, make_window: MakeWindow) -> None:
+    def keys(of: MainWindow) -> list[str]:
+        return [of.registry[name].shortcut().toString() for name in ("help.about", "go.palette", "help.here")]
+
+    dialog = _preferences(window, "help.keys")
+    editor = dialog.shortcuts
+    editor.list.select_key("help.about")
+    editor.keys.setKeySequence(QKeySequence("Shift+F"))
+    assert not editor.assign.isEnabled() and "typing" in editor.note.text()
+    editor.keys.setKeySequence(QKeySequence("Ctrl+K"))
+    assert "Command palette" in editor.note.text()
+    editor.assign.click()
+    window.settings.put("shortcuts/help.here", "no such key")
+    assert keys(window) == keys(make_window()) == ["Ctrl+K", "", "F1"]
+    dialog.restore.click()
+    assert keys(window) == ["", "Ctrl+K", "F1"]
+
+
+def test_layouts_are_saved_by_name_and_undone(window: MainWindow, make_window: MakeWindow) -> None:
+    window.registry["layout.browse"].trigger()
+    window.layouts.save_as(" 수업 / A ")
+    window.registry["edit.undo"].trigger()
+    assert window.docks[TIMELINE].isVisible()
+    again = make_window()
+    again.layouts.delete("수업 / A")
+    assert again.layouts.names == []
+    again.registry["edit.undo"].trigger()
+    again.layouts.menu.aboutToShow.emit()
+    next(action for action in again.layouts.menu.actions() if action.text() == "수업 / A").trigger()
+    assert again.docks[TIMELINE].isHidden()
+
+
+def test_a_dropped_file_goes_to_the_handler_that_accepts_it(window: MainWindow, tmp_path: Path) -> None:
+    def drop(*names: str) -> None:
+        data = QMimeData()
+        data.setUrls([QUrl.fromLocalFile(str(tmp_path / name)) for name in names])
+        window.dropEvent(QDropEvent(QPointF(), Qt.DropAction.CopyAction, data, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier))
+
+    taken: list[Path] = []
+    window.context.drop_handlers.clear()
+    window.context.add_drop_handler("Read notes", lambda path: path.suffix == ".note", taken.append)
+    drop("a.png")
+    assert window.stage.banner.text() == "KafkaLab cannot use a.png. Dropping is for: Read notes"
+    drop("가 #1.note")
+    drop("b.note", "c.note")
+    (menu,) = (one for one in window.findChildren(QMenu) if one.isVisible())
+    menu.actions()[1].trigger()
+    menu.close()
+    assert taken == [tmp_path / "가 #1.note", tmp_path / "c.note"]
+
+
+def test_help_opens_at_what_is_selected(window: MainWindow) -> None:
+    window.selection.select(Link.node(1))
+    window.registry["help.here"].trigger()
+    (manual,) = window.findChildren(ManualDialog)
+    assert manual.browser.source().fileName() == "faults.md"
+    window.registry["go.failover"].trigger()
+    window.registry["help.here"].trigger()
+    assert manual.browser.textCursor().block().text() == "Failover" and manual.browser.verticalScrollBar().value() > 0
+
+
+def test_the_keyboard_reaches_each_pane_and_its_filter(qtbot: QtBot, window: MainWindow) -> None:
+    window.activateWindow()
+    qtbot.waitUntil(window.isActiveWindow)
+    window.top_bar.pill.setFocus()
+    for pane in (window.docks[EXPLORER], window.stage, window.docks[INSPECTOR], window.docks[TIMELINE]):
+        QTest.keyClick(window, Qt.Key.Key_F6)
+        assert pane.isAncestorOf(window.focusWidget())
+    QTest.keySequence(window, QKeySequence.StandardKey.Find)
+    assert QApplication.focusWidget() is window.timeline.filter
+    QTest.keyClicks(window.timeline.filter, "killed")
+    QTest.keyClick(window.timeline.filter, Qt.Key.Key_Down)
+    QTest.keySequence(window.focusWidget(), QKeySequence.StandardKey.Copy)
+    assert "\tbroker 2 killed" in QGuiApplication.clipboard().text()
+
+
+def test_the_status_bar_cancels_background_work(window: MainWindow) -> None:
+    job = window.context.jobs.start(lambda job: job.cancelled.wait(60), text="Exporting")
+    window.refresh()
+    assert window.status.texts()[1].startswith("Exporting…")
+    window.status.cancel.click()
+    assert job.cancelled.is_set() and window.status.cancel.isHidden()
