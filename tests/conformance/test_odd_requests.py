@@ -14,12 +14,12 @@ from random import Random
 from typing import Any, Final
 
 import pytest
-from kio.index import load_request_schema
 
 from kafkalab import Lab
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.layout import Layout, layout_of_schema
+from kafkalab.engine.protocol.schemas import request_schema
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.events import RequestFailed
 from tests.support.raw_client import RawClient, exchange
@@ -64,7 +64,7 @@ class Odd:
         self._ids = [*topic_ids, None, uuid.UUID(int=1), uuid.UUID(int=(1 << 128) - 1)]
 
     def body(self, api_key: ApiKey, version: int) -> dict[str, Any]:
-        body = self._entity(layout_of_schema(load_request_schema(api_key, version)), api_key)
+        body = self._entity(layout_of_schema(request_schema(api_key, version)), api_key)
         if body.get("acks") == 0:
             # That would be answered by nothing at all.
             body["acks"] = 1

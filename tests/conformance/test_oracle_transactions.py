@@ -6,6 +6,7 @@ Producers of every epoch ask, of the past and of the future, with and without tr
 from __future__ import annotations
 
 import time
+import uuid
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any, Final
@@ -86,7 +87,7 @@ def plain(value: Any) -> Any:
     """An answer as something to compare: without the time, and in one order."""
     if isinstance(value, tuple):
         return sorted(map(plain, value), key=repr)
-    slots = getattr(type(value), "__slots__", None)
+    slots = None if isinstance(value, uuid.UUID) else getattr(type(value), "__slots__", None)
     return {name: plain(getattr(value, name)) for name in slots if name != START} if slots else value
 
 

@@ -1,4 +1,4 @@
-"""Apache Kafka 4.3.1 itself, from Maven, to compare with: its servers and its tools."""
+"""Apache Kafka itself, from Maven, to compare with: its servers and its tools."""
 
 from __future__ import annotations
 
@@ -19,7 +19,9 @@ from typing import Final, Self
 
 from kafkalab.engine.cluster.ports import hold_port
 
-VERSION: Final = "4.3.1"
+FOLLOWED_VERSION: Final = "4.3.1"
+"""The release whose settings and metadata KafkaLab has."""
+VERSION: Final = os.environ.get("KAFKA_VERSION") or FOLLOWED_VERSION
 CLUSTER_ID: Final = "S2Fma2FMYWJCZW5jaG1hcg"
 _WORKER: Final = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0")[2:]) % 8
 _PORTS: Final = range(12_000 + 1_000 * _WORKER, 13_000 + 1_000 * _WORKER)
@@ -37,22 +39,29 @@ def missing() -> str | None:
     return f"{' and '.join(absent)} not found" if absent else None
 
 
-def classpath() -> str:
-    """Its jars, fetched by Maven the first time, and again when other ones are asked for."""
-    asked_for = hashlib.sha256(_POM.read_bytes()).hexdigest()[:12]
-    cache = _CACHE_DIR / f"apache-kafka-{VERSION}-{asked_for}.classpath"
+def classpath(version: str = VERSION, profile: str = "") -> str:
+    """Its jars, fetched by Maven the first time, and again when other ones are asked for; a profile of the POM adds some."""
+    asked_for = hashlib.sha256(_POM.read_bytes() + profile.encode()).hexdigest()[:12]
+    cache = _CACHE_DIR / f"apache-kafka-{version}-{asked_for}.classpath"
     jars = cache.read_text().strip().split(os.pathsep) if cache.exists() else []
     if not jars or not all(os.path.exists(jar) for jar in jars):
         cache.parent.mkdir(parents=True, exist_ok=True)
-        command = ["mvn", "-q", "-f", str(_POM), "dependency:build-classpath", f"-Dmdep.outputFile={cache}"]
-        subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
+        command = ["mvn", "-q", "-f", str(_POM), "dependency:build-classpath", f"-Dkafka.version={version}", f"-Dmdep.outputFile={cache}"]
+        done = subprocess.run([*command, *(["-P", profile] if profile else [])], capture_output=True, text=True, check=False)
+        assert done.returncode == 0, f"Maven cannot fetch Apache Kafka {version} (KAFKA_VERSION, like {FOLLOWED_VERSION}):\n{done.stdout}"
         jars = cache.read_text().strip().split(os.pathsep)
     return os.pathsep.join(jar for jar in jars if "log4j-slf4j" not in jar)
 
 
-def java(main: str, *arguments: str, heap: str = "256m") -> list[str]:
+def java(main: str, *arguments: str, heap: str = "256m", version: str = VERSION) -> list[str]:
     """The command line of one of its programs."""
-    return ["java", f"-Xmx{heap}", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp", classpath(), main, *arguments]
+    return ["java", f"-Xmx{heap}", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp", classpath(version), main, *arguments]
+
+
+def java_client(main: str, *arguments: str, jars: str | None = None) -> list[str]:
+    """The command line of a client that starts quickly, rather than being fast at length."""
+    options = ["-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"]
+    return ["java", *options, "-cp", jars or classpath(), main, *arguments]
 
 
 def free_port() -> int:
@@ -161,7 +170,7 @@ def dump_log(files: Sequence[Path], *flags: str, cwd: Path | None = None) -> tup
 
 
 @contextmanager
-def combined_node(log_dir: Path, *, node_id: int = 1, config: Mapping[str, str] | None = None) -> Iterator[str]:
+def combined_node(log_dir: Path, *, node_id: int = 1, config: Mapping[str, str] | None = None, version: str = VERSION) -> Iterator[str]:
     """One node of it, broker and controller, over a log directory that may have been written by others; its address.
 
     A directory without ``meta.properties`` is formatted first. What the node says goes to ``<log_dir>.log``.
@@ -187,10 +196,10 @@ def combined_node(log_dir: Path, *, node_id: int = 1, config: Mapping[str, str] 
     properties = log_dir.parent / f"{log_dir.name}.properties"
     properties.write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
     if not (log_dir / "meta.properties").exists():
-        command = java("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", str(properties))
+        command = java("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", str(properties), version=version)
         subprocess.run(command, check=True, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     said = log_dir.parent / f"{log_dir.name}.log"
-    command = java("kafka.Kafka", str(properties))
+    command = java("kafka.Kafka", str(properties), version=version)
     command.insert(1, "-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
     command = [word for word in command if not word.endswith("defaultLogLevel=error")]
     with said.open("w") as log:

@@ -11,7 +11,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import IO, Final, Self
 
-from tests.support.apache_kafka import classpath, free_port
+from tests.support.apache_kafka import FOLLOWED_VERSION, classpath, free_port
 
 _STARTED: Final = "NODES STARTED"
 START_TIMEOUT_S: Final = 150.0
@@ -104,8 +104,8 @@ class ApacheProcess:
         command = ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
         command += ["-Dorg.slf4j.simpleLogger.defaultLogLevel=info", "-Dorg.slf4j.simpleLogger.showDateTime=true"]
         command += ["-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS", "-cp", classpath(), str(_SOURCE), self._cluster_id, *files]
-        if self._format_flags:
-            command += ["--", *self._format_flags]
+        # As in a rolling upgrade: a later release's metadata.version would shut out our nodes.
+        command += ["--", "--release-version", FOLLOWED_VERSION, *self._format_flags]
         self._output = self._log_file.open("ab")
         self._starts_before = self.log.count(_STARTED)
         self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=self._output, stderr=self._output)

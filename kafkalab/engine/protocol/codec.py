@@ -13,12 +13,11 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any, Final, Protocol
 
-from kio.index import load_request_schema, load_response_schema
-
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.compiler import Reader, Writer, compile_reader, compile_writer, read_with, write_with
-from kafkalab.engine.protocol.layout import Schema, layout_of_schema
+from kafkalab.engine.protocol.layout import layout_of_schema
 from kafkalab.engine.protocol.primitives import DecodeError, bad_length, skip_tags
+from kafkalab.engine.protocol.schemas import request_schema, response_schema
 
 __all__ = [
     "JOIN_BELOW_BYTES",
@@ -77,35 +76,25 @@ class RequestHeader:
 
 
 @cache
-def _request_entity(api_key: int, version: int) -> Schema:
-    return load_request_schema(api_key, version)
-
-
-@cache
-def _response_entity(api_key: int, version: int) -> Schema:
-    return load_response_schema(api_key, version)
-
-
-@cache
 def _request_reader(api_key: int, version: int) -> Reader:
-    newest = _request_entity(api_key, API_SPECS[ApiKey(api_key)].max_version)
-    return compile_reader(layout_of_schema(_request_entity(api_key, version), newest))
+    newest = request_schema(api_key, API_SPECS[ApiKey(api_key)].max_version)
+    return compile_reader(layout_of_schema(request_schema(api_key, version), newest))
 
 
 @cache
 def _response_reader(api_key: int, version: int) -> Reader:
-    newest = _response_entity(api_key, API_SPECS[ApiKey(api_key)].max_version)
-    return compile_reader(layout_of_schema(_response_entity(api_key, version), newest))
+    newest = response_schema(api_key, API_SPECS[ApiKey(api_key)].max_version)
+    return compile_reader(layout_of_schema(response_schema(api_key, version), newest))
 
 
 @cache
 def _request_writer(api_key: int, version: int) -> Writer:
-    return compile_writer(layout_of_schema(_request_entity(api_key, version)))
+    return compile_writer(layout_of_schema(request_schema(api_key, version)))
 
 
 @cache
 def _response_writer(api_key: int, version: int) -> Writer:
-    return compile_writer(layout_of_schema(_response_entity(api_key, version)))
+    return compile_writer(layout_of_schema(response_schema(api_key, version)))
 
 
 def make_ready(api_key: int, version: int) -> None:

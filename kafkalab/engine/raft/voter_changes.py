@@ -33,6 +33,9 @@ from kafkalab.version import __version__
 
 log = logging.getLogger(__name__)
 
+_API_VERSIONS_VERSION: Final = 4
+"""The version in which a new voter is asked: a controller of Apache Kafka 4.3 refuses version 5."""
+
 Respond = Callable[[Mapping[str, Any]], None]
 _NO_COMMIT_YET: Final = "Request timed out waiting for leader to establish HWM and fence previous voter changes"
 
@@ -142,6 +145,7 @@ class VoterChanges:
             {"client_software_name": "kafkalab", "client_software_version": __version__},
             lambda response: self._handle_api_versions(pending, state, response),
             timeout_ms=self._config.request_timeout_ms,
+            version=_API_VERSIONS_VERSION,
         )
 
     def _handle_api_versions(self, pending: _Pending, state: LeaderState, response: Any | None) -> None:

@@ -1,7 +1,8 @@
-"""ApiVersions, versions 0 to 4: the APIs that this listener serves, with their versions.
+"""ApiVersions, versions 0 to 5: the APIs that this listener serves, with their versions.
 
 v1 adds the throttle time, v2 responds before throttling; v3 is flexible, has the name of the client's software in the
-request and features in the response (KIP-511, KIP-584); v4 also returns features with a lowest level of 0 (KAFKA-17011).
+request and features in the response (KIP-511, KIP-584); v4 also returns features with a lowest level of 0 (KAFKA-17011);
+v5 names the cluster and the node that the client means to reach (KIP-1242).
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE, SUPPORTED_FEATURES
 from kafkalab.engine.protocol.apis import served
 
+_NO_NODE: Final = -1
 _SOFTWARE: Final = re.compile(r"[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?")
 
 
@@ -38,6 +40,10 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str
             return error_response(request, Errors.INVALID_REQUEST, None, ctx.version)
         ctx.connection.software_name = name
         ctx.connection.software_version = version
+    if (request.cluster_id is None) != (request.node_id == _NO_NODE):
+        return error_response(request, Errors.INVALID_REQUEST, None, ctx.version)
+    if _is_misrouted(services, request):
+        return error_response(request, Errors.REBOOTSTRAP_REQUIRED, None, ctx.version)
     lowest = 0 if ctx.version >= 4 else 1
     features = [
         {"name": name, "min_version": low, "max_version": high} for name, (low, high) in SUPPORTED_FEATURES.items() if low >= lowest
@@ -53,6 +59,13 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str
         "finalized_features_epoch": services.image.offset,
         "finalized_features": finalized,
     }
+
+
+def _is_misrouted(services: Services, request: Any) -> bool:
+    """Whether the client has this address for another node. As in Kafka, only brokers check."""
+    if request.cluster_id is None or isinstance(services, ControllerServices):
+        return False
+    return (request.cluster_id, request.node_id) != (services.cluster_id, services.node_id)
 
 
 def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:

@@ -1,6 +1,7 @@
-"""DeleteGroups, versions 0 to 2: deletes groups without members, including their offsets.
+"""DeleteGroups, versions 0 to 3: deletes groups without members, including their offsets.
 
-v1 responds before throttling, v2 is flexible.
+v1 responds before throttling, v2 is flexible, v3 adds a message to each error. As in Kafka, the coordinator's refusals
+have none.
 
 The rules are in :mod:`~kafkalab.engine.coordinator.group.service`.
 """
@@ -24,4 +25,8 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
 
 def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
     """The response with an error for each group."""
-    return {"results": [{"group_id": group_id, "error_code": error} for group_id in dict.fromkeys(request.groups_names)]}
+    return {
+        "results": [
+            {"group_id": group_id, "error_code": error, "error_message": message} for group_id in dict.fromkeys(request.groups_names)
+        ]
+    }

@@ -1,12 +1,13 @@
-"""TxnOffsetCommit, versions 0 to 5: commits a group's offsets as part of a transaction.
+"""TxnOffsetCommit, versions 0 to 6: commits a group's offsets as part of a transaction.
 
 v1 responds before throttling, v2 adds leader epochs (KIP-320), v3 is flexible and adds the member (KIP-447), v4 can return
-TRANSACTION_ABORTABLE, and from v5 on this request adds the group to the transaction (both KIP-890).
+TRANSACTION_ABORTABLE, and from v5 on this request adds the group to the transaction (both KIP-890). v6 names topics by
+their ids, and can return GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (KIP-1319).
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.broker.context import RequestContext
@@ -23,28 +24,36 @@ LEADER_EPOCHS_FROM: Final = 2
 MEMBERS_FROM: Final = 3
 TRANSACTION_ABORTABLE_FROM: Final = 4
 ADDS_PARTITIONS_FROM: Final = 5
+TOPIC_IDS_FROM: Final = 6
+EXACT_GROUP_ERRORS_FROM: Final = 6
 
 _SEEN_BY_PRODUCERS: Final = {
     # Older producers do not retry after NETWORK_EXCEPTION, and none needs to look for the coordinator again.
     Errors.NETWORK_EXCEPTION: Errors.COORDINATOR_LOAD_IN_PROGRESS,
 }
+_FOR_OLDER_PRODUCERS: Final = {
+    # Producers before Apache Kafka 2.0 fail with this error.
+    Errors.COORDINATOR_LOAD_IN_PROGRESS: (LOAD_IN_PROGRESS_FROM, Errors.COORDINATOR_NOT_AVAILABLE),
+    Errors.GROUP_ID_NOT_FOUND: (EXACT_GROUP_ERRORS_FROM, Errors.ILLEGAL_GENERATION),
+    Errors.STALE_MEMBER_EPOCH: (EXACT_GROUP_ERRORS_FROM, Errors.ILLEGAL_GENERATION),
+}
+"""The first version that returns an error, and what earlier versions return instead."""
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any] | None:
+def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     """Commit the offsets of existing partitions; each other partition gets its own error."""
     ctx.connection.stats.takes_part(request.group_id, getattr(request, "member_id", ""))
     coordinator, version = services.group_coordinator, ctx.version
-    errors: dict[TopicPartition, Errors] = {}
+    # Topics may be created and deleted before the response is made.
+    image, by_id = services.image, version >= TOPIC_IDS_FROM
+    found = {topic: image.topic_by_id(topic.topic_id) if by_id else image.topic(topic.name) for topic in request.topics}
     partitions = []
-    for topic in request.topics:
-        known = services.image.topic(topic.name)
+    for topic, known in found.items():
         for partition in topic.partitions:
-            tp = TopicPartition(topic.name, partition.partition_index)
-            if known is None or tp.partition not in known.partitions:
-                errors[tp] = Errors.UNKNOWN_TOPIC_OR_PARTITION
+            if known is None or partition.partition_index not in known.partitions:
                 continue
             offset = PartitionOffset(
-                topic_partition=tp,
+                topic_partition=TopicPartition(known.name, partition.partition_index),
                 topic_id=known.topic_id,
                 offset=partition.committed_offset,
                 leader_epoch=partition.committed_leader_epoch if version >= LEADER_EPOCHS_FROM else -1,
@@ -53,16 +62,23 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
             partitions.append(offset)
 
     def respond(results: Mapping[TopicPartition, Errors]) -> None:
-        ctx.respond(_body(request, {**errors, **results}, version))
+        def error_of(topic: Any, index: int) -> Errors:
+            known = found[topic]
+            if known is None:
+                return Errors.UNKNOWN_TOPIC_ID if by_id else Errors.UNKNOWN_TOPIC_OR_PARTITION
+            return results.get(TopicPartition(known.name, index), Errors.UNKNOWN_TOPIC_OR_PARTITION)
+
+        ctx.respond(_body(request, error_of, version))
 
     def refuse(error: Errors) -> None:
         respond({offset.topic_partition: _SEEN_BY_PRODUCERS.get(error, error) for offset in partitions})
 
     if not partitions:
-        return _body(request, errors, version)
+        respond({})
+        return
     if not request.group_id:
         refuse(Errors.INVALID_GROUP_ID)
-        return None
+        return
     has_member = version >= MEMBERS_FROM
     commit = OffsetCommit(
         group_id=request.group_id,
@@ -93,20 +109,18 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
         knows_abortable=version >= TRANSACTION_ABORTABLE_FROM,
     )
     services.verifier.verify(writer, {key: -1}, verified)
-    return None
 
 
-def _body(request: Any, errors: Mapping[TopicPartition, Errors], version: int) -> Mapping[str, Any]:
-    def row(tp: TopicPartition) -> Mapping[str, int]:
-        error = errors[tp]
-        if error is Errors.COORDINATOR_LOAD_IN_PROGRESS and version < LOAD_IN_PROGRESS_FROM:
-            # Producers before Apache Kafka 2.0 fail with the other error.
-            error = Errors.COORDINATOR_NOT_AVAILABLE
-        return {"partition_index": tp.partition, "error_code": error}
+def _body(request: Any, error_of: Callable[[Any, int], Errors], version: int) -> Mapping[str, Any]:
+    def row(topic: Any, index: int) -> Mapping[str, int]:
+        error = error_of(topic, index)
+        since, older = _FOR_OLDER_PRODUCERS.get(error, (0, error))
+        return {"partition_index": index, "error_code": error if version >= since else older}
 
+    named_by = "topic_id" if version >= TOPIC_IDS_FROM else "name"
     return {
         "topics": [
-            {"name": topic.name, "partitions": [row(TopicPartition(topic.name, one.partition_index)) for one in topic.partitions]}
+            {named_by: getattr(topic, named_by), "partitions": [row(topic, one.partition_index) for one in topic.partitions]}
             for topic in request.topics
         ]
     }
@@ -114,5 +128,4 @@ def _body(request: Any, errors: Mapping[TopicPartition, Errors], version: int) -
 
 def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
     """The response with an error for each partition."""
-    errors = {TopicPartition(topic.name, one.partition_index): error for topic in request.topics for one in topic.partitions}
-    return _body(request, errors, version)
+    return _body(request, lambda topic, index: error, version)

@@ -83,7 +83,7 @@ class AllGroups:
         if group is not None:
             group.validate_offset_commit(commit)
         elif commit.generation >= 0:
-            is_known_error = commit.version >= GROUP_ID_NOT_FOUND_FROM and not commit.is_transactional
+            is_known_error = commit.version >= GROUP_ID_NOT_FOUND_FROM or commit.is_transactional
             raise ApiError(Errors.GROUP_ID_NOT_FOUND if is_known_error else Errors.ILLEGAL_GENERATION)
 
     def validate_fetch(self, group_id: str, member_id: str | None, epoch: int) -> None:

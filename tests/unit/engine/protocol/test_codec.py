@@ -10,13 +10,13 @@ from typing import Any
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from kio.index import load_request_schema, load_response_schema
 from kio.serial import entity_writer
 
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.compiler import ARRAY_STRUCTS
 from kafkalab.engine.protocol.layout import Layout, layout_of_schema
+from kafkalab.engine.protocol.schemas import request_schema, response_schema
 
 EVERY_VERSION = [(spec.key, version) for spec in API_SPECS.values() for version in range(spec.min_version, spec.max_version + 1)]
 
@@ -52,9 +52,9 @@ def as_dict(value: Any) -> Any:
 
 @pytest.mark.parametrize(("key", "version"), EVERY_VERSION, ids=lambda v: str(v))
 def test_every_message_round_trips(key: ApiKey, version: int) -> None:
-    request = filled(layout_of_schema(load_request_schema(key, version)))
+    request = filled(layout_of_schema(request_schema(key, version)))
     assert as_dict(codec.decode_request(key, version, codec.encode_request_body(key, version, request))) == request
-    response = filled(layout_of_schema(load_response_schema(key, version)))
+    response = filled(layout_of_schema(response_schema(key, version)))
     assert as_dict(codec.decode_response(key, version, codec.encode_response_body(key, version, response))) == response
 
 
@@ -123,7 +123,7 @@ def test_arrays_of_numbers_of_any_length_and_truncated_ones(version: int, count:
 @given(st.sampled_from(EVERY_VERSION), st.binary(max_size=200), st.data())
 def test_arbitrary_bytes_raise_only_decode_errors(which: tuple[ApiKey, int], noise: bytes, data: st.DataObject) -> None:
     key, version = which
-    good = codec.encode_request_body(key, version, filled(layout_of_schema(load_request_schema(key, version))))
+    good = codec.encode_request_body(key, version, filled(layout_of_schema(request_schema(key, version))))
     at = data.draw(st.integers(0, len(good)))
     for raw in (noise, good[:at], good[:at] + noise, good[:at] + noise + good[at + len(noise) :]):
         try:

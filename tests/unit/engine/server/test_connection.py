@@ -285,7 +285,7 @@ async def test_api_versions_of_the_future_is_told_what_is_spoken_here(served: Se
         frame = await reader.readexactly(size)
     response = codec.decode_response(ApiKey.API_VERSIONS, 0, frame, 4)
     assert struct.unpack_from(">i", frame) == (5,)
-    assert (response.error_code, [(key.api_key, key.max_version) for key in response.api_keys]) == (35, [(18, 4)])
+    assert (response.error_code, [(key.api_key, key.max_version) for key in response.api_keys]) == (35, [(18, 5)])
     writer.close()
 
 

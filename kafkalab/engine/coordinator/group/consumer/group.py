@@ -299,7 +299,7 @@ class ConsumerGroup:
             )
         if commit.generation == member.epoch:
             return
-        stale = Errors.ILLEGAL_GENERATION if is_classic or commit.is_transactional else Errors.STALE_MEMBER_EPOCH
+        stale = Errors.ILLEGAL_GENERATION if is_classic else Errors.STALE_MEMBER_EPOCH
         if commit.generation > member.epoch:
             raise ApiError(stale)
         for partition in commit.partitions:
