@@ -1,10 +1,12 @@
-"""R20: a member of a consumer group that stays silent, and comes back when another one has taken over its partitions."""
+"""R20: members of a group that stay silent, have the same instance id, or use different group protocols."""
 
 from __future__ import annotations
 
+import struct
 from typing import Any, Final
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions, encode_assignment
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.scenarios.coordination import GROUP, coordinator
 from kafkalab.scenarios.replication import TOPIC
@@ -13,6 +15,20 @@ from kafkalab.scenarios.stage import ScenarioStage, Setup
 
 SESSION_MS: Final = 3_000
 HEARTBEAT_S: Final = 0.5
+LEAVING_EPOCH: Final = -1
+_SUBSCRIPTION: Final = struct.pack(f">hih{len(TOPIC)}si", 0, 1, len(TOPIC), TOPIC.encode(), -1)
+"""In version 0: one topic, and no data of the assignor."""
+
+
+def _ask(stage: ScenarioStage, api_key: ApiKey, version: int, body: dict[str, Any]) -> Any:
+    """The coordinator's response to a request, which is repeated while the coordinator is not ready."""
+
+    def attempt() -> Any | None:
+        response = stage.ask(coordinator(stage), api_key, version, body)
+        error = None if response is None else Errors(response.error_code)
+        return None if error in (None, Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.NOT_COORDINATOR) else response
+
+    return stage.ask_until(attempt, f"the coordinator responds to {api_key.name}")
 
 
 class _Member:
@@ -43,13 +59,7 @@ class _Member:
             "subscribed_topic_names": [TOPIC] if is_joining else None,
             "topic_partitions": [{"topic_id": topic_id, "partitions": sorted(self.owned)}] if self.owned else [],
         }
-
-        def attempt() -> Any | None:
-            response = self._stage.ask(coordinator(self._stage), ApiKey.CONSUMER_GROUP_HEARTBEAT, 1, body)
-            error = None if response is None else Errors(response.error_code)
-            return None if error in (None, Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.NOT_COORDINATOR) else response
-
-        response = self._stage.ask_until(attempt, f"member {self.name} gets a response")
+        response = _ask(self._stage, ApiKey.CONSUMER_GROUP_HEARTBEAT, 1, body)
         if not response.error_code:
             self.epoch = response.member_epoch
             if response.assignment is not None:
@@ -72,9 +82,43 @@ class _Member:
         return Errors(response.topics[0].partitions[0].error_code)
 
 
-def silent_member(stage: ScenarioStage) -> None:
+class _ClassicMember:
+    """A static member with the classic protocol. It gives up all its partitions before it joins again."""
+
+    def __init__(self, stage: ScenarioStage, instance_id: str) -> None:
+        self._stage = stage
+        self._identity: dict[str, Any] = {"group_id": GROUP, "member_id": "", "group_instance_id": instance_id}
+        self.owned: set[int] = set()
+
+    def join(self) -> None:
+        """Join and get an assignment. As the leader of a classic group, it assigns both partitions to itself."""
+        protocols = {"protocol_type": CONSUMER_PROTOCOL_TYPE, "protocols": [{"name": "range", "metadata": _SUBSCRIPTION}]}
+        joined = self._ask(ApiKey.JOIN_GROUP, 5, session_timeout=30_000, rebalance_timeout=30_000, **protocols)
+        _expect(self._stage, Errors(joined.error_code), Errors.NONE, "the classic member's JoinGroup")
+        self._identity |= {"member_id": joined.member_id, "generation_id": joined.generation_id}
+        everything = {"member_id": joined.member_id, "assignment": encode_assignment(0, {TOPIC: (0, 1)})}
+        synced = self._ask(ApiKey.SYNC_GROUP, 3, assignments=[everything] if joined.leader == joined.member_id else [])
+        self.owned = {partition for _, partition in assigned_partitions(synced.assignment)}
+
+    def beat(self) -> Errors:
+        """Send a heartbeat, and join again if the coordinator asks for that; returns the heartbeat's error."""
+        error = Errors(self._ask(ApiKey.HEARTBEAT, 3).error_code)
+        if error is Errors.REBALANCE_IN_PROGRESS:
+            self.join()
+        return error
+
+    def _ask(self, api_key: ApiKey, version: int, **body: Any) -> Any:
+        return _ask(self._stage, api_key, version, self._identity | body)
+
+
+def changing_members(stage: ScenarioStage) -> None:
     """R20."""
     stage.create_assigned_topic(TOPIC, ((1, 2, 3), (2, 3, 1)))
+    _migrate(stage, _outlast_silent_member(stage))
+
+
+def _outlast_silent_member(stage: ScenarioStage) -> _Member:
+    """Returns the member that remains."""
     first, second = _Member(stage, "first", "reader-1"), _Member(stage, "second")
     _expect(stage, first.beat(), Errors.NONE, "the first member's heartbeat")
     stage.check(first.assigned == {0, 1}, f"the only member gets both partitions, not {first.assigned}")
@@ -108,6 +152,59 @@ def silent_member(stage: ScenarioStage) -> None:
     _expect(stage, first.beat(), Errors.UNKNOWN_MEMBER_ID, "its late heartbeat")
     _expect(stage, second.commit(partition), Errors.NONE, "a commit of the second member")
     stage.tell("the first member is back: its commit and its heartbeat get UNKNOWN_MEMBER_ID, so it has to join again")
+    second.owned = set(second.assigned)
+    return second
+
+
+def _migrate(stage: ScenarioStage, member: _Member) -> None:
+    """Turn the consumer group of one member into a classic group, and back."""
+    classic = _ClassicMember(stage, "reader-2")
+    classic.join()
+    _share(stage, member, classic)
+    _expect_type(stage, "consumer")
+    stage.tell("a member with the classic protocol joins the consumer group, and gets a partition when the second one has given it up")
+
+    _expect(stage, member.beat(LEAVING_EPOCH), Errors.NONE, "the second member's last heartbeat")
+    _expect_type(stage, "classic")
+    _expect(stage, classic.beat(), Errors.REBALANCE_IN_PROGRESS, "the classic member's heartbeat")
+    stage.check(classic.owned == {0, 1}, f"the classic member gets both partitions, not {classic.owned}")
+    stage.tell("the second member leaves: the group becomes a classic group, whose only member has both partitions")
+
+    successor = _ClassicMember(stage, "reader-2")
+    successor.join()
+    stage.check(successor.owned == {0, 1}, f"a classic member with the same instance id takes over both partitions, not {successor.owned}")
+    _expect(stage, classic.beat(), Errors.FENCED_INSTANCE_ID, "the heartbeat of the replaced member")
+    stage.tell("another classic member with the same instance id takes its place; the replaced one gets FENCED_INSTANCE_ID")
+
+    _share(stage, _Member(stage, "third"), successor)
+    _expect_type(stage, "consumer")
+    stage.tell("a member with the consumer protocol joins: the group is a consumer group again, and each member has one partition")
+
+
+def _share(stage: ScenarioStage, member: _Member, classic: _ClassicMember) -> None:
+    """Let both members follow the coordinator until each owns one partition."""
+
+    def check_owners() -> None:
+        stage.check(not member.owned & classic.owned, "members with different protocols never own the same partition")
+
+    def attempt() -> bool | None:
+        check_owners()
+        _expect(stage, member.beat(), Errors.NONE, f"the heartbeat of member {member.name}")
+        member.owned = set(member.assigned)
+        check_owners()
+        error = classic.beat()
+        stage.check(
+            error in (Errors.NONE, Errors.REBALANCE_IN_PROGRESS), f"the classic member stays in the group, and gets no {error.name}"
+        )
+        check_owners()
+        return True if len(member.owned) == len(classic.owned) == 1 else None
+
+    stage.ask_until(attempt, "members with different protocols get one partition each")
+
+
+def _expect_type(stage: ScenarioStage, expected: str) -> None:
+    types = [group.group_type for group in _ask(stage, ApiKey.LIST_GROUPS, 5, {}).groups if group.group_id == GROUP]
+    stage.check(types == [expected], f"the group is listed as a {expected} group, not as {types}")
 
 
 def _beat_until_assigned(stage: ScenarioStage, member: _Member, count: int, what: str) -> None:
@@ -130,10 +227,10 @@ def _expect(stage: ScenarioStage, error: Errors, expected: Errors, what: str) ->
 SCENARIOS: Final = (
     Scenario(
         "R20",
-        "A member of a consumer group stays silent, and comes back when its session has ended",
+        "A member of a consumer group comes back after its session has ended; the group changes its protocol twice",
         "KIP-848",
         "Each partition has one owner at a time; a member that was removed can commit nothing before it joins again.",
-        silent_member,
+        changing_members,
         Setup(config={"group.consumer.min.session.timeout.ms": 1_000, "group.consumer.session.timeout.ms": SESSION_MS}),
     ),
 )
