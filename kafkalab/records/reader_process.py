@@ -16,9 +16,11 @@ from kafkalab.engine.cluster.parent_link import parent_link
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Side
 from kafkalab.records.reading.listing import Listing
-from kafkalab.records.reading.previews import Detail, Row, detail_of, row_of
+from kafkalab.records.reading.previews import detail_of, json_of, row_of
 from kafkalab.records.reading.query import Query
+from kafkalab.records.reading.shown import Detail, Row
 from kafkalab.records.record import TopicRecord
+from kafkalab.records.search.syntax import FilterError
 
 SWITCH_INTERVAL_S: Final = 0.0005
 ORDERED_CALLS: Final = frozenset({"open", "want", "follow", "close"})
@@ -33,10 +35,15 @@ class Reader:
         self._send = send
         self._listings: dict[int, Listing] = {}
 
-    def open(self, number: int, query: Query, rows: int) -> None:
-        listing = self._listings[number] = Listing(query, lambda status: self._send("status", (number, status)))
+    def open(self, number: int, query: Query, rows: int) -> str:
+        """Returns the mistake in the query's filter, if it has one."""
+        try:
+            listing = self._listings[number] = Listing(query, lambda status: self._send("status", (number, status)))
+        except FilterError as error:
+            return str(error)
         listing.want(rows)
         listing.thread.start()
+        return ""
 
     def want(self, number: int, rows: int) -> None:
         self._listing(number).want(rows)
@@ -60,6 +67,10 @@ class Reader:
         listing = self._listing(number)
         decoded = listing.decoder.decode(listing.record(row), side)
         return "" if decoded is None else decoded.text
+
+    def json_lines(self, number: int, rows: Sequence[int]) -> list[str]:
+        """For the clipboard: as many of the rows as :meth:`records` returns."""
+        return [json_of(record, self._listing(number).decoder) for record in self.records(number, rows)]
 
     def records(self, number: int, rows: Sequence[int]) -> list[TopicRecord]:
         """The first of these rows' records: as many as make an answer of moderate size."""

@@ -6,6 +6,7 @@ import threading
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from functools import partial
 from typing import Final
 
 from kafkalab.engine.client.errors import Cancelled, ClientError
@@ -20,33 +21,30 @@ from kafkalab.records.search.filters import compile_filter
 INCOMPLETE: Final = translatable("Partition {partition} was not read to its end: {reason}")
 
 
-def query_source(query: Query, title: str, count_max: int = 0) -> RecordSource:
-    """All matches of a query, without control records and aborted ones. Reading fails rather than leave a partition out."""
-
-    def read(cancel: threading.Event, progress: Progress) -> Iterator[TopicRecord]:
-        wanted = compile_filter(query.filter, Decoder(query.topic, query.key_format, query.value_format), int(time.time() * 1000))
-        with suppress(Cancelled), open_logs(query, cancel) as logs:
-            ranges = logs.ranges(query.partition)
-            _refuse({partition: NO_LEADER for partition, offsets in ranges.items() if offsets is None})
-            scan = Scan(logs, covered(query, logs, ranges), wanted)
-            for record in scan:
-                if cancel.is_set():
-                    return
-                if record is None:
-                    _refuse(scan.problems)
-                    progress(scan.passed, scan.total)
-                elif record.standing is Standing.UNREADABLE:
-                    _refuse({record.partition: (record.value or b"").decode()})
-                elif record.is_data and record.standing is not Standing.ABORTED:
-                    yield record
-            _refuse(scan.problems)
-
-    return RecordSource(title, query.topic, count_max, read)
+def read_query(query: Query, cancel: threading.Event, progress: Progress) -> Iterator[TopicRecord]:
+    """All matches, oldest first, without control records and aborted ones. Reading fails rather than leave a partition out."""
+    wanted = compile_filter(query.filter, Decoder(query.topic, query.key_format, query.value_format), int(time.time() * 1000))
+    with suppress(Cancelled), open_logs(query, cancel) as logs:
+        ranges = logs.ranges(query.partition)
+        _refuse({partition: NO_LEADER for partition, offsets in ranges.items() if offsets is None})
+        scan = Scan(logs, covered(query, logs, ranges), wanted)
+        for record in scan:
+            if cancel.is_set():
+                return
+            if record is None:
+                _refuse(scan.problems)
+                progress(scan.passed, scan.total)
+            elif record.standing is Standing.UNREADABLE:
+                _refuse({record.partition: (record.value or b"").decode()})
+            elif record.is_data and record.standing is not Standing.ABORTED:
+                yield record
+        _refuse(scan.problems)
 
 
 def topic_source(bootstrap: str, topic: str, partition: int | None = None) -> RecordSource:
     """A whole topic or partition. Nothing is asked of the cluster until it is read."""
-    return query_source(Query(bootstrap, topic, partition), topic if partition is None else f"{topic}-{partition}")
+    title = topic if partition is None else f"{topic}-{partition}"
+    return RecordSource(title, topic, 0, partial(read_query, Query(bootstrap, topic, partition)))
 
 
 def _refuse(problems: Mapping[int, str]) -> None:

@@ -130,7 +130,7 @@ class Listing:
         for record in scan:
             if record is not None:
                 self._rows.append(record)
-            if not self._wants_more() or time.monotonic() - began >= REPORT_INTERVAL_S:
+            if not self._wants_more() or self._rows.size_bytes >= SPOOL_BYTES_MAX or time.monotonic() - began >= REPORT_INTERVAL_S:
                 self._has_more = scan.passed < scan.total
                 break
         else:
@@ -188,6 +188,7 @@ class Listing:
                 left_out=self._left_out,
                 compacted=sum(one.compacted for one in parts),
                 deleted=sum(one.deleted for one in parts),
+                end_offsets=sum(filter(None, list(self._ends.values()))),
                 size_bytes=sum(one.size_bytes for one in parts),
                 elapsed_ms=self._elapsed_s * 1000,
                 waiting_for=self._waiting_for,

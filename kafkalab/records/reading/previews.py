@@ -7,17 +7,16 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import islice
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
-from kafkalab.records.decoding import Decoder, Side
+from kafkalab.records.decoding import Decoder, Side, compact_json
 from kafkalab.records.formats import guess
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Cell, Content, Detail, Node, Row
+from kafkalab.records.record import TopicRecord
 from kafkalab.records.search.filters import unescaped
 
-CELL_CHARACTERS: Final = 240
 MARKED_CHARACTERS: Final = 1_000_000
 LEAD_CHARACTERS: Final = 12
-TEXT_CHARACTERS: Final = 20_000
 TREE_NODES: Final = 1_000
 TREE_CHILDREN: Final = 200
 TREE_DEPTH: Final = 32
@@ -25,53 +24,6 @@ HEADERS_MAX: Final = 200
 
 Marks = Sequence[tuple[str, Any]]
 _BREAKS: Final = re.compile(r"[\x00-\x1f\x85\u2028\u2029]\s*")
-
-
-class Cell(NamedTuple):
-    """One line of text, in which ``match`` is what the filter found."""
-
-    before: str
-    match: str = ""
-    after: str = ""
-
-
-class Row(NamedTuple):
-    partition: int
-    offset: int
-    timestamp_ms: int
-    key: Cell | None
-    value: Cell | None
-    headers: Cell
-    size_bytes: int
-    standing: Standing
-    problem: str
-
-
-class Node(NamedTuple):
-    """A JSON value. An object or array has a ``size``, which may exceed the children that are listed."""
-
-    name: str | int
-    text: str
-    size: int | None = None
-    children: tuple[Node, ...] = ()
-    is_cut: bool = False
-
-
-class Content(NamedTuple):
-    """A key or value. A text longer than TEXT_CHARACTERS was cut."""
-
-    label: str
-    problem: str
-    text: str
-    pretty: str = ""
-    tree: Node | None = None
-
-
-class Detail(NamedTuple):
-    record: TopicRecord
-    key: Content | None
-    value: Content | None
-    headers: tuple[tuple[str, str | None], ...]
 
 
 def row_of(record: TopicRecord, decoder: Decoder, marks: Marks) -> Row:
@@ -91,7 +43,17 @@ def row_of(record: TopicRecord, decoder: Decoder, marks: Marks) -> Row:
 
 
 def detail_of(record: TopicRecord, decoder: Decoder) -> Detail:
-    return Detail(record, _content(record, decoder, "key"), _content(record, decoder, "value"), _header_texts(record))
+    listed = tuple(_node(name, text, iter(()), 0) for name, text in _header_texts(record))
+    headers = Node("headers", "{}", len(record.headers), listed, len(listed) < len(record.headers))
+    return Detail(record, _content(record, decoder, "key"), _content(record, decoder, "value"), headers)
+
+
+def json_of(record: TopicRecord, decoder: Decoder) -> str:
+    """The whole record, decoded, as one line."""
+    key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
+    place = {"topic": record.topic, "partition": record.partition, "offset": record.offset, "timestamp": record.timestamp_ms}
+    headers = [{"key": name, "value": None if content is None else guess(content).text} for name, content in record.headers]
+    return compact_json({**place, "key": key and key.data, "value": value and value.data, "headers": headers})
 
 
 def _header_texts(record: TopicRecord) -> tuple[tuple[str, str | None], ...]:

@@ -44,6 +44,8 @@ class Status:
     left_out: int = 0
     compacted: int = 0
     deleted: int = 0
+    end_offsets: int = 0
+    """The sum of the partitions' high watermarks when they were last asked for."""
     size_bytes: int = 0
     elapsed_ms: float = 0.0
     is_busy: bool = True

@@ -22,7 +22,7 @@ DEPTH_MAX: Final = 40
 
 QUOTED: Final = r'"(?:[^"\\]|\\.)*"'
 _PATH: Final = rf"(?:{'|'.join(FIELDS)})\b(?:\.(?:[\w-]+|\*|{QUOTED})|\[(?:[^\[\]]|\[[^\[\]]*\])*\])*"
-_FIELD: Final = rf"{_PATH}|(?!not\b)[a-z_]+\((?:[^()]|\([^()]*\))*\)"
+_FIELD: Final = rf"{_PATH}|(?!not\b)[a-z_]+\((?=[^)]*(?:key|value|headers))(?:[^()]|\([^()]*\))*\)"
 _OPERATOR: Final = r"==|!=|<=|>=|=~|!~|[=<>~:]|contains\b"
 _GRAMMAR: Final = rf"""
 ?any_of: all_of (_OR all_of)*
@@ -41,7 +41,7 @@ REGEX.2: /\/(?:[^\/\\]|\\.)+\/i?(?![^\s)])/
 WORD: /[^\s()"'=<>~][^\s()]*/
 %ignore /\s+/
 """
-_COMPARISON: Final = re.compile(rf"(?:^|[\s(!])(?:{_FIELD})\s*(?:{_OPERATOR})")
+_COMPARISON: Final = re.compile(rf"(?:^|\b(?i:and|or|not)\b|&&|\|\|)[\s(!]*(?:{_FIELD})\s*(?:{_OPERATOR})")
 
 
 class FilterError(ValueError):

@@ -132,6 +132,11 @@ def test_a_mistake_is_explained(text, told):
         compile_filter(text, Decoder("t"), NOW_MS)
 
 
+@pytest.mark.parametrize("text", ["invalid key: a b", "open(2): no such file", "it's (not) here", "/a/b?key=1", "C:\\temp", "keyboard=us"])
+def test_a_line_from_a_log_is_searched_as_text(text):
+    assert found(text, [RECORDS[0], Record(1, 0, None, text.encode())]) == [1]
+
+
 @pytest.mark.parametrize(("text", "offsets"), [("", [1, 2, 3, 4]), ("rock and roll", [3]), ("key = eu-1 or key = eu-12", [1])])
 def test_a_condition_is_added_to_any_filter(text, offsets):
     assert found(narrowed(text, "offset > 0")) == offsets

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch, read_header, rebuild
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.batches import Fetched
-from kafkalab.records.reading.logs import OutOfRange
+from kafkalab.records.reading.logs import OutOfRange, PartitionUnavailable
 from kafkalab.records.reading.scan import PartitionScan, Scan
 from kafkalab.records.record import Standing
 from kafkalab.records.search.filters import compile_filter
@@ -90,3 +90,15 @@ def test_bytes_that_are_no_batch_end_the_partition_with_a_reason():
     scan = Scan(MemoryLogs([bytes(100)]), {0: range(1)})
     assert not any(scan)
     assert "damaged" in scan.problems[0]
+
+
+def test_a_partition_that_fails_is_named_and_the_others_are_read():
+    class HalfDead(MemoryLogs):
+        def fetch(self, partition, offset, size_bytes):
+            if partition == 0:
+                raise PartitionUnavailable("no answer")
+            return super().fetch(partition, offset, size_bytes)
+
+    scan = Scan(HalfDead([], singles([1, 2])), {0: range(5), 1: range(2)})
+    assert [record.offset for record in scan if record] == [0, 1]
+    assert (scan.problems, scan.passed, scan.total) == ({0: "no answer"}, 2, 7)

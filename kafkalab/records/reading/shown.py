@@ -1,0 +1,57 @@
+"""What the window receives of a record: a row of the table, and the content of the detail pane."""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+from kafkalab.records.record import Standing, TopicRecord
+
+CELL_CHARACTERS: Final = 240
+TEXT_CHARACTERS: Final = 20_000
+
+
+class Cell(NamedTuple):
+    """One line of text, in which ``match`` is what the filter found."""
+
+    before: str
+    match: str = ""
+    after: str = ""
+
+
+class Row(NamedTuple):
+    partition: int
+    offset: int
+    timestamp_ms: int
+    key: Cell | None
+    value: Cell | None
+    headers: Cell
+    size_bytes: int
+    standing: Standing
+    problem: str
+
+
+class Node(NamedTuple):
+    """A JSON value. An object or array has a ``size``, which may exceed the children that are listed."""
+
+    name: str | int
+    text: str
+    size: int | None = None
+    children: tuple[Node, ...] = ()
+    is_cut: bool = False
+
+
+class Content(NamedTuple):
+    """A key or value. A text longer than TEXT_CHARACTERS was cut."""
+
+    label: str
+    problem: str
+    text: str
+    pretty: str = ""
+    tree: Node | None = None
+
+
+class Detail(NamedTuple):
+    record: TopicRecord
+    key: Content | None
+    value: Content | None
+    headers: Node

@@ -1,0 +1,142 @@
+"""The window's end of the process that reads records (:mod:`kafkalab.records.reader_process`)."""
+
+from __future__ import annotations
+
+import itertools
+import threading
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import Future
+from functools import partial
+from typing import TYPE_CHECKING, Any, Final, Protocol
+
+from PySide6.QtCore import QObject, Qt, Signal
+
+from kafkalab.engine.cluster.child_process import ChildEnded, ChildProcess
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.ids import METADATA_PARTITION
+from kafkalab.ui.language import tr
+
+if TYPE_CHECKING:
+    from kafkalab.records.reading.query import Query, Status
+    from kafkalab.records.record import Progress, TopicRecord
+
+RECORDS_PER_CALL: Final = 1000
+
+
+class RecordReader(QObject):
+    """One process for all lists of a window. It starts when it is needed, and again if it has died."""
+
+    _posted = Signal(object)
+
+    def __init__(self, parent: QObject) -> None:
+        super().__init__(parent)
+        self.process: ChildProcess | None = None
+        self.listings: dict[int, RemoteListing] = {}
+        self.is_closed = False
+        self._numbers = itertools.count()
+        self._posted.connect(self._deliver, Qt.ConnectionType.QueuedConnection)
+
+    @classmethod
+    def of(cls, context: Any) -> RecordReader:
+        """The reader of a ``WindowContext``."""
+        reader: RecordReader | None = context.findChild(cls)
+        if reader is None:
+            reader = cls(context)
+            context.closing.connect(reader.close)
+        return reader
+
+    def start(self) -> None:
+        """Start the process ahead of the first query."""
+        if not self.is_closed and (self.process is None or self.process.end is not None):
+            process = self.process = ChildProcess("kafkalab.records.reader_process")
+            process.listen(lambda _kind, said: self.post(partial(self._report, *said)), lambda _: self.post(partial(self._ended, process)))
+
+    def open(self, query: Query, rows: int, listener: Listener) -> RemoteListing:
+        """Begin to list the first rows of a query."""
+        self.start()
+        assert self.process is not None
+        number = next(self._numbers)
+        listing = self.listings[number] = RemoteListing(self, self.process, number, query, listener)
+        listing.ask("open", query, rows, then=lambda mistake: listener.on_mistake(listing, mistake) if mistake else None)
+        return listing
+
+    def post(self, call: Callable[[], object]) -> None:
+        """Have the Qt thread make a call."""
+        self._posted.emit(call)
+
+    def close(self) -> None:
+        self.is_closed = True
+        self.listings.clear()
+        if self.process is not None:
+            # The process has nothing to save, and the system deletes its temporary files.
+            self.process.kill()
+            self.process.close()
+
+    def _deliver(self, call: Callable[[], object]) -> None:
+        call()
+
+    def _report(self, number: int, status: Status) -> None:
+        if (listing := self.listings.get(number)) is not None:
+            listing.listener.on_status(listing, status)
+
+    def _ended(self, process: ChildProcess) -> None:
+        for listing in list(self.listings.values()):
+            if listing.process is process:
+                listing.listener.on_failure(listing, tr("The process that reads records has ended ({how}).").format(how=process.end))
+
+
+class Listener(Protocol):
+    """Is called in the Qt thread, until the listing is closed."""
+
+    def on_status(self, listing: RemoteListing, status: Status) -> None: ...
+
+    def on_mistake(self, listing: RemoteListing, mistake: str) -> None:
+        """The query's filter cannot be used."""
+
+    def on_failure(self, listing: RemoteListing, reason: str) -> None: ...
+
+
+class RemoteListing:
+    """The records of one query."""
+
+    def __init__(self, reader: RecordReader, process: ChildProcess, number: int, query: Query, listener: Listener) -> None:
+        self._reader, self._number = reader, number
+        self.process, self.query, self.listener = process, query, listener
+
+    def ask(self, method: str, *args: object, then: Callable[[Any], object] = lambda _answer: None) -> None:
+        """Call a method of the process's ``Reader``; ``then`` gets the answer in the Qt thread."""
+
+        def deliver(answer: Future[Any]) -> None:
+            error = answer.exception()
+            if self._number not in self._reader.listings or isinstance(error, ChildEnded):
+                return
+            if error is None:
+                then(answer.result())
+            else:
+                self.listener.on_failure(self, str(error))
+
+        self.process.call(method, self._number, *args).add_done_callback(lambda answer: self._reader.post(partial(deliver, answer)))
+
+    def read(self, ranges: Sequence[range], cancel: threading.Event, progress: Progress) -> Iterator[TopicRecord]:
+        """The records of rows, without control records. It blocks, so it is for a job's thread."""
+        done, total = 0, sum(map(len, ranges))
+        for rows in ranges:
+            while rows and not cancel.is_set():
+                records: list[TopicRecord] = self.process.call("records", self._number, rows[:RECORDS_PER_CALL]).result()
+                yield from (record for record in records if record.is_data)
+                rows, done = rows[len(records) :], done + len(records)
+                progress(done, total)
+
+    def close(self) -> None:
+        self._reader.listings.pop(self._number, None)
+        self.process.call("close", self._number)
+
+
+def metadata_log_directory(host: object, node_id: int) -> str:
+    """Where a node of the window's own cluster keeps its metadata log; empty if there is none."""
+    try:
+        folder = getattr(host, "data_dir", None)
+    except HostError:
+        return ""
+    places = (f"*-{node_id}/", f"*-{node_id}/dir-1/", "")
+    return next((str(path) for place in places for path in folder.glob(f"{place}{METADATA_PARTITION}")), "") if folder else ""

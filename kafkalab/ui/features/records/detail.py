@@ -1,0 +1,176 @@
+"""One record in full: key and value as tree, text or hex, its headers, and the facts of its batch."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QTextOption
+from PySide6.QtWidgets import QButtonGroup, QGridLayout, QHBoxLayout, QPlainTextEdit, QPushButton, QStackedWidget, QVBoxLayout, QWidget
+
+from kafkalab.engine.record.batch import SEQUENCE_MAX
+from kafkalab.engine.record.compression import Codec
+from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, Node
+from kafkalab.records.record import TopicRecord
+from kafkalab.records.times import format_time
+from kafkalab.ui.features.records.field_tree import FieldTree
+from kafkalab.ui.features.records.hex_view import HexView
+from kafkalab.ui.features.records.wording import STANDINGS
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.theme.eliding import fit_name
+from kafkalab.ui.theme.fonts import MONO_FAMILY
+from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_offset
+from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
+from kafkalab.ui.widgets.basic import ElidedLabel, FlowLayout, label, set_role
+
+VALUE, KEY, HEADERS, BATCH = range(4)
+TREE, PRETTY, TEXT, HEX = range(4)
+NOTE_CHARACTERS: Final = 300
+_CONTROLS_AS_DOTS: Final = {code: "·" for code in range(0x20) if chr(code) not in "\t\n"}
+
+
+class RecordDetail(QWidget):
+    """The chosen part and form stay from one record to the next, as far as the record has them."""
+
+    def __init__(self, *buttons: QWidget) -> None:
+        super().__init__()
+        self.detail: Detail | None = None
+        self._form = TREE
+        self.title = ElidedLabel("", "title", fit_name)
+        self._facts = [ElidedLabel("", "mono", fit_name) for _ in range(3)]
+        facts = QGridLayout()
+        facts.setColumnStretch(1, 1)
+        for row, (name, fact) in enumerate(zip((tr("key"), tr("time"), tr("size")), self._facts, strict=True)):
+            fact.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+            facts.addWidget(label(name, "muted"), row, 0)
+            facts.addWidget(fact, row, 1)
+        self.standing, self.note = label(wrap=True), label(wrap=True, selectable=True)
+        self.format = ElidedLabel("", "muted", fit_name)
+        self.parts, parts = self._choices("segment", tr("Value"), tr("Key"), tr("Headers"), tr("Batch"))
+        self.forms, forms = self._choices("quiet", tr("Tree"), tr("Pretty"), tr("Text"), tr("Hex"))
+        forms.insertWidget(0, self.format, 1)
+        self.parts.idClicked.connect(self._show_part)
+        self.forms.idClicked.connect(self._choose_form)
+
+        self.tree, self.text, self.hex = FieldTree(), QPlainTextEdit(), HexView()
+        self.text.setReadOnly(True)
+        self.text.setTabChangesFocus(True)
+        self.text.setAccessibleName(tr("Text"))
+        self.text.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
+        self.text.setStyleSheet(f'QPlainTextEdit {{ font-family: "{MONO_FAMILY}"; padding: 0; }}')
+        self._stack = QStackedWidget()
+        for widget in (self.tree, self.text, self.hex):
+            self._stack.addWidget(widget)
+        actions = FlowLayout()
+        for button in buttons:
+            actions.addWidget(button)
+
+        column = QVBoxLayout(self)
+        column.setContentsMargins(DOCK_PADDING, 2, DOCK_PADDING, 10)
+        column.setSpacing(7)
+        column.addWidget(self.title)
+        column.addLayout(facts)
+        column.addWidget(self.standing)
+        column.addLayout(parts)
+        column.addLayout(forms)
+        column.addWidget(self.note)
+        column.addWidget(self._stack, 1)
+        column.addLayout(actions)
+
+    def set_theme(self, theme: Theme) -> None:
+        self.tree.set_theme(theme)
+
+    def show_record(self, detail: Detail) -> None:
+        self.detail, record = detail, detail.record
+        self.title.set_text(f"{record.topic}-{record.partition} @ {format_count(record.offset)}")
+        key, time, size = self._facts
+        key.set_text("∅ null" if detail.key is None else " ".join(detail.key.text[:CELL_CHARACTERS].splitlines()))
+        time.set_text(UNKNOWN if record.timestamp_ms < 0 else format_time(record.timestamp_ms), str(record.timestamp_ms))
+        sizes = {"key": len(record.key or b""), "value": len(record.value or b""), "headers": record.headers_size_bytes}
+        size.set_text(format_bytes(record.size_bytes), tr("key {key} + value {value} + headers {headers} bytes").format(**sizes))
+        standing = STANDINGS.get(record.standing)
+        self.standing.setVisible(standing is not None)
+        if standing is not None:
+            self.standing.setText(f"{standing.glyph} {tr(standing.meaning)}")
+            set_role(self.standing, standing.tone)
+        self.parts.button(HEADERS).setText(f"{tr('Headers')} {len(record.headers)}")
+        self._show_part()
+
+    def _choices(self, role: str, *texts: str) -> tuple[QButtonGroup, QHBoxLayout]:
+        group, row = QButtonGroup(self), QHBoxLayout()
+        row.setSpacing(3)
+        for number, text in enumerate(texts):
+            button = QPushButton(text)
+            button.setProperty("role", role)
+            button.setCheckable(True)
+            button.setAutoDefault(False)
+            button.setChecked(number == 0)
+            group.addButton(button, number)
+            row.addWidget(button)
+        return group, row
+
+    def _choose_form(self, form: int) -> None:
+        self._form = form
+        self._show_part()
+
+    def _show_part(self) -> None:
+        assert self.detail is not None
+        part, record = self.parts.checkedId(), self.detail.record
+        content, data = {VALUE: (self.detail.value, record.value), KEY: (self.detail.key, record.key)}.get(part, (None, None))
+        self.format.setVisible(content is not None)
+        for form in (TREE, PRETTY, TEXT, HEX):
+            self.forms.button(form).setVisible(content is not None and (form >= TEXT or content.tree is not None))
+        if content is not None:
+            note = self._show_content(content, data or b"")
+        else:
+            self.tree.show_tree({HEADERS: self.detail.headers, BATCH: _batch_facts(record)}.get(part, Node("", "")))
+            self._stack.setCurrentWidget(self.tree)
+            note = {
+                VALUE: tr("The value is null. In a compacted topic this is a tombstone, which deletes its key."),
+                KEY: tr("The record has no key."),
+                HEADERS: "" if record.headers else tr("The record has no headers."),
+            }.get(part, "")
+        set_role(self.note, "warn" if content and content.problem else "muted")
+        self.note.setText(note[:NOTE_CHARACTERS])
+        self.note.setVisible(bool(note))
+
+    def _show_content(self, content: Content, data: bytes) -> str:
+        """Returns a note on what is shown."""
+        form = self._form if content.tree is not None or self._form >= TEXT else HEX if content.label == "hex" else TEXT
+        self.forms.button(form).setChecked(True)
+        self.format.set_text(content.label)
+        text = ""
+        if form == HEX:
+            self.hex.set_data(data)
+        elif form == TREE and content.tree is not None:
+            self.tree.show_tree(content.tree)
+        else:
+            text = content.pretty if form == PRETTY else content.text
+            if content.label == "hex":
+                text = data[: 4 * TEXT_CHARACTERS + 4].decode(errors="replace").translate(_CONTROLS_AS_DOTS)
+            self.text.setPlainText(text[:TEXT_CHARACTERS])
+        self._stack.setCurrentWidget({HEX: self.hex, TREE: self.tree}.get(form, self.text))
+        if content.problem:
+            return f"▲ {tr_message(content.problem)}"
+        cut = tr("These are the first {count} characters. Hex shows everything; so does copying or saving the value.")
+        return cut.format(count=format_count(TEXT_CHARACTERS)) if len(text) > TEXT_CHARACTERS else ""
+
+
+def _batch_facts(record: TopicRecord) -> Node:
+    batch = record.batch
+    assert batch is not None, "the record was read from a log"
+    sequence = (batch.base_sequence + record.offset - batch.base_offset) & SEQUENCE_MAX if batch.base_sequence >= 0 else -1
+    facts = {
+        tr("first offset"): format_count(batch.base_offset),
+        tr("last offset"): format_count(batch.last_offset),
+        tr("records"): format_count(batch.record_count),
+        tr("size in the log"): format_bytes(batch.size_bytes),
+        tr("compression"): next((codec.name.lower() for codec in Codec if codec == batch.codec), str(batch.codec)),
+        tr("timestamp type"): "LogAppendTime" if batch.is_log_append_time else "CreateTime",
+        tr("leader epoch"): format_offset(batch.partition_leader_epoch),
+        tr("producer id"): format_offset(batch.producer_id),
+        tr("producer epoch"): format_offset(batch.producer_epoch),
+        tr("sequence"): format_offset(sequence),
+        "CRC-32C": f"{batch.crc:08x}",
+    }
+    return Node("", "", children=tuple(Node(name, text) for name, text in facts.items()))

@@ -1,0 +1,51 @@
+"""Adds the Records view, the Records tab of a topic, and their actions."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.features.records.focus import pages_of, show_records, visible_page
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.panels.stage import RECORDS, TOPIC
+
+
+def install(context: WindowContext) -> None:
+    def build(*, is_tab: bool) -> QWidget:
+        from kafkalab.ui.features.records.view import RecordsView
+
+        view = RecordsView(context, is_tab=is_tab)
+        pages_of(context).append(view)
+        return view
+
+    def show() -> None:
+        link = context.selection.link
+        show_records(context, context.topic, link.partition if link and link.name == context.topic and link.partition >= 0 else None)
+
+    def reload() -> None:
+        if (page := visible_page(context)) is not None:
+            page.reload()
+
+    context.add_view(RECORDS, tr("Records"), partial(build, is_tab=False), order=30, help_page="records.md")
+    context.add_tab(TOPIC, "records", tr("Records"), partial(build, is_tab=True), order=20, help_page="records.md")
+    context.registry.add(
+        "records.show",
+        tr("Find records"),
+        show,
+        menu="Topic",
+        shortcut="Ctrl+R",
+        tip=tr("Browse and search the records of the topic"),
+        why_not=lambda: "" if context.cluster.topics else tr("There is no topic yet."),
+    )
+    context.registry.add(
+        "records.reload",
+        tr("Read records again"),
+        reload,
+        menu="Topic",
+        shortcut="F5",
+        why_not=lambda: "" if visible_page(context) else tr("Open the Records view first."),
+    )
+    context.add_menu_entries(TOPIC_KINDS, "records.show")
+    context.add_inspector_button(TOPIC_KINDS, "records.show")

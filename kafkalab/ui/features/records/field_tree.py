@@ -1,0 +1,96 @@
+"""Names and values as a tree: decoded JSON, headers, or the facts of a batch."""
+
+from __future__ import annotations
+
+import json
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QRect, Qt, Signal
+from PySide6.QtGui import QContextMenuEvent, QGuiApplication, QPainter
+from PySide6.QtWidgets import QMenu, QTreeWidget, QTreeWidgetItem
+
+from kafkalab.records.reading.shown import Node
+from kafkalab.records.search.syntax import member_path
+from kafkalab.ui.features.records.wording import plain_tip
+from kafkalab.ui.itemmodels.roles import Index, MonoRole, ToneRole
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.panels.delegates import RowDelegate
+from kafkalab.ui.theme.tokens import Theme
+
+PathRole: Final = Qt.ItemDataRole.UserRole
+
+
+class FieldTree(QTreeWidget):
+    condition_chosen = Signal(str)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._delegate = RowDelegate(self, padding=4, height=21)
+        self.setItemDelegate(self._delegate)
+        self.setAccessibleName(tr("Fields"))
+        self.setColumnCount(2)
+        self.setHeaderHidden(True)
+        self.setIndentation(12)
+        self.setUniformRowHeights(True)
+
+    def set_theme(self, theme: Theme) -> None:
+        self._delegate.set_theme(theme)
+
+    def show_tree(self, root: Node) -> None:
+        """Show the children of ``root``, whose name is their field in a filter, or empty."""
+        self.clear()
+        self.setRootIsDecorated(any(child.size for child in root.children))
+        self.addTopLevelItems(_items(root, str(root.name)))
+        self.expandToDepth(1)
+        self.header().setResizeContentsPrecision(20)
+        self.setColumnWidth(0, min(self.sizeHintForColumn(0) + 6, max(130, self.width() // 2)))
+
+    def menu_for(self, item: QTreeWidgetItem) -> QMenu:
+        menu = QMenu(self)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        path, literal = item.data(0, PathRole), item.text(1)
+        copy = QGuiApplication.clipboard().setText
+        if path:
+            menu.addAction(tr("Show only records with this value"), partial(self.condition_chosen.emit, f"{path} = {literal}"))
+            menu.addAction(tr("Hide records with this value"), partial(self.condition_chosen.emit, f"{path} != {literal}"))
+            menu.addSeparator()
+            menu.addAction(tr("Copy path"), lambda: copy(path))
+        menu.addAction(tr("Copy value"), lambda: copy(json.loads(literal) if literal.startswith('"') else literal))
+        return menu
+
+    def drawBranches(self, painter: QPainter, rect: QRect, index: Index) -> None:
+        # The window's style sheet switches Qt's own arrows off.
+        if self.model().hasChildren(index):
+            painter.setPen(self.palette().placeholderText().color())
+            painter.drawText(rect, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, "▾" if self.isExpanded(index) else "▸")
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        for item in self.selectedItems():
+            self.menu_for(item).popup(event.globalPos())
+
+
+def _items(parent: Node, path: str) -> list[QTreeWidgetItem]:
+    items = []
+    for node in parent.children:
+        own_path = member_path(path, node.name) if path else ""
+        if node.size:
+            text = trn("{n} field", "{n} fields", node.size) if node.text == "{}" else trn("{n} entry", "{n} entries", node.size)
+            item = _item(str(node.name), text, is_value=False)
+            item.addChildren(_items(node, own_path))
+        else:
+            item = _item(str(node.name), node.text, is_value=True)
+            item.setData(0, PathRole, "" if node.is_cut or node.size == 0 else own_path)
+        items.append(item)
+    if parent.is_cut:
+        items.append(_item("…", tr("{count} more").format(count=(parent.size or 0) - len(items)), is_value=False))
+    return items
+
+
+def _item(name: str, text: str, *, is_value: bool) -> QTreeWidgetItem:
+    item = QTreeWidgetItem([name, text])
+    item.setData(0, ToneRole, "muted")
+    item.setData(1, *((MonoRole, True) if is_value else (ToneRole, "muted")))
+    for column in (0, 1):
+        item.setToolTip(column, plain_tip(name, text))
+    return item

@@ -1,0 +1,210 @@
+"""The rows of a listing as a table model. It holds the texts of the rows near the viewport only."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import replace
+from itertools import islice
+from typing import Any, Final, NamedTuple
+
+from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
+
+from kafkalab.records.reading.query import Query, Status
+from kafkalab.records.reading.shown import Cell, Row
+from kafkalab.records.record import Standing
+from kafkalab.records.times import format_time
+from kafkalab.ui.bridge.record_reader import RecordReader, RemoteListing
+from kafkalab.ui.features.records.wording import STANDINGS, plain_tip
+from kafkalab.ui.itemmodels.roles import NO_PARENT, Index
+from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count
+
+PARTITION, OFFSET, TIME, KEY, VALUE, HEADERS, SIZE = range(7)
+TITLES: Final = (
+    translatable("Partition"),
+    translatable("Offset"),
+    translatable("Time"),
+    translatable("Key"),
+    translatable("Value"),
+    translatable("Headers"),
+    translatable("Size"),
+)
+FIGURES: Final = (PARTITION, OFFSET, SIZE)
+FIRST_ROWS: Final = 200
+MORE_ROWS: Final = 1000
+ALL_ROWS: Final = 1 << 40
+CACHED_ROWS_MAX: Final = 4000
+MARGIN_ROWS: Final = 30
+
+Run = tuple[str, str]
+"""A piece of a cell's text, and its tone: a colour of the theme, or "match"."""
+
+
+class Line(NamedTuple):
+    row: Row
+    cells: tuple[tuple[Run, ...], ...]
+
+
+class RecordsModel(QAbstractTableModel):
+    """The list of the last usable query stays until the next one has been accepted."""
+
+    status_changed = Signal()
+    lines_arrived = Signal()
+
+    def __init__(self, reader: RecordReader, parent: QObject | None = None) -> None:
+        super().__init__(parent)
+        self._reader = reader
+        self.listing: RemoteListing | None = None
+        self.status = Status(is_busy=False)
+        self.mistake = ""
+        """Of the filter that was last asked for."""
+        self.is_live = False
+        self._next: RemoteListing | None = None
+        self._rows: dict[int, Row | Line] = {}
+        self._is_fetching = self._is_stopped = False
+        self._today = ""
+
+    @property
+    def is_busy(self) -> bool:
+        return self._next is not None or self.status.is_busy
+
+    @property
+    def cached_rows(self) -> int:
+        return len(self._rows)
+
+    def open(self, query: Query | None) -> None:
+        """List another query's records, or none."""
+        if self._next is not None:
+            self._next.close()
+        self._next, self.mistake = None, ""
+        old = self.listing.query if self.listing else None
+        if query is None or old is None or replace(query, filter=old.filter) != old:
+            self._show(None)
+        if query is not None and not self._reader.is_closed:
+            self._next = self._reader.open(query, MORE_ROWS if query.filter else FIRST_ROWS, self)
+        self.status_changed.emit()
+
+    def want(self, rows: int) -> None:
+        """Read on for this many rows; 0 stops."""
+        self._is_stopped = rows == 0
+        if self.listing is not None:
+            self.listing.ask("want", rows)
+
+    def reached_end(self) -> None:
+        """The user has scrolled near the last row."""
+        if self.status.has_more and not self.is_busy and not self._is_stopped:
+            self.want(MORE_ROWS)
+
+    def follow(self, is_live: bool) -> None:
+        self.is_live = is_live
+        if self.listing is not None:
+            self.listing.ask("follow", is_live)
+        self.status_changed.emit()
+
+    def number(self, row: int) -> int:
+        """The listing's number of a row of the table."""
+        return row - self.status.tail_rows
+
+    def line(self, row: int) -> Line | None:
+        """None until :meth:`need` has brought the row."""
+        number = self.number(row)
+        found = self._rows.get(number)
+        if isinstance(found, Row):
+            found = self._rows[number] = self._line(found)
+        return found
+
+    def need(self, first: int, stop: int) -> None:
+        """Fetch these rows and their neighbours. One request is under way at a time, so quick scrolling builds no queue."""
+        if self.listing is not None and not self._is_fetching:
+            near = range(self.number(max(0, first - MARGIN_ROWS)), self.number(min(self.rowCount(), stop + MARGIN_ROWS)))
+            if missing := [number for number in near if number not in self._rows]:
+                self._is_fetching = True
+                self.listing.ask("rows", missing, then=self._take_rows)
+
+    def _take_rows(self, rows: dict[int, Row]) -> None:
+        self._is_fetching = False
+        self._rows.update(rows)
+        for number in list(islice(self._rows, max(0, len(self._rows) - CACHED_ROWS_MAX))):
+            del self._rows[number]
+        self.lines_arrived.emit()
+
+    def _show(self, listing: RemoteListing | None) -> None:
+        if self.listing is not None:
+            self.listing.close()
+        self.beginResetModel()
+        self.listing, self._next, self.status, self._rows = listing, None, Status(is_busy=listing is not None), {}
+        self._is_fetching = self._is_stopped = False
+        self._today = time.strftime("%Y-%m-%d ")
+        self.endResetModel()
+        if listing is not None and self.is_live:
+            listing.ask("follow", True)
+
+    def _line(self, row: Row) -> Line:
+        is_dim = row.standing in (Standing.ABORTED, Standing.CONTROL)
+        tone = "muted" if is_dim else "text"
+        value = _runs(row.value, tone)
+        if row.standing > Standing.COMMITTED:
+            standing = STANDINGS[row.standing]
+            value = ((f"{standing.glyph} {tr(standing.word)}  ", standing.tone), *value)
+        elif row.problem:
+            value = (("▲ ", "warn"), *value)
+        when = UNKNOWN if row.timestamp_ms < 0 else format_time(row.timestamp_ms).removeprefix(self._today)
+        place = ((str(row.partition), tone),), ((format_count(row.offset), tone),), ((when, "muted"),)
+        return Line(row, (*place, _runs(row.key, tone), value, _runs(row.headers, "muted"), ((format_bytes(row.size_bytes), tone),)))
+
+    # --- the reader's reports ------------------------------------------------------------------
+
+    def on_status(self, listing: RemoteListing, status: Status) -> None:
+        if listing is self._next:
+            self._show(listing)
+        if (added := status.tail_rows - self.status.tail_rows) > 0:
+            self.beginInsertRows(NO_PARENT, 0, added - 1)
+            self.status = replace(status, rows=self.status.rows)
+            self.endInsertRows()
+        if status.rows > self.status.rows:
+            self.beginInsertRows(NO_PARENT, self.rowCount(), status.tail_rows + status.rows - 1)
+            self.status = status
+            self.endInsertRows()
+        self.status = status
+        self.status_changed.emit()
+
+    def on_mistake(self, listing: RemoteListing, mistake: str) -> None:
+        listing.close()
+        self._next, self.mistake = None, tr_message(mistake)
+        self.status_changed.emit()
+
+    def on_failure(self, listing: RemoteListing, reason: str) -> None:
+        self.open(None)
+        self.status = Status(is_busy=False, error=reason)
+        self.status_changed.emit()
+
+    # --- Qt ------------------------------------------------------------------------------------
+
+    def rowCount(self, parent: Index = NO_PARENT) -> int:
+        return 0 if parent.isValid() else self.status.rows + self.status.tail_rows
+
+    def columnCount(self, parent: Index = NO_PARENT) -> int:
+        return 0 if parent.isValid() else len(TITLES)
+
+    def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        if orientation is Qt.Orientation.Vertical:
+            return None
+        if role == Qt.ItemDataRole.TextAlignmentRole:
+            return Qt.AlignmentFlag.AlignVCenter | (Qt.AlignmentFlag.AlignRight if section in FIGURES else Qt.AlignmentFlag.AlignLeft)
+        return tr(TITLES[section]) if role == Qt.ItemDataRole.DisplayRole else None
+
+    def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        if role not in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.ToolTipRole) or (line := self.line(index.row())) is None:
+            return None
+        text = "".join(text for text, _ in line.cells[index.column()])
+        if role == Qt.ItemDataRole.DisplayRole:
+            return text
+        if index.column() == TIME:
+            return format_time(line.row.timestamp_ms)
+        return plain_tip(text, tr_message(line.row.problem) if index.column() in (KEY, VALUE) else "")
+
+
+def _runs(cell: Cell | None, tone: str) -> tuple[Run, ...]:
+    if cell is None:
+        return (("∅ null", "muted"),)
+    return ((cell.before, "muted"), (cell.match, "match"), (cell.after, "muted")) if cell.match else ((cell.before, tone),)

@@ -1,0 +1,193 @@
+"""The fields above the table: which records, from where, and how they are searched and decoded."""
+
+from __future__ import annotations
+
+import re
+import time
+from typing import Final
+
+from PySide6.QtCore import QTimer, Signal
+from PySide6.QtWidgets import QCheckBox, QComboBox, QHBoxLayout, QLineEdit, QVBoxLayout, QWidget
+
+from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.records.reading.query import Query, Start
+from kafkalab.records.search.syntax import narrowed
+from kafkalab.records.times import TimeError, parse_time
+from kafkalab.ui.bridge.record_reader import metadata_log_directory
+from kafkalab.ui.features.records.saved_filters import SavedFilters
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.panels.formats import formats_of
+from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import Chooser, label
+from kafkalab.ui.widgets.format_chooser import FormatChooser
+
+TYPING_PAUSE_MS: Final = 350
+STARTS: Final = tuple(Start)
+
+
+class QueryBar(QWidget):
+    """Topic and partition follow the window's selection."""
+
+    changed = Signal()
+
+    def __init__(self, context: WindowContext, *, offers_topics: bool) -> None:
+        super().__init__()
+        self._context = context
+        self.topic = ""
+        self.partition: int | None = None
+        self._typing = QTimer(self, singleShot=True, interval=TYPING_PAUSE_MS)
+        self._typing.timeout.connect(self.changed)
+        self.changed.connect(self._typing.stop)
+
+        self.topics, self.partitions, self.starts = Chooser(tr("Topic")), Chooser(tr("Partition")), Chooser(tr("Where to start"))
+        self.topics.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
+        self.topics.setMinimumContentsLength(9)
+        self.topics.view().setMinimumWidth(240)
+        self.starts.offer([tr("Newest first"), tr("Oldest first"), tr("From offset"), tr("From time")], "")
+        self.position = self._field(tr("Offset or time to start from"), tr("offset, 13:50, -2h"))
+        self.position.setToolTip(tr("An offset, -100 for the last 100 of each partition, or a time: 13:50, -2h, yesterday 9:00"))
+        self.live = QCheckBox(tr("Live tail"))
+        self.live.setToolTip(tr("Add new records at the top as they are written"))
+        self.search = self._field(tr("Search records"), tr("Search: text, /regex/, key = x, value.amount > 100"))
+        self.search.setProperty("find", True)
+        self.search.setClearButtonEnabled(True)
+        self.search.setStyleSheet("QToolButton { min-height: 0; border: none; padding: 0; }")
+        self.filters = SavedFilters(context, self.search)
+        self.key_format, self.value_format = FormatChooser(formats_of(context), "key"), FormatChooser(formats_of(context), "value")
+
+        self.topics.textActivated.connect(self._choose_topic)
+        self.partitions.activated.connect(self._choose_partition)
+        self.starts.activated.connect(lambda index: self.start_at(STARTS[index], ""))
+        self.position.textEdited.connect(self._recognise_position)
+        self.search.textChanged.connect(lambda: self._typing.start())
+        self.live.toggled.connect(lambda is_on: self.start_at(Start.NEWEST) if is_on and self.start is not Start.NEWEST else None)
+        for chooser in (self.key_format, self.value_format):
+            chooser.chosen.connect(self.changed)
+
+        titles = {"records.write": tr("Write…"), "records.export": tr("Export…"), "records.import": tr("Import…")}
+        buttons = [ActionButton(context.registry[name], text=text) for name, text in titles.items() if name in context.registry]
+        column = QVBoxLayout(self)
+        column.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
+        column.setSpacing(6)
+        for widgets in (
+            (self.topics, self.partitions, self.starts, self.position, *buttons),
+            (
+                self.search,
+                self.filters,
+                label(tr("key"), "muted"),
+                self.key_format,
+                label(tr("value"), "muted"),
+                self.value_format,
+                self.live,
+            ),
+        ):
+            row = QHBoxLayout()
+            column.addLayout(row)
+            for widget in widgets:
+                row.addWidget(widget, int(isinstance(widget, QLineEdit) or widget is self.topics))
+        self.topics.setVisible(offers_topics)
+
+    @property
+    def start(self) -> Start:
+        return STARTS[self.starts.currentIndex()]
+
+    def follow(self, link: Link | None) -> None:
+        if link is not None and link.kind in TOPIC_KINDS:
+            self.topic, self.partition = link.name, link.partition if link.partition >= 0 else None
+
+    def refresh(self) -> None:
+        """Offer the cluster's present topics and partitions. A deleted topic stays chosen until another one is."""
+        cluster = self._context.cluster
+        self.topic = self.topic or self._context.topic
+        names = sorted({*cluster.topics, self.topic, METADATA_TOPIC if cluster.attachment is None else ""} - {""}, key=_internal_last)
+        self.topics.offer(names, self.topic)
+        if not self.topic:
+            self.topics.setCurrentIndex(-1)
+        count = len(cluster.topics[self.topic].partitions) if self.topic in cluster.topics else 0
+        if self.partition is not None and self.partition >= count:
+            self.partition = None
+        texts = [tr("All partitions"), *(tr("Partition {number}").format(number=number) for number in range(count))]
+        self.partitions.offer(texts, texts[0 if self.partition is None else self.partition + 1])
+
+    def start_at(self, start: Start, position: str = "") -> None:
+        self._set_start(start)
+        if start in (Start.OFFSET, Start.TIME) and not position:
+            self.position.setFocus()
+            self.position.selectAll()
+        else:
+            self.position.setText(position)
+        self.changed.emit()
+
+    def add_condition(self, condition: str) -> None:
+        text = narrowed(self.search.text(), condition)
+        self.search.selectAll()
+        self.search.insert(text)
+        self.changed.emit()
+
+    def query(self) -> Query:
+        """:raises TimeError: when the position cannot be read."""
+        for chooser in (self.key_format, self.value_format):
+            chooser.set_topic(self.topic)
+        start, position, text = self.start, 0, self.position.text().strip()
+        if not text and start is not Start.NEWEST:
+            start = Start.OLDEST
+        elif start is Start.TIME:
+            position = parse_time(text, int(time.time() * 1000))
+        elif start is Start.OFFSET:
+            if (offset := _offset(text)) is None:
+                raise TimeError(tr("“{text}” is not an offset. Write a whole number, or choose From time.").format(text=text))
+            position = offset
+        formats = self.key_format.choice(), self.value_format.choice()
+        bootstrap = self._context.gateway.bootstrap_servers()
+        return Query(bootstrap, self.topic, self.partition, start, position, self.search.text().strip(), *formats, self._directory())
+
+    def _directory(self) -> str:
+        cluster = self._context.cluster
+        if self.topic != METADATA_TOPIC or not cluster.controllers:
+            return ""
+        node_id = cluster.quorum.leader_id if cluster.quorum.leader_id >= 0 else cluster.controllers[0].node_id
+        return metadata_log_directory(self._context.gateway.host, node_id)
+
+    def _field(self, name: str, hint: str) -> QLineEdit:
+        field = QLineEdit()
+        field.setAccessibleName(name)
+        field.setPlaceholderText(hint)
+        field.returnPressed.connect(self.changed)
+        return field
+
+    def _set_start(self, start: Start) -> None:
+        self.starts.setCurrentIndex(STARTS.index(start))
+        if start is not Start.NEWEST:
+            self.live.setChecked(False)
+
+    def _recognise_position(self, text: str) -> None:
+        """A number is an offset, unless it looks like a Unix timestamp and lies beyond the end of every partition."""
+        offset, topic = _offset(text), self._context.cluster.topics.get(self.topic)
+        end = max((one.high_watermark for one in topic.partitions.values()), default=0) if topic else 0
+        self._set_start(Start.NEWEST if not text.strip() else Start.TIME if offset is None or offset > max(end, 10**9) else Start.OFFSET)
+        self._typing.start()
+
+    def _choose_topic(self, name: str) -> None:
+        self._choose(Link.topic(name))
+
+    def _choose_partition(self, index: int) -> None:
+        self._choose(Link.of_partition(self.topic, index - 1) if index else Link.topic(self.topic))
+
+    def _choose(self, link: Link) -> None:
+        self._context.selection.select(Link.quorum() if link.name == METADATA_TOPIC else link)
+        if self.topic != link.name:
+            self.follow(link)
+            self.refresh()
+            self.changed.emit()
+
+
+def _offset(text: str) -> int | None:
+    digits = re.sub(r"[\s,_]", "", text).replace("−", "-")
+    return int(digits) if re.fullmatch(r"-?\d{1,19}", digits) else None
+
+
+def _internal_last(name: str) -> tuple[bool, str]:
+    return name.startswith("__"), name.lower()

@@ -1,0 +1,184 @@
+"""The selected record: shown in the inspector or in a window of its own, copied, saved, and turned into conditions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from itertools import chain, islice
+from pathlib import Path
+from typing import Final
+
+from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QDialog, QMenu, QPushButton, QVBoxLayout
+
+from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail
+from kafkalab.records.search.syntax import quote
+from kafkalab.ui.dialogs.saving import ask_path
+from kafkalab.ui.features.records.detail import RecordDetail
+from kafkalab.ui.features.records.focus import show_records
+from kafkalab.ui.features.records.model import RecordsModel
+from kafkalab.ui.features.records.table import RecordsTable
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.widgets.actions import ActionButton
+
+RESEND: Final = "records.resend"
+COPIED_ROWS_MAX: Final = 5000
+
+
+class SelectedRecord(QObject):
+    condition_chosen = Signal(str)
+
+    def __init__(self, context: WindowContext, records: RecordsModel, table: RecordsTable) -> None:
+        super().__init__(table)
+        self._context, self._records, self._table = context, records, table
+        self.detail: Detail | None = None
+        """None also while the selected record is on its way, so that no action takes the one before."""
+        self._number: int | None = None
+        self._is_fetching = False
+        self._pane: RecordDetail | None = None
+        table.selectionModel().selectionChanged.connect(self._follow)
+        records.modelReset.connect(self._forget)
+        table.clicked.connect(self.show_pane)
+        table.activated.connect(self.open_window)
+        table.copy_requested.connect(self.copy_rows)
+        table.menu_opening.connect(self.fill_menu)
+
+    @property
+    def pane(self) -> RecordDetail:
+        if self._pane is None:
+            registry, more = self._context.registry, QPushButton(tr("More") + " ▾")
+            more.clicked.connect(lambda: self._open_menu(more))
+            self._pane = RecordDetail(*([ActionButton(registry[RESEND])] if RESEND in registry else []), more)
+            self._adopt(self._pane)
+        return self._pane
+
+    def show_pane(self) -> None:
+        if self.detail is not None and self._table.isVisible():
+            self._context.inspector.show_detail(self.pane)
+            if self.pane.detail is not self.detail:
+                self.pane.show_record(self.detail)
+
+    def hide_pane(self) -> None:
+        if self._pane is not None and not self._pane.isHidden():
+            self._context.inspector.show_detail(None)
+
+    def fill_menu(self, menu: QMenu) -> None:
+        registry = self._context.registry
+        menu.addActions([registry[name] for name in (RESEND, "records.export") if name in registry])
+        menu.addAction(tr("Open in a window"), self.open_window)
+        menu.addSeparator()
+        menu.addAction(tr("Show only records with this key"), partial(self._with_detail, self._filter_by_key))
+        menu.addAction(tr("Show its partition from here on"), partial(self._with_detail, self._show_partition))
+        menu.addSeparator()
+        menu.addAction(tr("Copy key"), partial(self._copy_text, "key"))
+        menu.addAction(tr("Copy value"), partial(self._copy_text, "value"))
+        menu.addAction(tr("Copy value as hex"), partial(self._with_detail, lambda detail: _copy((detail.record.value or b"").hex())))
+        menu.addAction(tr("Copy records as JSON"), self.copy_rows)
+        menu.addAction(tr("Save value to a file…"), partial(self._with_detail, self._save))
+
+    def open_window(self) -> None:
+        self._with_detail(self._open_window)
+
+    def copy_rows(self) -> None:
+        ranges = self._table.selected_ranges()
+
+        def take(lines: list[str]) -> None:
+            _copy("\n".join(lines))
+            if len(lines) < sum(map(len, ranges)):
+                self._context.tell(
+                    trn(
+                        "Only {n} record was copied. Export takes them all.",
+                        "Only {n} records were copied. Export takes them all.",
+                        len(lines),
+                    )
+                )
+
+        if ranges and self._records.listing is not None:
+            self._records.listing.ask("json_lines", list(map(self._records.number, islice(chain(*ranges), COPIED_ROWS_MAX))), then=take)
+
+    def _adopt(self, pane: RecordDetail) -> None:
+        self._context.adopt(pane)
+        pane.tree.condition_chosen.connect(self.condition_chosen)
+
+    def _forget(self) -> None:
+        self._is_fetching = False
+        self._select(None)
+
+    def _follow(self) -> None:
+        ranges, row = self._table.selected_ranges(), self._table.currentIndex().row()
+        self._select(self._records.number(row if any(row in one for one in ranges) else ranges[0].start) if ranges else None)
+
+    def _select(self, number: int | None) -> None:
+        if number != self._number:
+            self._number, self.detail = number, None
+            if number is None:
+                self.hide_pane()
+            self._fetch()
+
+    def _fetch(self) -> None:
+        if self._number is not None and not self._is_fetching:
+            self._is_fetching = True
+            self._with_detail(partial(self._take, self._number))
+
+    def _take(self, number: int, detail: Detail) -> None:
+        self._is_fetching = False
+        if number != self._number:
+            self._fetch()
+            return
+        self.detail = detail
+        self._context.registry.refresh()
+        self.show_pane()
+
+    def _with_detail(self, use: Callable[[Detail], object]) -> None:
+        if self.detail is not None:
+            use(self.detail)
+        elif self._number is not None and self._records.listing is not None:
+            self._records.listing.ask("detail", self._number, then=use)
+
+    def _copy_text(self, side: str) -> None:
+        if self._number is not None and self._records.listing is not None:
+            self._records.listing.ask("text", self._number, side, then=_copy)
+
+    def _filter_by_key(self, detail: Detail) -> None:
+        if detail.key is None:
+            self.condition_chosen.emit("key = null")
+        else:
+            text = detail.key.text
+            self.condition_chosen.emit(f"key {'=' if len(text) <= CELL_CHARACTERS else 'contains'} {quote(text[:CELL_CHARACTERS])}")
+
+    def _show_partition(self, detail: Detail) -> None:
+        show_records(self._context, detail.record.topic, detail.record.partition, detail.record.offset)
+
+    def _save(self, detail: Detail) -> None:
+        context, record = self._context, detail.record
+
+        def write(path: Path) -> None:
+            context.jobs.start(
+                lambda _job: path.write_bytes(record.value or b""),
+                text=tr("Saving {path}").format(path=path),
+                on_result=lambda _size: context.tell(tr("Saved to {path}").format(path=path)),
+            )
+
+        ask_path(context.window, f"{record.topic}-{record.partition}-{record.offset}.bin", "", write)
+
+    def _open_menu(self, button: QPushButton) -> None:
+        menu = QMenu(button)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.fill_menu(menu)
+        menu.popup(button.mapToGlobal(button.rect().bottomLeft()))
+
+    def _open_window(self, detail: Detail) -> None:
+        window, pane = QDialog(self._context.window), RecordDetail()
+        window.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        QVBoxLayout(window).addWidget(pane)
+        self._adopt(pane)
+        pane.show_record(detail)
+        window.setWindowTitle(pane.title.whole_text())
+        window.resize(620, 600)
+        window.show()
+
+
+def _copy(text: str) -> None:
+    QGuiApplication.clipboard().setText(text)

@@ -1,0 +1,165 @@
+"""The table of records."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QItemSelectionModel, QModelIndex, QRect, Qt, Signal
+from PySide6.QtGui import QColor, QFontMetricsF, QKeyEvent, QKeySequence, QPainter, QPaintEvent
+from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu
+
+from kafkalab.ui.features.records.model import FIGURES, MARGIN_ROWS, OFFSET, TIME, TITLES, VALUE, RecordsModel, Run
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.row_table import RowTable
+from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
+
+PADDING: Final = 8
+_ELIDE_END: Final = Qt.TextElideMode.ElideRight
+
+
+class RecordsTable(RowTable):
+    """Paints all rows in one pass: a delegate would cost several calls from Qt into Python for each cell."""
+
+    copy_requested = Signal()
+
+    def __init__(self, records: RecordsModel) -> None:
+        super().__init__(records, tr("Records"), widths=(72, 84, 104, 120, 200, 110, 70), role="panel")
+        self._records = records
+        self._empty_text = ""
+        self._metrics = QFontMetricsF(mono_font())
+        self._advance = self._metrics.horizontalAdvance("0")
+        self.set_theme(DARK)
+        self.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
+        self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerItem)
+        header = self.horizontalHeader()
+        header.setSectionResizeMode(VALUE, QHeaderView.ResizeMode.Stretch)
+        header.setSortIndicatorShown(True)
+        # With the table's selection, the header would ask about each selected row whenever it is painted.
+        header.setSelectionModel(QItemSelectionModel(records, self))
+        records.lines_arrived.connect(self._show_lines)
+        records.rowsInserted.connect(self._keep_place)
+        self.verticalScrollBar().valueChanged.connect(self._scrolled)
+
+    def set_theme(self, theme: Theme) -> None:
+        super().set_theme(theme)
+        self._colours = {tone: QColor(theme.tone(tone)) for tone in ("text", "muted", "accent", "warn", "error", "selection")}
+        self._colours["match"] = self._colours["text"]
+
+    def set_empty_text(self, text: str) -> None:
+        """What to say while there are no rows."""
+        if text != self._empty_text:
+            self._empty_text = text
+            self.setAccessibleDescription(text)
+            self.viewport().update()
+
+    def selected_ranges(self) -> list[range]:
+        """The selected rows, top first."""
+        selection = self.selectionModel().selection()
+        spans = {(selection.at(index).top(), selection.at(index).bottom() + 1) for index in range(selection.count())}
+        return [range(*span) for span in sorted(spans)]
+
+    def visible_rows(self) -> range:
+        first = max(0, self.rowAt(0))
+        return range(first, min(self._records.rowCount(), first + self.viewport().height() // ROW_HEIGHT + 2))
+
+    def fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
+        # The shared entries copy the cells' texts, which are only the beginnings of keys and values here.
+        self._fill_column_menu(menu.addMenu(tr("Columns")), index.column())
+
+    def _show_lines(self) -> None:
+        for column in (OFFSET, TIME):
+            if not self.isColumnHidden(column) and (width := self.sizeHintForColumn(column)) > self.columnWidth(column):
+                self.setColumnWidth(column, width)
+        self.viewport().update()
+
+    def _keep_place(self, _parent: QModelIndex, first: int, last: int) -> None:
+        """New rows of the live tail do not move what is being read."""
+        bar = self.verticalScrollBar()
+        if first == 0 and (bar.value() > 0 or self.selected_ranges()):
+            self.updateGeometries()
+            bar.setValue(bar.value() + last + 1)
+        rows = self.visible_rows()
+        self._records.need(rows.start, rows.stop)
+
+    def _scrolled(self, value: int) -> None:
+        if value and value >= self.verticalScrollBar().maximum() - MARGIN_ROWS:
+            self._records.reached_end()
+
+    def _width(self, text: str) -> float:
+        return len(text) * self._advance if text.isascii() else self._metrics.horizontalAdvance(text)
+
+    def _fit(self, text: str, room: float) -> str:
+        count = max(0, int(room / self._advance))
+        if not text.isascii():
+            return self._metrics.elidedText(text[: 2 * count + 1], _ELIDE_END, room)
+        return text if len(text) <= count else text[: count - 1] + "…" if count else ""
+
+    def _paint_runs(self, painter: QPainter, runs: tuple[Run, ...], x: float, baseline: int, room: float) -> None:
+        for index, (text, tone) in enumerate(runs):
+            if index + 1 < len(runs) and runs[index + 1][1] == "match" and len(text) > 4:
+                # The match must be in view, also where the text before it is long.
+                spare = room - self._width(runs[index + 1][0]) - self._advance
+                if self._width(text) > spare:
+                    text = self._metrics.elidedText(
+                        text, Qt.TextElideMode.ElideLeft, (8.5 if spare > 9 * self._advance else 2.5) * self._advance
+                    )
+            shown = self._fit(text, room)
+            painter.setPen(self._colours[tone])
+            painter.setFont(mono_font(bold=tone == "match"))
+            painter.drawText(round(x), baseline, shown)
+            if shown != text:
+                break
+            x, room = x + self._width(shown), room - self._width(shown)
+        painter.setFont(mono_font())
+
+    # --- Qt ------------------------------------------------------------------------------------
+
+    def sizeHintForColumn(self, column: int) -> int:
+        lines = filter(None, map(self._records.line, self.visible_rows()))
+        return (
+            int(min(40, max((sum(len(run[0]) for run in line.cells[column]) for line in lines), default=0)) * self._advance)
+            + 2 * PADDING
+            + 1
+        )
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.matches(QKeySequence.StandardKey.Copy):
+            self.copy_requested.emit()
+        elif event.key() == Qt.Key.Key_Escape and self.selected_ranges():
+            self.selectionModel().clear()
+        else:
+            super().keyPressEvent(event)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        rows, area, colours = self.visible_rows(), self.viewport().rect(), self._colours
+        self._records.need(rows.start, rows.stop)
+        with QPainter(self.viewport()) as painter:
+            if not rows:
+                painter.setFont(ui_font())
+                painter.setPen(colours["muted"])
+                painter.drawText(area.adjusted(40, 0, -40, 0), Qt.AlignmentFlag.AlignCenter | Qt.TextFlag.TextWordWrap, self._empty_text)
+                return
+            painter.setFont(mono_font())
+            columns = [(one, self.columnViewportPosition(one) + PADDING, self.columnWidth(one) - 2 * PADDING) for one in range(len(TITLES))]
+            selected, current = self.selected_ranges(), self.currentIndex().row() if self.hasFocus() else -1
+            ascent = round((ROW_HEIGHT - self._metrics.height()) / 2 + self._metrics.ascent())
+            for row in rows:
+                band = QRect(0, self.rowViewportPosition(row), area.width(), ROW_HEIGHT)
+                if not band.intersects(event.rect()):
+                    continue
+                if any(row in one for one in selected):
+                    painter.fillRect(band, colours["selection"])
+                if row == current:
+                    painter.fillRect(0, band.top(), 2, ROW_HEIGHT, colours["accent"])
+                if (line := self._records.line(row)) is None:
+                    continue
+                baseline = band.top() + ascent
+                for column, x, room in columns:
+                    runs = line.cells[column]
+                    if len(runs) > 1 and room > 0:
+                        self._paint_runs(painter, runs, x, baseline, room)
+                    elif room > 0:
+                        shown = self._fit(runs[0][0].replace("\u2009", " "), room)
+                        painter.setPen(colours[runs[0][1]])
+                        painter.drawText(round(x + room - self._width(shown)) if column in FIGURES else x, baseline, shown)

@@ -1,0 +1,246 @@
+"""The Records view: the query's fields, the table, and what is known about the list."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
+from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QVBoxLayout
+
+from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.records.reading.query import Query, Start
+from kafkalab.records.record import Progress, RecordSource, TopicRecord
+from kafkalab.records.times import TimeError
+from kafkalab.ui.bridge.record_reader import RecordReader
+from kafkalab.ui.features.records import wording
+from kafkalab.ui.features.records.focus import RecordsFocus
+from kafkalab.ui.features.records.model import ALL_ROWS, OFFSET, TIME, RecordsModel
+from kafkalab.ui.features.records.query_bar import QueryBar
+from kafkalab.ui.features.records.selected import SelectedRecord
+from kafkalab.ui.features.records.table import RecordsTable
+from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
+from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, hairline, label, set_role
+
+PROGRESS_STEPS: Final = 1000
+
+
+class RecordsView(StageView):
+    """:param is_tab: below the table of topics, which then chooses the topic."""
+
+    PARTS = (Part.TOPICS, Part.PARTITIONS, Part.REPLICAS)
+    export_action = "records.export"
+
+    def __init__(self, context: WindowContext, *, is_tab: bool) -> None:
+        super().__init__()
+        self._context = context
+        self._subject: object = None
+        """The topic's identity and the partition for which the list was opened."""
+        self._position_mistake = ""
+        self._reloaded_for = 0
+        self._may_select = False
+        reader = RecordReader.of(context)
+        self.records = RecordsModel(reader, self)
+        self.bar = QueryBar(context, offers_topics=not is_tab)
+        self.table = RecordsTable(self.records)
+        self.table.filter_field = self.bar.search
+        self.table.keep_columns(context.settings, "records")
+        self.selected = SelectedRecord(context, self.records, self.table)
+        self.message = label(selectable=True, wrap=True)
+        self.message.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 8)
+        self.summary = ElidedLabel("", "muted")
+        self.progress = QProgressBar(maximum=PROGRESS_STEPS, textVisible=False)
+        self.progress.setAccessibleName(tr("Progress"))
+        self.progress.setFixedSize(100, 8)
+        self.stop, self.rest, self.again = LinkLabel(tr("Stop")), LinkLabel(tr("Read all")), LinkLabel(tr("Read again"))
+        self._lay_out()
+
+        self.stop.clicked.connect(lambda: self.records.want(0))
+        self.rest.clicked.connect(lambda: self.records.want(ALL_ROWS))
+        self.again.clicked.connect(self.reload)
+        self.bar.changed.connect(self.reload)
+        self.bar.live.toggled.connect(self.records.follow)
+        self.records.status_changed.connect(self._show_status)
+        self.selected.condition_chosen.connect(self.bar.add_condition)
+        self.table.horizontalHeader().sectionClicked.connect(self._turn_order)
+        context.selection.changed.connect(self._follow)
+        self.bar.follow(context.selection.link)
+
+    def _lay_out(self) -> None:
+        self.setProperty("role", "stage")
+        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        foot = QHBoxLayout()
+        foot.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, 4)
+        foot.setSpacing(14)
+        for widget in (self.summary, self.progress, self.stop, self.rest, self.again):
+            foot.addWidget(widget, int(widget is self.summary))
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(0)
+        for part in (self.bar, self.message, hairline(), self.table, hairline()):
+            column.addWidget(part, int(part is self.table))
+        column.addLayout(foot)
+
+    def set_theme(self, theme: Theme) -> None:
+        self.table.set_theme(theme)
+
+    def refresh(self) -> None:
+        super().refresh()
+        status, newer = self.records.status, self._newer_offsets()
+        was_empty = not status.total and newer > 0 and status.end_offsets + newer != self._reloaded_for
+        self.bar.refresh()
+        if self._subject != self._present_subject() or (status.is_full and self.records.is_live and status.tail_rows):
+            self.reload()
+        elif was_empty and self.bar.start is Start.NEWEST:
+            self._reloaded_for = status.end_offsets + newer
+            self.reload()
+        else:
+            self._show_status()
+
+    def reload(self) -> None:
+        """List what the fields ask for, as the log is now."""
+        if not self.isVisible():
+            self._subject = None
+            return
+        self._subject, self._position_mistake, self._may_select = self._present_subject(), "", True
+        query = None
+        try:
+            if self.bar.topic in self._context.cluster.topics or self.bar.topic == METADATA_TOPIC:
+                query = self.bar.query()
+        except TimeError as error:
+            self._position_mistake = tr_message(str(error))
+        self._show_order()
+        self.records.open(query if query is not None and query.bootstrap else None)
+
+    def go_to(self, offset: int | None) -> None:
+        """Show the selected topic or partition: from an offset on, or else ready for a search."""
+        self._follow(self._context.selection.link)
+        if offset is None:
+            self.bar.search.setFocus()
+            self.bar.search.selectAll()
+        else:
+            self.bar.search.clear()
+            self.bar.start_at(Start.OFFSET, str(offset))
+
+    def records_focus(self) -> RecordsFocus | None:
+        listing, detail = self.records.listing, self.selected.detail
+        if listing is None:
+            return None
+        query, total = listing.query, self.records.status.total
+        whole = replace(query, filter="", start=Start.OLDEST)
+        name = query.topic if query.partition is None else f"{query.topic}-{query.partition}"
+        is_part = query.start in (Start.OFFSET, Start.TIME)
+        sources = [RecordSource(tr("All records of {name}").format(name=name), query.topic, 0 if is_part else total, partial(_read, whole))]
+        if query.filter or is_part:
+            title = tr("All matches of the search") if query.filter else tr("All records from the chosen offset or time")
+            sources.insert(0, RecordSource(title, query.topic, total, partial(_read, query)))
+        if ranges := [range(self.records.number(one.start), self.records.number(one.stop)) for one in self.table.selected_ranges()]:
+            ranges = [one[::-1] for one in reversed(ranges)] if query.start is Start.NEWEST else ranges
+            count = sum(map(len, ranges))
+            chosen = RecordSource(
+                trn("{n} selected record", "{n} selected records", count), query.topic, count, partial(listing.read, ranges)
+            )
+            sources.insert(0 if count > 1 else len(sources), chosen)
+        return RecordsFocus(query.topic, query.partition, detail and detail.record, tuple(sources), query.key_format, query.value_format)
+
+    def _follow(self, link: Link | None) -> None:
+        self.bar.follow(link)
+        self._refresh_when_seen()
+
+    def _present_subject(self) -> object:
+        topic = self._context.cluster.topics.get(self.bar.topic)
+        return self.bar.topic, topic.topic_id if topic else None, self.bar.partition, bool(self._context.gateway.bootstrap_servers())
+
+    def _newer_offsets(self) -> int:
+        """How far the logs have grown since the list was opened."""
+        records, topic = self.records, self._context.cluster.topics.get(self.bar.topic)
+        if (
+            topic is None
+            or records.listing is None
+            or records.is_busy
+            or records.is_live
+            or records.status.problems
+            or records.status.error
+        ):
+            return 0
+        ends = (max(0, one.high_watermark) for one in topic.partitions.values() if self.bar.partition in (None, one.partition))
+        return sum(ends) - records.status.end_offsets
+
+    def _turn_order(self, column: int) -> None:
+        if column in (OFFSET, TIME):
+            self.bar.start_at(Start.OLDEST if self.bar.start is Start.NEWEST else Start.NEWEST)
+        self._show_order()
+
+    def _show_order(self) -> None:
+        order = Qt.SortOrder.DescendingOrder if self.bar.start is Start.NEWEST else Qt.SortOrder.AscendingOrder
+        self.table.horizontalHeader().setSortIndicator(TIME if self.bar.partition is None else OFFSET, order)
+
+    def _show_status(self) -> None:
+        records, status = self.records, self.records.status
+        query = records.listing.query if records.listing else None
+        error = records.mistake or self._position_mistake or tr_message(status.error)
+        warning = wording.warning(query, status) if query else ""
+        self.message.setText(f"✕ {error}" if error else f"▲ {warning}" if warning else "")
+        self.message.setVisible(bool(error or warning))
+        set_role(self.message, "error" if error else "warn")
+        for field, mistake in ((self.bar.search, records.mistake), (self.bar.position, self._position_mistake)):
+            set_role(field, "invalid" if mistake else "")
+            field.setAccessibleDescription(mistake)
+        self.summary.set_text(wording.summary(query, status) if query else "")
+        self.progress.setValue(PROGRESS_STEPS * status.passed // max(1, status.total))
+        self.progress.setVisible(status.is_busy)
+        self.stop.setVisible(status.is_busy)
+        self.rest.setText(tr("Search the rest") if query and query.filter else tr("Read all"))
+        self.rest.setVisible(status.has_more and not status.is_busy and not status.is_full)
+        newer = self._newer_offsets()
+        self.again.setText(trn("Read again ({n} newer)", "Read again ({n} newer)", newer) if newer > 0 else tr("Read again"))
+        self.table.set_empty_text("" if error or records.rowCount() else self._why_empty(query))
+        if self._may_select and query and not records.is_busy:
+            self._may_select = False
+            if query.filter and records.rowCount() and not records.is_live and not self.table.selected_ranges():
+                self.table.selectRow(0)
+
+    def _why_empty(self, query: Query | None) -> str:
+        if self.records.is_busy:
+            return tr("Searching…") if self.bar.search.text() else tr("Reading…")
+        if query is not None:
+            return wording.why_empty(query, self.records.status)
+        if self.bar.topic and self.bar.topic not in self._context.cluster.topics:
+            return tr("The topic {topic} does not exist, or was deleted.").format(topic=self.bar.topic)
+        return tr("The records of a topic appear here. Create a topic, or start the sample traffic.")
+
+    # --- Qt ------------------------------------------------------------------------------------
+
+    def showEvent(self, event: QShowEvent) -> None:
+        self.refresh()
+        self.records.follow(self.bar.live.isChecked())
+        self.selected.show_pane()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        if self.records.is_live:
+            self.records.follow(False)
+        self.selected.hide_pane()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() == Qt.Key.Key_Escape and self.records.is_busy:
+            self.records.want(0)
+        elif event.key() == Qt.Key.Key_Down and self.bar.search.hasFocus():
+            self.table.setFocus()
+            self.table.selectRow(0)
+        else:
+            super().keyPressEvent(event)
+
+
+def _read(query: Query, cancel: threading.Event, progress: Progress) -> Iterator[TopicRecord]:
+    from kafkalab.records.sources import read_query  # Only an export needs the client and the decoders in this process.
+
+    return read_query(query, cancel, progress)

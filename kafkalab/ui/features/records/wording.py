@@ -1,0 +1,97 @@
+"""The sentences about a list of records, and about what a record is."""
+
+from __future__ import annotations
+
+from html import escape
+from typing import Final, NamedTuple
+
+from kafkalab.records.reading.query import Query, Start, Status
+from kafkalab.records.record import Standing
+from kafkalab.records.times import format_time
+from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.ui.theme.formats import format_count, format_ms, join_names
+
+
+class StandingWords(NamedTuple):
+    glyph: str
+    word: str
+    tone: str
+    meaning: str
+
+
+STANDINGS: Final = {
+    Standing.COMMITTED: StandingWords("✓", "", "ok", translatable("Its transaction was committed.")),
+    Standing.ABORTED: StandingWords(
+        "✕", translatable("aborted"), "error", translatable("Its transaction was aborted. Consumers with read_committed skip it.")
+    ),
+    Standing.UNDECIDED: StandingWords(
+        "○",
+        translatable("undecided"),
+        "warn",
+        translatable("When it was read, its transaction or an earlier one was still open. Read again to see the outcome."),
+    ),
+    Standing.CONTROL: StandingWords(
+        "●", translatable("control record"), "accent", translatable("Kafka wrote this control record. Consumers do not receive it.")
+    ),
+    Standing.UNREADABLE: StandingWords(
+        "▲", translatable("damaged batch"), "error", translatable("The batch is damaged, and its records cannot be read.")
+    ),
+}
+
+
+def plain_tip(*lines: str) -> str:
+    """A tooltip in which a record's text is not read as markup."""
+    return "".join(f"<p>{escape(line)}</p>" for line in lines if line)
+
+
+def summary(query: Query, status: Status) -> str:
+    """How much was listed or searched, and which offsets had no record."""
+    rows, passed, total = status.rows + status.tail_rows, format_count(status.passed), format_count(status.total)
+    is_whole = status.passed >= status.total
+    if query.filter:
+        searched = tr("all {total} offsets searched") if is_whole else tr("{passed} of {total} offsets searched")
+        parts = [trn("{n} match", "{n} matches", rows), searched.format(passed=passed, total=total), format_ms(status.elapsed_ms)]
+    else:
+        parts = [trn("{n} record", "{n} records", rows)]
+        if (unread := status.total - status.passed - status.left_out) > 0:
+            parts.append(trn("{n} more offset not read yet", "{n} more offsets not read yet", unread))
+    if query.start is Start.TIME:
+        parts.append(tr("from {time}").format(time=format_time(query.position).removesuffix(".000")))
+    if status.compacted:
+        parts.append(trn("{n} offset emptied by compaction", "{n} offsets emptied by compaction", status.compacted))
+    if status.deleted:
+        parts.append(trn("{n} offset no longer in the log", "{n} offsets no longer in the log", status.deleted))
+    return " · ".join(parts)
+
+
+def warning(query: Query, status: Status) -> str:
+    """Why the list is not all that was asked for; empty if it is."""
+    if status.waiting_for:
+        return tr("Waiting for the cluster: {reason}").format(reason=tr_message(status.waiting_for))
+    if status.problems:
+        names = join_names([f"{query.topic}-{partition}" for partition, _ in status.problems])
+        return tr("Records of {partitions} are missing here: {reason}").format(partitions=names, reason=tr_message(status.problems[0][1]))
+    if status.is_full:
+        return tr("The list is full. Narrow the search, start at another offset or time, or export the records.")
+    if status.left_out:
+        return trn(
+            "The live tail left out {n} record to keep up. Reading again lists it.",
+            "The live tail left out {n} records to keep up. Reading again lists them.",
+            status.left_out,
+        )
+    return ""
+
+
+def why_empty(query: Query, status: Status) -> str:
+    """What an empty table says when reading has ended."""
+    if status.error or (status.problems and not status.total):
+        return ""
+    if status.has_more:
+        return tr("Reading was stopped before a record was found.")
+    if status.total and query.filter:
+        if status.passed < status.total:
+            return tr("No match in the part that was searched.")
+        return tr("No record matches. Type a text, a /regular expression/, or a condition like value.amount > 100.")
+    if query.start in (Start.OFFSET, Start.TIME):
+        return tr("There is no record from there on. Choose an earlier offset or time.")
+    return tr("There are no records here yet. Write one, or start a producer.")

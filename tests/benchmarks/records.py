@@ -1,0 +1,134 @@
+"""Measures search, the first page and scrolling in the real window: ``python -m tests.benchmarks.records [--load]``."""
+
+from __future__ import annotations
+
+import argparse
+import os
+import random
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
+from pathlib import Path
+from typing import Any
+
+import psutil
+from PySide6.QtWidgets import QApplication
+
+from kafkalab import Lab
+from kafkalab.ui.bridge.record_reader import RecordReader
+from kafkalab.ui.features.records.focus import show_records
+from kafkalab.ui.features.records.view import RecordsView
+from kafkalab.ui.panels.stage import RECORDS
+from tests.support.live_window import LiveWindow, open_window
+from tests.support.sample_records import produce
+
+TOPICS = {"100B": (1_000_000, 100, "none"), "100B-lz4": (500_000, 100, "lz4"), "1kB": (200_000, 1000, "none")}
+FILTERS = ("order-0001234", "key = order-0001234", r"/order-0+12\d4/", "value.customer = c001234", "value.amount > 9998")
+UNSIEVED_FILTER = "value.currency != EUR"
+FRAMES = 300
+
+
+def sample(count: int, size_bytes: int) -> Iterator[dict[str, Any]]:
+    rng = random.Random(1)
+    for number in range(count):
+        value = (
+            f'{{"customer":"c{number:06}","amount":{rng.randrange(10_000)},"currency":"EUR","note":"{rng.randbytes(size_bytes // 2).hex()}'
+        )
+        yield {"key": f"order-{number:07}", "value": value[: size_bytes - 15] + '"}'}
+
+
+def is_filled(view: RecordsView) -> bool:
+    rows = view.table.visible_rows()
+    return bool(rows) and all(map(view.records.line, rows))
+
+
+def search(live: LiveWindow, view: RecordsView, reader: psutil.Process, text: str) -> None:
+    view.bar.search.setText(text)
+    began, used_s = time.perf_counter(), sum(reader.cpu_times()[:2])
+    view.bar.changed.emit()
+    live.wait(lambda: not view.records.is_busy)
+    spent_s, used_s, status = time.perf_counter() - began, sum(reader.cpu_times()[:2]) - used_s, view.records.status
+    assert status.passed == status.total > 0, status
+    rates = f"{status.total / spent_s / 1e6:5.2f} M records/s {status.size_bytes / spent_s / 1e6:5.0f} MB/s"
+    print(f"  {text:26} {rates}  {status.rows:3} matches, {used_s:.2f} s of the reader's processor time")
+
+
+def first_page(live: LiveWindow, view: RecordsView) -> None:
+    view.bar.search.clear()
+    times_ms = []
+    for _ in range(5):
+        view.records.open(None)
+        began = time.perf_counter()
+        view.bar.changed.emit()
+        live.wait(lambda: is_filled(view))
+        view.table.viewport().repaint()
+        times_ms.append((time.perf_counter() - began) * 1000)
+    print(f"  first page: median {statistics.median(times_ms):.0f} ms, slowest {max(times_ms):.0f} ms")
+
+
+def scroll(live: LiveWindow, view: RecordsView, reader: psutil.Process) -> None:
+    """Each frame jumps to rows that were not seen before, with all rows selected."""
+    memory = psutil.Process().memory_info().rss
+    view.rest.click()
+    live.wait(lambda: not view.records.status.has_more, 180)
+    view.table.selectAll()
+    bar, rng, frames, processor = view.table.verticalScrollBar(), random.Random(2), [], []
+    for _ in range(FRAMES):
+        began, used = time.perf_counter(), time.thread_time()
+        bar.setValue(rng.randrange(bar.maximum()))
+        view.table.viewport().repaint()
+        while not is_filled(view):
+            time.sleep(0.0002)
+            QApplication.processEvents()
+        view.table.viewport().repaint()
+        frames.append(time.perf_counter() - began)
+        processor.append(time.thread_time() - used)
+    print(f"{view.records.rowCount():,} rows, listed in {view.records.status.elapsed_ms / 1000:.1f} s")
+    for name, times in (("from a jump until its rows are painted", frames), ("of that, the window's processor time", processor)):
+        print(f"  {name}: median {statistics.median(times) * 1000:.1f} ms, p99 {statistics.quantiles(times, n=100)[98] * 1000:.1f} ms")
+    growth = psutil.Process().memory_info().rss - memory
+    print(f"  the window grew by {growth / 1e6:.0f} MB; the reader has {reader.memory_info().rss / 1e6:.0f} MB")
+
+
+@contextmanager
+def full_load(lab: Lab) -> Iterator[None]:
+    lab.create_topic("load", 3, config={"retention.bytes": 50_000_000, "segment.bytes": 25_000_000, "file.delete.delay.ms": 0})
+    arguments = ("full", lab.bootstrap_servers, "load", "120", "100")
+    with subprocess.Popen([sys.executable, str(Path(__file__).with_name("load.py")), *arguments]) as producer:
+        try:
+            yield
+        finally:
+            producer.kill()
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--load", action="store_true", help="while a producer writes as fast as it can")
+    load = full_load if parser.parse_args().load else nullcontext
+    os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
+    _app = QApplication([])
+    with Lab(brokers=1, controllers=1, port=0, isolation="process") as lab, tempfile.TemporaryDirectory() as folder:
+        for topic, (count, size_bytes, codec) in TOPICS.items():
+            lab.create_topic(topic, 3)
+            produce(lab, topic, sample(count, size_bytes), {"compression.type": codec})
+        with open_window(lab, Path(folder)) as live, load(lab):
+            live.wait(lambda: TOPICS.keys() <= live.context.cluster.topics.keys())
+            live.context.show_view(RECORDS)
+            view = live.context.page(RECORDS)
+            live.wait(lambda: is_filled(view))
+            reader = psutil.Process(RecordReader.of(live.context).process.pid)
+            for topic in reversed(TOPICS):
+                print(f"{topic}, {TOPICS[topic][0]:,} records")
+                show_records(live.context, topic)
+                for text in (*FILTERS, UNSIEVED_FILTER) if topic == "1kB" else FILTERS:
+                    search(live, view, reader, text)
+                first_page(live, view)
+            scroll(live, view, reader)
+
+
+if __name__ == "__main__":
+    main()

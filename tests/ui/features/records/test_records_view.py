@@ -1,0 +1,235 @@
+"""The Records view in the real window, over the real engine."""
+
+import json
+import threading
+import time
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QInputDialog, QMenu, QTabBar, QTreeView
+
+from kafkalab import Lab
+from kafkalab.records.reading.shown import TEXT_CHARACTERS
+from kafkalab.ui.bridge.record_reader import RecordReader
+from kafkalab.ui.features.records import detail
+from kafkalab.ui.features.records.focus import focus_of, show_records
+from kafkalab.ui.features.records.model import FIRST_ROWS, KEY, VALUE
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.panels.stage import CLUSTER, RECORDS, TOPIC
+from tests.support.live_window import open_window
+from tests.support.sample_records import orders, produce
+
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+FIRST_MS = int(time.time()) * 1000 - 7_200_000
+COUNT = 3000
+LEFT = Qt.MouseButton.LeftButton
+
+
+@pytest.fixture(scope="module")
+def lab():
+    with Lab(brokers=1, controllers=1, port=0, config={"broker.session.timeout.ms": 60_000}) as lab:
+        lab.create_topic("odd", 1, config={"max.message.bytes": 30_000_000})
+        lab.create_topic("orders", 3)
+        produce(lab, "orders", orders(COUNT, FIRST_MS))
+        yield lab
+
+
+@pytest.fixture(scope="module")
+def live(qapp, lab, tmp_path_factory):
+    with open_window(lab, tmp_path_factory.mktemp("settings")) as live:
+        RecordReader.of(live.context).start()
+        live.wait(lambda: "orders" in live.context.cluster.topics)
+        yield live
+
+
+@pytest.fixture
+def view(live):
+    show_records(live.context, "orders")
+    view = live.context.page(RECORDS)
+    view.bar.live.setChecked(False)
+    view.bar.search.clear()
+    view.bar.starts.activated.emit(0)
+    live.wait(lambda: not view.records.is_busy)
+    return view
+
+
+def enter(field, text):
+    field.selectAll()
+    QTest.keyClicks(field, text)
+    QTest.keyClick(field, Qt.Key.Key_Return)
+
+
+def texts(live, view, column=KEY):
+    """Of the visible rows, once the reading has ended."""
+    live.wait(lambda: not view.records.is_busy and all(map(view.records.line, view.table.visible_rows())))
+    return [view.records.index(row, column).data() for row in view.table.visible_rows()]
+
+
+def select(live, view, row):
+    QTest.mouseClick(view.table.viewport(), LEFT, pos=view.table.visualRect(view.records.index(row, KEY)).center())
+    live.wait(lambda: view.selected.detail)
+    return view.selected.pane
+
+
+def choose(menu, text):
+    next(action for action in menu.actions() if action.text() == text).trigger()
+
+
+def test_a_key_is_found_in_three_clicks_from_the_start(qapp, lab, tmp_path):
+    with open_window(lab, tmp_path) as live:
+        tree = live.window.explorer.findChild(QTreeView)
+        flags = Qt.MatchFlag.MatchRecursive | Qt.MatchFlag.MatchExactly
+
+        def topic_rows():
+            return tree.model().match(tree.model().index(0, 0), Qt.ItemDataRole.DisplayRole, "orders", 1, flags)
+
+        live.wait(lambda: topic_rows() and tree.visualRect(topic_rows()[0]).isValid())
+        QTest.mouseClick(tree.viewport(), LEFT, pos=tree.visualRect(topic_rows()[0]).center())
+        tabs = next(bar for bar in live.window.stage.findChildren(QTabBar) if bar.isVisible())
+        QTest.mouseClick(tabs, LEFT, pos=tabs.tabRect([tabs.tabText(index) for index in range(tabs.count())].index("Records")).center())
+        view = live.context.page(RECORDS)
+        QTest.mouseClick(view.bar.search, LEFT)
+        QTest.keyClicks(live.window.focusWidget(), "order-1234")
+
+        live.wait(lambda: view.selected.detail)
+        assert texts(live, view) == ["order-1234"]
+        assert view.selected.pane.isVisible() and view.selected.pane.title.whole_text() == "orders-1 @ 411"
+        assert view.summary.whole_text().startswith("1 match · all 3\u2009000 offsets searched")
+
+        RecordReader.of(live.context).process.kill()
+        live.wait(lambda: "has ended" in view.message.text())
+        live.trigger("records.reload")
+        assert texts(live, view) == ["order-1234"], "a new process takes over"
+
+
+def test_scrolling_reads_on(live, view):
+    assert texts(live, view)[:2] == ["order-2999", "order-2998"]
+    assert view.records.rowCount() == FIRST_ROWS
+    view.table.scrollToBottom()
+    live.wait(lambda: view.records.rowCount() > FIRST_ROWS and view.rest.isVisible())
+    view.rest.click()
+    live.wait(lambda: view.records.rowCount() == COUNT)
+    view.table.scrollToBottom()
+    assert texts(live, view)[-1] == "order-0"
+    assert view.records.cached_rows < COUNT / 4
+
+
+@pytest.mark.parametrize(("typed", "start"), [("500", "From offset"), (str(FIRST_MS + 1_500_000), "From time")], ids=["offset", "time"])
+def test_a_number_is_recognised_as_offset_or_time(live, view, typed, start):
+    enter(view.bar.position, typed)
+    assert texts(live, view)[:2] == ["order-1500", "order-1501"]
+    assert view.bar.starts.currentText() == start
+
+
+def test_mistakes_are_explained_and_stay_in_their_fields(live, view):
+    enter(view.bar.search, "value.amount >")
+    assert texts(live, view)[0] == "order-2999"
+    assert "not complete" in view.message.text() and view.bar.search.text() == "value.amount >"
+    enter(view.bar.search, "nowhere")
+    assert texts(live, view) == [] and not view.message.isVisible()
+    assert "No record matches" in view.table.accessibleDescription()
+    enter(view.bar.position, "25:61")
+    assert "is not a time" in view.message.text()
+
+
+def test_a_field_of_the_tree_becomes_a_filter_that_can_be_saved(live, view):
+    tree = select(live, view, 0).tree
+    choose(tree.menu_for(tree.topLevelItem(1).child(0).child(0)), "Show only records with this value")
+    assert texts(live, view)[:2] == ["order-2999", "order-2899"]
+    choose(view.bar.filters.build_menu(), "Save this filter…")
+    dialog = view.findChild(QInputDialog)
+    dialog.setTextValue("lamps")
+    dialog.accept()
+    view.bar.search.clear()
+    choose(view.bar.filters.build_menu(), "lamps")
+    assert view.bar.search.text() == 'value.items[0].sku = "SKU-99"'
+    live.context.undo.undo()
+    assert view.bar.filters.saved() == {}
+
+
+def test_selected_rows_and_matches_are_copied_and_offered_for_export(live, view):
+    enter(view.bar.search, "value.amount < 3")
+    assert len(texts(live, view)) == 3
+    view.table.selectAll()
+    QApplication.clipboard().clear()
+    QTest.keyClick(view.table, Qt.Key.Key_C, Qt.KeyboardModifier.ControlModifier)
+    live.wait(QApplication.clipboard().text)
+    assert [json.loads(line)["value"]["amount"] for line in QApplication.clipboard().text().splitlines()] == [2, 1, 0]
+    selected, matches, whole = (list(one.read(threading.Event(), lambda *_: None)) for one in focus_of(live.context).sources)
+    assert selected == matches == whole[:3] and len(whole) == COUNT
+
+
+def test_a_match_is_shown_among_its_neighbours(live, view):
+    enter(view.bar.search, "key = order-30")
+    live.wait(lambda: view.selected.detail)
+    menu = QMenu(view)
+    view.selected.fill_menu(menu)
+    choose(menu, "Show its partition from here on")
+    assert texts(live, view)[:2] == ["order-30", "order-33"]
+
+
+def test_huge_binary_and_null_values(live, view):
+    produce(live.lab, "odd", [{"value": b"x" * 19_999_997 + b"end"}, {"value": b"caf\xe9 \xff"}, {"key": "gone"}])
+    show_records(live.context, "odd")
+    assert texts(live, view, VALUE)[:2] == ["∅ null", "63 61 66 e9 20 ff"]
+    assert "tombstone" in select(live, view, 0).note.text()
+    assert select(live, view, 1).hex.isVisible()
+    pane = select(live, view, 2)
+    assert len(pane.text.toPlainText()) == TEXT_CHARACTERS and "first 20\u2009000 characters" in pane.note.text()
+    pane.forms.button(detail.HEX).click()
+    pane.hex.verticalScrollBar().setValue(pane.hex.verticalScrollBar().maximum())
+    assert pane.hex.lines()[-1][2].endswith("xend")
+    pane.forms.button(detail.TREE).click()
+    live.context.show_view(CLUSTER)
+    assert not pane.isVisible()
+
+
+def test_the_life_of_a_topic_with_the_live_tail(live, view):
+    live.lab.create_topic("news", 1)
+    live.wait(lambda: "news" in live.context.cluster.topics)
+    show_records(live.context, "news")
+    assert texts(live, view) == []
+    produce(live.lab, "news", [{"key": "first"}])
+    live.wait(view.records.rowCount)
+    produce(live.lab, "news", [{"key": "second"}])
+    live.wait(lambda: view.again.text() == "Read again (1 newer)")
+    select(live, view, 0)
+    view.bar.live.click()
+    produce(live.lab, "news", [{"key": "third"}])
+    live.wait(lambda: view.records.rowCount() == 3)
+    assert texts(live, view) == ["third", "second", "first"]
+    assert view.table.selected_ranges() == [range(2, 3)] and focus_of(live.context).record.key == b"first"
+    live.context.selection.select(None)
+    live.lab.delete_topic("news")
+    live.wait(lambda: "was deleted" in view.table.accessibleDescription())
+
+
+@pytest.mark.expects_warnings
+def test_a_search_that_waits_for_a_broker_can_be_stopped_and_continued(live, view):
+    live.lab.pause(1)
+    try:
+        enter(view.bar.search, "key = order-5")
+        live.wait(view.stop.isVisible)
+        view.stop.click()
+        live.wait(view.rest.isVisible)
+        assert view.table.accessibleDescription() == "Reading was stopped before a record was found."
+    finally:
+        live.lab.resume(1)
+    view.rest.click()
+    live.wait(view.records.rowCount)
+    assert texts(live, view) == ["order-5"]
+
+
+def test_the_metadata_log_is_decoded(live, view):
+    view.bar.topics.textActivated.emit("__cluster_metadata")
+    enter(view.bar.search, "value.type = TOPIC_RECORD and value.name = orders or key = LEADER_CHANGE")
+    values = texts(live, view, VALUE)
+    assert '"name":"orders"' in values[0] and "control record" in values[-1] and "leaderId" in values[-1]
+
+
+def test_the_tab_of_a_topic_follows_the_selected_partition(live):
+    live.context.show_view(TOPIC, "records")
+    live.context.selection.select(Link.of_partition("orders", 1))
+    assert texts(live, live.context.page(TOPIC))[:2] == ["order-2998", "order-2995"]
