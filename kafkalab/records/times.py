@@ -8,6 +8,8 @@ from datetime import UTC, date, datetime, timedelta, tzinfo
 from email.utils import parsedate_to_datetime
 from typing import Final
 
+from kafkalab.engine.common.texts import translatable
+
 _UNITS_MS: Final = {
     name: unit_ms
     for unit_ms, names in (
@@ -42,7 +44,8 @@ def parse_duration(text: str) -> int:
     """Milliseconds of "2h", "1 h 30 min", "1.5 days" or "2시간"."""
     duration_ms = _duration_ms(_plain(text))
     if duration_ms is None:
-        raise TimeError(f"“{text.strip()}” is not a duration. Write it like 90 s, 2 h or 1 d 12 h.")
+        message = translatable("“{text}” is not a duration. Write it like 90 s, 2 h or 1 d 12 h.")
+        raise TimeError(message.format(text=text.strip()))
     return duration_ms
 
 
@@ -57,7 +60,8 @@ def parse_time(text: str, now_ms: int, zone: tzinfo | None = None) -> int:
     except (ValueError, OverflowError, OSError):
         found_ms = None
     if found_ms is None:
-        raise TimeError(f"“{text.strip()}” is not a time. Write it like 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.")
+        message = translatable("“{text}” is not a time. Write it like 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.")
+        raise TimeError(message.format(text=text.strip()))
     # Negative timestamps are special values in Kafka's protocol.
     return max(0, found_ms)
 
