@@ -21,6 +21,7 @@ from kafkalab.ui.panels.preferences import PreferencesDialog
 from kafkalab.ui.panels.stage import FAILOVER
 from kafkalab.ui.theme.tokens import CONTRAST_DARK
 from kafkalab.ui.widgets.basic import EmptyState
+from tests.ui.window.fakes import NotingHost
 from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
 
 __all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]
@@ -144,3 +145,11 @@ def test_the_status_bar_cancels_background_work(window: MainWindow) -> None:
     assert window.status.texts()[1].startswith("Exporting…")
     window.status.cancel.click()
     assert job.cancelled.is_set() and window.status.cancel.isHidden()
+
+
+def test_a_kill_is_undone_by_a_restart_and_a_restart_by_a_kill(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
+    undo = window.registry["edit.undo"].trigger
+    for step in (lambda: window.commands.act("kill", 1), lambda: window.commands.act("restart", 2), undo, undo):
+        step()
+        qtbot.waitUntil(lambda: not window.gateway.under_way, timeout=60_000)
+    assert host.asked == [("kill", 1), ("restart", 2), ("kill", 2), ("restart", 1)]

@@ -6,6 +6,7 @@ import pytest
 
 from kafkalab.ui.bridge.calls import call, parse_order
 from kafkalab.ui.bridge.command_gateway import CommandResult
+from kafkalab.ui.model.states import NodeState
 from tests.support.live_window import LiveWindow, live, window_lab
 
 __all__ = ["live", "window_lab"]
@@ -24,18 +25,18 @@ def test_a_callback_gets_the_result_and_tells_failures_itself(live: LiveWindow) 
 
 def _faults(live: LiveWindow) -> tuple[object, ...]:
     cluster = live.context.cluster
-    return cluster.faults.links, [(node.is_down, node.clock_offset_s) for node in cluster.brokers]
+    return cluster.faults.links, [(node.state is NodeState.PAUSED, node.clock_offset_s) for node in cluster.brokers]
 
 
 def test_each_fault_is_undone_to_the_state_before_it_and_redone(live: LiveWindow) -> None:
     gateway = live.context.gateway
     live.wait(lambda: len(live.context.cluster.nodes) == 4)
     states = [_faults(live)]
-    for order in ("delay 1 2 5", "lose 1 2 0.01", "delay 1 2 9", "cut 1 2", "isolate 1 2", "heal", "jump-clock 1 60", "kill 3"):
+    for order in ("delay 1 2 5", "lose 1 2 0.01", "delay 1 2 9", "cut 1 2", "isolate 1 2", "heal", "jump-clock 1 60", "pause 3"):
         gateway.do(parse_order(order))
         live.wait(lambda: not gateway.under_way and _faults(live) != states[-1])
         states.append(_faults(live))
-    assert live.context.registry["edit.undo"].text() == "Undo: Kill broker 3"
+    assert live.context.registry["edit.undo"].text() == "Undo: Pause broker 3"
 
     def step(action: str, state: object) -> None:
         live.trigger(action)
