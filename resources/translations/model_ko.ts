@@ -949,6 +949,10 @@
       <translation>정상 종료</translation>
     </message>
     <message>
+      <source>node {id} removed from the cluster</source>
+      <translation>노드 {id}이(가) 클러스터에서 제거됨</translation>
+    </message>
+    <message>
       <source>{node} killed</source>
       <translation>{node} 강제 종료됨</translation>
     </message>

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.membership import NodeRemoved
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.elections import QuorumElection, raft_state
 from kafkalab.ui.model.entities import Node
@@ -43,6 +44,7 @@ class NodeNarrator:
             ev.NodeStarted: self._node_started,
             ev.BrokersAbsent: self._brokers_absent,
             ev.NodeStopped: self._node_stopped,
+            NodeRemoved: self._node_removed,
             ev.NodeKilled: self._node_killed,
             ev.NodeCrashed: self._node_crashed,
             ev.NodePaused: self._node_paused,
@@ -82,6 +84,9 @@ class NodeNarrator:
             dots(by(event.cause), tr("controlled shutdown")),
             Link.node(event.node_id),
         )
+
+    def _node_removed(self, event: NodeRemoved) -> None:
+        self._timeline.add(event, "■", Tone.TEXT, tr("node {id} removed from the cluster").format(id=event.node_id), "", Link.cluster())
 
     def _node_killed(self, event: ev.NodeKilled) -> None:
         self._node_gone(event, tr("{node} killed"), by(event.cause))
