@@ -59,6 +59,7 @@ STDLIB_LEFT_OUT: Final = (
 """Parts of the standard library that the program does not load."""
 LINKED_ELSEWHERE: Final = {"macos": ("_decimal*", "_lzma*")}
 """Modules that want libraries of the machine on which they were built; ``decimal`` has a slower twin in Python."""
+NO_LZMA: Final = '''"""fastavro imports this module for compressed container files, and the program reads none."""\n'''
 PACKAGES_LEFT_OUT: Final = (
     "bin",
     "**/tests",
@@ -83,6 +84,8 @@ PACKAGES_LEFT_OUT: Final = (
     "pyqtgraph/examples",
     "pyqtgraph/opengl",
     "numpy/f2py",
+    # Of Google's common messages, schemas of records use google/type.
+    "google/[!_pt]*",
     "MANIFEST.in",
     "shiboken6/vcamp*",
     "README.md",
@@ -186,6 +189,8 @@ def make_bundle(target: Target) -> Path:
     _trim_qt(packages / "PySide6")
     if target is LINUX:
         _strip(python)
+    if target is MACOS:
+        (python / target.stdlib / "lzma.py").write_text(NO_LZMA, encoding="utf-8")
     _compile(python / target.stdlib)
     return python
 

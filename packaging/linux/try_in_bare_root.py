@@ -80,6 +80,9 @@ def try_archive(archive: Path) -> Path:
     """Unpack it in the bare system and use it; the program."""
     shutil.unpack_archive(archive, ROOT / "opt", filter="tar")
     (program,) = (ROOT / "opt").glob("*/kafkalab")
+    (python,) = program.parent.rglob(bundle.LINUX.python)
+    shutil.copy(bundle.ROOT / "packaging" / "import_all.py", ROOT / "tmp")
+    bundle.run(*in_root(f"LD_LIBRARY_PATH=/{program.parent.relative_to(ROOT)}/lib", f"/{python.relative_to(ROOT)}", "/tmp/import_all.py"))
     use(f"/{program.relative_to(ROOT)}", bundle.BUILD / "archive.png")
     done("the archive was used with nothing installed")
     return program

@@ -154,6 +154,14 @@ def read(bootstrap: str, topic: str, count: int) -> None:
     require(len(numbers) == count, f"{len(numbers)} of {count} records were read")
 
 
+def import_all(program: Path) -> None:
+    """Nothing that the program imports was left out of it."""
+    script = Path(shutil.copy(HERE.parent / "import_all.py", wine.DRIVE_C))
+    python = Program(program / "python" / "python.exe", wine.windows_path(script))
+    require(python.end() == 0 and "were imported" in python.said[-1], f"a module cannot be imported: {python.said[-10:]}")
+    done(python.said[-1])
+
+
 def simulate(program: Path) -> None:
     """A scenario on the simulator, whose disks are in memory."""
     scenario = Program(program / "bin" / "kafkalab.exe", "scenario", "R1")
@@ -313,10 +321,10 @@ def require_clean(folder: Path) -> None:
 class Window:
     """The program as the start menu starts it, and a hand at its mouse and keys."""
 
-    def __init__(self, screen: Screen) -> None:
+    def __init__(self, screen: Screen, language: str) -> None:
         self._screen = screen
         (entry,) = wine.PREFIX.rglob("KafkaLab.lnk")
-        Program("start", "/unix", entry, display=screen.display)
+        Program("start", "/unix", entry, display=screen.display, variables={"LANGUAGE": language})
         until(screen.is_painted, "no window is painted")
         self._said_before = self._log().rfind("was stopped")
         until(lambda: self.said("unfenced and serves", BROKERS), "the window's cluster does not come up")
@@ -361,7 +369,7 @@ def try_window(program: Path, picture: Path) -> None:
     (user,) = wine.DRIVE_C.glob("users/*/AppData/Local")
     cluster = user / "kafkalab" / "cluster"
     with Screen() as screen:
-        window = Window(screen)
+        window = Window(screen, "en")
         until(window.kill_broker_2, "broker 2 was not killed by mouse", interval_s=0)
         screen.picture().save(picture)
         done(f"the window stood, and a broker was killed by mouse: {picture}")
@@ -371,8 +379,10 @@ def try_window(program: Path, picture: Path) -> None:
         require(markers == {"broker-1", "broker-3"}, f"logging off stopped {markers} in order")
         identity = (cluster / "cluster.json").read_bytes()
         done("logging off stopped the window's cluster in order")
-        window = Window(screen)
+        window = Window(screen, "ko")
+        window.use("key", "ctrl+3")
         window.start_again(program)
+        screen.picture().save(picture.with_stem("records-ko"))
         done("a second start showed the first window")
         window.use("key", "alt+F4")
         until(lambda: window.said("node 101 was stopped"), "the window does not close")
@@ -399,6 +409,7 @@ def main(arguments: list[str]) -> None:
     done(f"a setup was made ({setup.stat().st_size / 1e6:.0f} MB, packed in haste)")
     try:
         program = install(setup)
+        import_all(program)
         simulate(program)
         try_cluster(setup, program)
         with Screen() as screen:
