@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
-from typing import Final, TypeVar
+from typing import Any, Final, TypeVar
 
 from PySide6.QtCore import QObject, Qt, QTimer
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QFormLayout, QHBoxLayout, QVBoxLayout, QWidget
@@ -44,9 +44,15 @@ class LatestCheck(QObject):
         self.cancel()
         self._pause.start()
 
-    def run(self, work: Callable[[Job], Result], on_result: Callable[[Result], object], on_error: Callable[[Exception], object]) -> None:
+    def run(
+        self,
+        work: Callable[[Job], Result],
+        on_result: Callable[[Result], object],
+        on_error: Callable[[Exception], object],
+        on_progress: Callable[[Any], object] | None = None,
+    ) -> None:
         self.cancel()
-        self._job = self._jobs.start(work, owner=self, on_result=on_result, on_error=on_error)
+        self._job = self._jobs.start(work, owner=self, on_result=on_result, on_error=on_error, on_progress=on_progress)
 
     def cancel(self) -> None:
         self._pause.stop()
@@ -64,7 +70,9 @@ class WorkDialog(QDialog):
         self.form = QFormLayout()
         self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         self.form.setLabelAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
-        self.body = QVBoxLayout()
+        self.content = QWidget()
+        self.body = QVBoxLayout(self.content)
+        self.body.setContentsMargins(0, 0, 0, 0)
         self.body.addLayout(self.form)
         self.status = label("", "muted", selectable=True, wrap=True)
         self.status.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
@@ -78,7 +86,7 @@ class WorkDialog(QDialog):
         column = QVBoxLayout(self)
         column.setContentsMargins(16, 16, 16, 16)
         column.setSpacing(8)
-        column.addLayout(self.body, 1)
+        column.addWidget(self.content, 1)
         column.addWidget(self.status)
         column.addLayout(self.foot)
         self.submit_button.setDefault(True)

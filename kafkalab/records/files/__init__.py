@@ -1,0 +1,1 @@
+"""Records in files: export and import as JSON Lines and CSV."""

@@ -1,0 +1,143 @@
+"""Writes records to a file that the import reads back to the same bytes."""
+
+from __future__ import annotations
+
+import base64
+import csv
+import json
+import os
+import re
+import secrets
+import threading
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any, Final, TextIO
+
+from kafkalab.engine.client.errors import Cancelled
+from kafkalab.engine.client.transport import CANCELLED
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.record.batch import SEQUENCE_MAX
+from kafkalab.engine.record.compression import Codec
+from kafkalab.records.files import formulas
+from kafkalab.records.formats import Format, FormatChoice, FormatError, Kind, decode_or_guess, open_format
+from kafkalab.records.formats.schema import json_text
+from kafkalab.records.record import Progress, RecordSource, Standing, TopicRecord
+
+COLUMNS: Final = (
+    *(
+        "topic",
+        "partition",
+        "offset",
+        "timestamp",
+        "key",
+        "value",
+        "headers",
+        "key_encoding",
+        "value_encoding",
+        "key_decoded",
+        "value_decoded",
+    ),
+    *("timestamp_type", "compression", "producer_id", "producer_epoch", "sequence", "leader_epoch", "transaction"),
+)
+_BINARY: Final = re.compile(rb"[\x00-\x08\x0b\x0c\x0e-\x1f]")
+_START: Final = datetime(1970, 1, 1, tzinfo=UTC)
+_CODECS: Final = {codec.value: codec.name.lower() for codec in Codec}
+_TRANSACTIONS: Final = {standing: standing.name.lower() for standing in Standing} | {Standing.PLAIN: "none"}
+
+Row = dict[str, Any]
+
+
+def export_records(
+    source: RecordSource, path: Path, choices: Mapping[str, FormatChoice], cancel: threading.Event, progress: Progress
+) -> int:
+    """Write CSV if the name ends so, else JSON Lines, and return the number of records.
+
+    The file gets its name only when it is complete: after an error or a cancel, an older file of that name is untouched.
+    ``choices`` has the formats of "key" and "value", for a readable copy of binary data.
+    """
+    is_csv = path.suffix.lower() == ".csv"
+    formats = {part: open_format(choice) for part, choice in choices.items()}
+    partial = path.parent / f"{path.name}.{secrets.token_hex(3)}.part"
+    count = 0
+    try:
+        if path.exists() and not path.is_file():
+            raise FormatError(translatable("{path} is not a file. Choose another name.").format(path=path))
+        # Excel reads UTF-8 only after a byte order mark. Decoded JSON may hold half of a surrogate pair.
+        with partial.open("x", encoding="utf-8-sig" if is_csv else "utf-8", errors="backslashreplace", newline="") as file:
+            write = _csv_writer(file) if is_csv else lambda row: file.write(json_text(row) + "\n")
+            for record in source.read(cancel, progress):
+                if cancel.is_set():
+                    break
+                write(_row(record, formats))
+                count += 1
+            if cancel.is_set():
+                raise Cancelled(CANCELLED)
+            file.flush()
+            os.fsync(file.fileno())
+        partial.replace(path)
+    except OSError as error:
+        message = translatable("{path} cannot be written ({reason}). Choose another place, or close the program that has it open.")
+        raise FormatError(message.format(path=path, reason=error.strerror)) from None
+    finally:
+        with suppress(OSError):
+            partial.unlink()
+    return count
+
+
+def _row(record: TopicRecord, formats: Mapping[str, Format]) -> Row:
+    row: Row = {"topic": record.topic, "partition": record.partition, "offset": record.offset, "timestamp": record.timestamp_ms}
+    _put(row, "key", record.key, formats.get("key"))
+    _put(row, "value", record.value, formats.get("value"))
+    row["headers"] = [_put({"key": name}, "value", content, None) for name, content in record.headers]
+    if (batch := record.batch) is not None:
+        row["timestamp_type"] = "LogAppendTime" if batch.is_log_append_time else "CreateTime"
+        row["compression"] = _CODECS.get(batch.codec)
+        if batch.producer_id >= 0:
+            row["producer_id"], row["producer_epoch"] = batch.producer_id, batch.producer_epoch
+        if batch.base_sequence >= 0:
+            row["sequence"] = (batch.base_sequence + record.offset - batch.base_offset) & SEQUENCE_MAX
+        row["leader_epoch"] = batch.partition_leader_epoch
+    row["transaction"] = _TRANSACTIONS[record.standing]
+    return row
+
+
+def _put(row: Row, part: str, content: bytes | None, chosen: Format | None) -> Row:
+    row[part] = text = None if content is None else _text_of(content)
+    if content is None:
+        return row
+    if text is None:
+        row[part], row[f"{part}_encoding"] = base64.b64encode(content).decode(), "base64"
+    if chosen is not None and (text is None or chosen.choice.kind not in (Kind.AUTO, Kind.TEXT, Kind.JSON)):
+        decoded = decode_or_guess(chosen, content)
+        if decoded.choice.kind not in (Kind.HEX, Kind.TEXT, Kind.JSON):
+            # JSON has no NaN, so such numbers become text.
+            row[f"{part}_decoded"] = json.loads(decoded.text, parse_constant=str)
+    return row
+
+
+def _text_of(content: bytes) -> str | None:
+    try:
+        return None if _BINARY.search(content) else content.decode()
+    except UnicodeDecodeError:
+        return None
+
+
+def _csv_writer(file: TextIO) -> Callable[[Row], object]:
+    writer = csv.writer(file)
+    writer.writerow(COLUMNS)
+
+    def write(row: Row) -> None:
+        # A spreadsheet would round the thirteen digits of a timestamp.
+        with suppress(OverflowError):
+            if row["timestamp"] >= 0:
+                row["timestamp"] = (_START + timedelta(milliseconds=row["timestamp"])).isoformat(timespec="milliseconds")[:-6] + "Z"
+        for part in ("key", "value"):
+            row.setdefault(f"{part}_encoding", "null" if row[part] is None else "text")
+        for name in ("topic", "key", "value", "headers", "key_decoded", "value_decoded"):
+            if (cell := row.get(name)) is not None:
+                row[name] = formulas.escape(cell if isinstance(cell, str) else json_text(cell))
+        writer.writerow(map(row.get, COLUMNS))
+
+    return write

@@ -1,0 +1,1 @@
+"""Writing records: drafts, templates, and the producer that sends them."""

@@ -1,0 +1,160 @@
+"""An idempotent producer for one topic, with acks=all and one batch in flight for each partition.
+
+Its state outlives connections. After a failure or a cancel the same batches are sent with the same sequence numbers, so
+the brokers store no record twice. A client library gives that up when a record's time-out passes.
+"""
+
+from __future__ import annotations
+
+import random
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+from typing import Any, Final, NamedTuple, TypeVar
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, ClientError, Unreachable, check
+from kafkalab.engine.client.metadata import TopicMetadata
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.batch import SEQUENCE_MAX, Record, build_batch
+from kafkalab.records.record import Headers
+from kafkalab.records.writing.partitioner import partition_of
+
+Result = TypeVar("Result")
+
+_TOO_LARGE: Final = (Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE)
+_STATE_LOST: Final = (Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.UNKNOWN_PRODUCER_ID)
+_MAYBE_APPENDED: Final = (
+    Errors.REQUEST_TIMED_OUT,
+    Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+    Errors.NOT_LEADER_OR_FOLLOWER,
+    Errors.KAFKA_STORAGE_ERROR,
+    Errors.UNKNOWN_SERVER_ERROR,
+)
+
+
+class NewRecord(NamedTuple):
+    key: bytes | None
+    value: bytes | None
+    headers: Headers = ()
+    partition: int | None = None
+    """None: by the key, or without one the partitions in turn."""
+    timestamp_ms: int | None = None
+    """None: the time of sending."""
+
+
+@dataclass(slots=True)
+class _Batch:
+    records: list[Record] = field(default_factory=list)
+    open_attempts: int = 0
+    """Attempts that may have appended the batch."""
+
+
+class Producer:
+    def __init__(self, topic: str, codec: int) -> None:
+        self.topic = topic
+        self.acknowledged = 0
+        self.last_written = (-1, -1)
+        """Partition and offset."""
+        self.on_retry: Callable[[ClientError], object] = lambda error: None
+        self._codec = codec
+        self._identity: tuple[int, int] | None = None
+        self._sequences: defaultdict[int, int] = defaultdict(int)
+        self._queues: dict[int, list[_Batch]] = {}
+        self._turn = random.randrange(2**16)
+
+    @property
+    def in_doubt(self) -> int:
+        """Records that were sent without an answer that says whether they are stored."""
+        return sum(len(queue[0].records) for queue in self._queues.values() if queue[0].open_attempts)
+
+    def add(self, records: Iterable[NewRecord], topic: TopicMetadata) -> None:
+        """Queue one batch for each partition."""
+        assert not self._queues, "a batch that may have been sent must not grow"
+        count = len(topic.partitions)
+        available = [index for index, partition in enumerate(topic.partitions) if partition.leader >= 0] or range(count)
+        now_ms = time.time_ns() // 1_000_000
+        for key, value, headers, partition, timestamp_ms in records:
+            if partition is None:
+                self._turn += key is None
+                partition = available[self._turn % len(available)] if key is None else partition_of(key, count)
+            if partition not in self._queues:
+                self._queues[partition] = [_Batch()]
+            self._queues[partition][0].records.append(Record(0, now_ms if timestamp_ms is None else timestamp_ms, key, value, headers))
+
+    def flush(self, client: KafkaClient) -> None:
+        """Send all that is queued. After a ``ClientError`` it can be called again, with another client too."""
+        while self._queues:
+            self._retry(client, lambda: self._send_round(client))
+
+    def metadata(self, client: KafkaClient) -> TopicMetadata:
+        return self._retry(client, lambda: client.topic(self.topic))
+
+    def _retry(self, client: KafkaClient, attempt: Callable[[], Result]) -> Result:
+        failures: list[ClientError] = []
+
+        def announced() -> Result:
+            if failures:
+                self.on_retry(failures.pop())
+            try:
+                return attempt()
+            except ClientError as error:
+                failures.append(error)
+                raise
+
+        return client.retry(announced)
+
+    def _send_round(self, client: KafkaClient) -> None:
+        if self._identity is None:
+            given = client.send(None, ApiKey.INIT_PRODUCER_ID, {"transactional_id": None, "producer_id": -1, "producer_epoch": -1})
+            check(given.error_code)
+            self._identity = given.producer_id, given.producer_epoch
+            self._sequences.clear()
+        for leader, partitions in client.by_leader([TopicPartition(self.topic, index) for index in self._queues]).items():
+            answers = self._produce(client, leader, {each.partition: self._queues[each.partition][0] for each in partitions})
+            if refusals := [refusal for answer in answers if (refusal := self._settle(answer)) is not None]:
+                raise min(refusals, key=lambda refusal: refusal.error.retriable)
+
+    def _produce(self, client: KafkaClient, leader: int, batches: dict[int, _Batch]) -> Any:
+        data = [{"index": index, "records": self._encode(batch, self._sequences[index])} for index, batch in batches.items()]
+        # The broker gives up before the client does, so that its reason is heard.
+        body = {"acks": -1, "timeout": int(client.request_timeout_s * 800), "topic_data": [{"name": self.topic, "partition_data": data}]}
+        client.pause(0)
+        for batch in batches.values():
+            batch.open_attempts += 1
+        try:
+            return client.send(leader, ApiKey.PRODUCE, body).responses[0].partition_responses
+        except Unreachable:
+            for batch in batches.values():
+                batch.open_attempts -= 1
+            raise
+
+    def _encode(self, batch: _Batch, sequence: int) -> bytes:
+        assert self._identity is not None
+        producer_id, epoch = self._identity
+        return build_batch(batch.records, codec=self._codec, producer_id=producer_id, producer_epoch=epoch, base_sequence=sequence)
+
+    def _settle(self, answer: Any) -> BrokerError | None:
+        queue, error = self._queues[answer.index], Errors.of(answer.error_code)
+        batch, count = queue[0], len(queue[0].records)
+        if error in (Errors.NONE, Errors.DUPLICATE_SEQUENCE_NUMBER):
+            self.acknowledged += count
+            self.last_written = answer.index, answer.base_offset + count - 1
+            self._sequences[answer.index] = (self._sequences[answer.index] + count) & SEQUENCE_MAX
+            del queue[0]
+            if not queue:
+                del self._queues[answer.index]
+            return None
+        if error in _TOO_LARGE and count > 1:
+            queue[:1] = _Batch(batch.records[: count // 2]), _Batch(batch.records[count // 2 :])
+            return None
+        if error not in _MAYBE_APPENDED:
+            batch.open_attempts -= 1
+        if error in _STATE_LOST:
+            # The partition has lost this producer's records, as after an unclean election. Only a new id can go on.
+            self._identity = None
+        reasons = (each.batch_index_error_message for each in answer.record_errors)
+        return BrokerError(error, next(reasons, None) or answer.error_message)

@@ -1,0 +1,86 @@
+"""Sends a stream of records at a rate, in a way that can be interrupted and continued."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Generator
+from typing import Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.record.compression import Codec
+from kafkalab.records.writing.producer import NewRecord, Producer
+
+ROUND_RECORDS_MAX: Final = 4000
+ROUND_BYTES_MAX: Final = 800_000
+PAUSE_S: Final = 0.02
+CATCH_UP_S: Final = 0.5
+"""No more than this of an outage is made up for, so that no burst follows it."""
+
+Records = Generator[NewRecord, None, None]
+
+
+class Pace:
+    """A token bucket. The first record is due at once."""
+
+    def __init__(self, per_second: float, now_s: float) -> None:
+        self._per_second = per_second
+        self._next_s = now_s
+
+    def due(self, now_s: float) -> int:
+        self._next_s = max(self._next_s, now_s - CATCH_UP_S)
+        return 0 if now_s < self._next_s else 1 + int((now_s - self._next_s) * self._per_second)
+
+    def spend(self, count: int) -> None:
+        self._next_s += count / self._per_second
+
+
+class Sending:
+    def __init__(self, topic: str, records: Records, count: int, *, codec: int = Codec.NONE, per_second: float = 0) -> None:
+        """Sends ``count`` records, or fewer if the stream ends. A rate of 0 has no limit."""
+        self.producer = Producer(topic, codec)
+        self.count = count
+        self._records = records
+        self._per_second = per_second
+        self._left = count
+        self._bad_record: ValueError | None = None
+
+    def run(self, client: KafkaClient, progress: Callable[[int], None] = lambda count: None) -> None:
+        """Block until all records are acknowledged. After a ``ClientError``, another call continues without gap or duplicate.
+
+        :raises ValueError: what the stream has raised, after the records before it are written.
+        """
+        producer = self.producer
+        producer.flush(client)
+        pace = Pace(self._per_second, time.monotonic()) if self._per_second else None
+        while self._left:
+            topic = producer.metadata(client)
+            due = pace.due(time.monotonic()) if pace else ROUND_RECORDS_MAX
+            left_before = self._left
+            producer.add(self._take(min(due, ROUND_RECORDS_MAX, self._left)), topic)
+            producer.flush(client)
+            if due:
+                progress(producer.acknowledged)
+            if pace and self._left:
+                pace.spend(left_before - self._left)
+                is_behind = left_before - self._left < due
+                client.pause(0 if is_behind else PAUSE_S)
+        if self._bad_record is not None:
+            raise self._bad_record
+
+    def close(self) -> None:
+        """Release the stream's file. Not while :meth:`run` runs."""
+        self._records.close()
+
+    def _take(self, count: int) -> list[NewRecord]:
+        taken: list[NewRecord] = []
+        size_bytes = 0
+        try:
+            while len(taken) < count and size_bytes < ROUND_BYTES_MAX:
+                taken.append(record := next(self._records))
+                size_bytes += len(record.key or b"") + len(record.value or b"") + sum(len(value or b"") for _, value in record.headers)
+            self._left -= len(taken)
+        except StopIteration:
+            self._left = 0
+        except ValueError as error:
+            self._left, self._bad_record = 0, error
+        return taken

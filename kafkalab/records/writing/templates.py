@@ -1,0 +1,119 @@
+"""Text with generators, such as ``{"id": {{seq}}, "size": "{{choice S M L}}"}``. A template cannot run code."""
+
+from __future__ import annotations
+
+import math
+import random
+import re
+import shlex
+import string
+import time
+import uuid
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats import FormatError
+
+TEXT_LENGTH_MAX: Final = 50_000_000
+_PLACEHOLDER: Final = re.compile(r"\{\{\s*([^\W\d]\w*)([^{}]*)(\}\})?")
+_LETTERS: Final = (string.ascii_lowercase * 10)[:256].encode()
+
+
+@dataclass(slots=True)
+class Turn:
+    """What the generators know of the record that is being made."""
+
+    index: int = 0
+    key: str = ""
+
+
+Generate = Callable[[Turn], object]
+
+
+def _sequence(start: str = "1", step: str = "1") -> Generate:
+    first, stride = int(start), int(step)
+    return lambda turn: first + turn.index * stride
+
+
+def _integer(low: str, high: str) -> Generate:
+    bounds = int(low), int(high)
+    return lambda turn: random.randint(*bounds)
+
+
+def _decimal(low: str, high: str, places: str = "2") -> Generate:
+    bounds, digits = (float(low), float(high)), int(places)
+    if not 0 <= digits <= 17 or not math.isfinite(bounds[1] - bounds[0]):
+        raise ValueError
+    return lambda turn: f"{random.uniform(*bounds):.{digits}f}"
+
+
+def _choice(*words: str) -> Generate:
+    return lambda turn: random.choice(words)
+
+
+def _cycle(*words: str) -> Generate:
+    return lambda turn: words[turn.index % len(words)]
+
+
+def _text(length: str) -> Generate:
+    count = int(length)
+    if count > TEXT_LENGTH_MAX:
+        raise ValueError
+    return lambda turn: random.randbytes(count).translate(_LETTERS).decode()
+
+
+def _now() -> Generate:
+    return lambda turn: datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
+
+class Generator(NamedTuple):
+    example: str
+    meaning: str
+    make: Callable[..., Generate]
+
+
+GENERATORS: Final = {
+    "seq": Generator("{{seq 1}}", translatable("Counts up from a number"), _sequence),
+    "int": Generator("{{int 1 100}}", translatable("A random whole number"), _integer),
+    "decimal": Generator("{{decimal 0 100 2}}", translatable("A random number with decimal places"), _decimal),
+    "choice": Generator("{{choice red green blue}}", translatable("One of the words, at random"), _choice),
+    "cycle": Generator("{{cycle red green blue}}", translatable("The words in turn"), _cycle),
+    "text": Generator("{{text 100}}", translatable("Random letters"), _text),
+    "uuid": Generator("{{uuid}}", translatable("A random UUID"), lambda: lambda turn: uuid.uuid4()),
+    "now": Generator("{{now}}", translatable("The time in ISO 8601"), _now),
+    "now_ms": Generator("{{now_ms}}", translatable("Milliseconds since 1970"), lambda: lambda turn: time.time_ns() // 1_000_000),
+    "key": Generator("{{key}}", translatable("The key of the same record"), lambda: lambda turn: turn.key),
+}
+
+
+class Template:
+    def __init__(self, text: str) -> None:
+        """:raises FormatError: for an unknown generator, or wrong arguments."""
+        self._parts: list[tuple[str, Generate]] = []
+        at = 0
+        for found in _PLACEHOLDER.finditer(text):
+            self._parts.append((text[at : found.start()], _compile(found[1], found[2], is_closed=bool(found[3]))))
+            at = found.end()
+        self._tail = text[at:]
+
+    def render(self, turn: Turn) -> str:
+        return "".join([f"{before}{generate(turn)}" for before, generate in self._parts]) + self._tail
+
+
+def _compile(name: str, arguments: str, *, is_closed: bool) -> Generate:
+    generator = GENERATORS.get(name.lower())
+    if generator is None:
+        raise FormatError(translatable("There is no generator {name}. There are: {names}").format(name=name, names=", ".join(GENERATORS)))
+    words = shlex.shlex(arguments.strip().removeprefix("(").removesuffix(")"), posix=True)
+    words.whitespace, words.whitespace_split, words.commenters = " \t\n,", True, ""
+    try:
+        generate = generator.make(*words)
+        generate(Turn())
+        if is_closed:
+            return generate
+    except (TypeError, ValueError, IndexError, ArithmeticError):
+        pass  # The example explains more than Python's reason.
+    raise FormatError(translatable("Write the generator {name} like {example}.").format(name=name, example=generator.example))

@@ -1,0 +1,1 @@
+"""Writing, resending, generating, importing and exporting records."""

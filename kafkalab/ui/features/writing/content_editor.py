@@ -1,0 +1,187 @@
+"""The editor of a key or a value. Content that was loaded and not edited stays the same bytes."""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPlainTextEdit, QVBoxLayout, QWidget
+
+from kafkalab.records.formats import FormatChoice, Kind, decode_or_guess, open_format
+from kafkalab.records.formats.plain import HEX
+from kafkalab.records.writing.drafts import Content, Typed
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.theme.formats import format_bytes
+from kafkalab.ui.widgets.basic import LinkLabel, label, set_role
+from kafkalab.ui.widgets.format_chooser import FormatChooser
+from kafkalab.ui.widgets.format_store import FormatStore
+from kafkalab.ui.widgets.work_dialog import LatestCheck, reason_of
+
+EDITED_LENGTH_MAX: Final = 200_000
+"""Qt lays out a line as a whole, which stalls the window for longer texts."""
+_CHANGED_BY_QT: Final = re.compile("[\r\u2029\ufdd0\ufdd1\ufeff]")
+
+
+class _Loaded(NamedTuple):
+    content: bytes
+    shown: Typed
+    line_break: str = "\n"
+    problem: str = ""
+
+
+def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
+    if len(content) <= EDITED_LENGTH_MAX:
+        decoded = decode_or_guess(open_format(choice), content)
+        text, kind = decoded.text, decoded.choice.kind
+        # The text of JSON is its bytes, and stays as it is. That of binary data is free to be indented.
+        if (kind.needs_file or kind is Kind.REGISTRY) and not content.endswith(text.encode()):
+            text = json.dumps(decoded.data, ensure_ascii=False, indent=2)
+        line_break = "\r\n" if 0 < text.count("\r\n") == text.count("\n") else "\n"
+        shown = Typed(text.replace(line_break, "\n"), decoded.choice)
+        if _CHANGED_BY_QT.search(shown.text):
+            shown = Typed(HEX.decode(content).text, HEX.choice)
+        if len(shown.text) <= EDITED_LENGTH_MAX:
+            return _Loaded(content, shown, line_break, decoded.problem)
+    return _Loaded(content, Typed(""))
+
+
+class ContentEditor(QWidget):
+    """Checks the text in the background, and shows the size of its bytes or what is wrong."""
+
+    changed = Signal()
+
+    def __init__(self, store: FormatStore, part: str, *, is_template: bool) -> None:
+        super().__init__()
+        title = tr("Key") if part == "key" else tr("Value")
+        self._is_template = is_template
+        self._loaded: _Loaded | None = None
+        self._loading: bytes | None = None
+        self._jobs = store.jobs
+        self._check = LatestCheck(self, store.jobs, self._run_check)
+        self._null_note = tr("No key") if part == "key" else tr("A tombstone: compaction deletes the key.")
+        self.format = FormatChooser(store, part, for_writing=True)
+        self.format.setFixedWidth(160)
+        self.format.chosen.connect(self._change_format)
+        self.null = QCheckBox("null")
+        self.null.setAccessibleName(f"{title}: null")
+        self.null.toggled.connect(self._edited)
+        self.text = QPlainTextEdit(tabChangesFocus=True)
+        self.text.setAccessibleName(title)
+        self.text.setProperty("face", "mono")
+        self.text.textChanged.connect(self._typed)
+        self.example_button = LinkLabel(tr("Insert example"))
+        self.example_button.setAutoDefault(False)
+        self.example_button.clicked.connect(self.insert_example)
+        self.note = label("", "muted")
+        self.problem = label("", "error", wrap=True)
+        head = QHBoxLayout()
+        head.setSpacing(12)
+        for widget in (label(title, "strong"), self.note, self.example_button, self.null, self.format):
+            head.addWidget(widget, int(widget is self.note))
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(4)
+        column.addLayout(head)
+        column.addWidget(self.text, 1)
+        column.addWidget(self.problem)
+        self.problem.hide()
+        self._edited()
+
+    def content(self) -> Content:
+        if self._loading is not None or self.null.isChecked():
+            return self._loading
+        typed, loaded = self._as_typed(), self._loaded
+        if loaded is None:
+            return typed
+        is_too_large = bool(loaded.content) and not loaded.shown.text
+        if typed == loaded.shown or (is_too_large and not typed.text):
+            return loaded.content
+        return typed._replace(text=typed.text.replace("\n", loaded.line_break))
+
+    def set_topic(self, topic: str) -> None:
+        """Take the topic's format, unless there is content in another already."""
+        self.format.set_topic(topic, keep_choice=isinstance(self.content(), bytes) or not self.text.document().isEmpty())
+        self._edited()
+
+    def load(self, content: bytes | None, choice: FormatChoice) -> None:
+        self._loading = content
+        self.null.setChecked(content is None)
+        if content is not None:
+            self._allow_editing(False)
+            self._jobs.start(lambda job: _for_editing(content, choice), owner=self, on_result=self._show)
+
+    def insert_example(self) -> None:
+        def insert(example: str) -> None:
+            if self._as_typed() == typed:
+                # Unlike setPlainText, this can be undone.
+                self.text.selectAll()
+                self.text.insertPlainText(example)
+
+        typed = self._as_typed()
+        self._jobs.start(lambda job: open_format(typed.choice).example(), owner=self, on_result=insert, on_error=self._show_failure)
+
+    def _as_typed(self) -> Typed:
+        # toPlainText would turn no-break spaces into spaces.
+        return Typed(self.text.document().toRawText().replace("\u2029", "\n"), self.format.choice())
+
+    def _allow_editing(self, is_allowed: bool) -> None:
+        self.text.setReadOnly(not is_allowed)
+        self.null.setEnabled(is_allowed)
+        self.format.setEnabled(is_allowed)
+
+    def _show(self, loaded: _Loaded) -> None:
+        self.format.set_choice(loaded.shown.choice)
+        self.text.setPlainText(loaded.shown.text)
+        self._loaded, self._loading = loaded._replace(shown=self._as_typed()), None
+        if loaded.content and not loaded.shown.text:
+            self.text.setPlaceholderText(tr("Too large to edit here. It is sent unchanged, unless you type a replacement."))
+        self._allow_editing(True)
+        self._edited()
+        self._run_check()
+
+    def _change_format(self) -> None:
+        loaded, typed = self._loaded, self._as_typed()
+        # Hex is another view of the same bytes. Between other formats the text stays, which converts the content.
+        if loaded and typed.text == loaded.shown.text and Kind.HEX in (typed.choice.kind, loaded.shown.choice.kind):
+            self.load(None if self.null.isChecked() else loaded.content, typed.choice)
+        self._edited()
+
+    def _typed(self) -> None:
+        self.null.setChecked(False)
+        self._edited()
+
+    def _edited(self) -> None:
+        self.example_button.setVisible(self.format.choice().may_block)
+        self._check.soon()
+        self.changed.emit()
+
+    def _run_check(self) -> None:
+        def size_of(job: Job) -> int:
+            assert isinstance(content, Typed)
+            return len(open_format(content.choice).encode(content.text))
+
+        content = self.content()
+        warning = tr_message(self._loaded.problem) if self._loaded else ""
+        if content is None:
+            self._tell(self._null_note)
+        elif isinstance(content, bytes):
+            self._tell(tr("{size}, unchanged").format(size=format_bytes(len(content))), warning)
+        elif self._is_template:
+            self._tell("")
+        elif not content.text:
+            self._tell(tr("Empty, which is not null"))
+        else:
+            self._check.run(size_of, lambda size: self._tell(format_bytes(size), warning), self._show_failure)
+
+    def _show_failure(self, error: Exception) -> None:
+        self._tell("", reason_of(error), "error")
+
+    def _tell(self, note: str, problem: str = "", role: str = "warn") -> None:
+        self.note.setText(note)
+        self.problem.setText(problem)
+        self.problem.setVisible(bool(problem))
+        set_role(self.problem, role)
+        self.text.setAccessibleDescription(problem or note)

@@ -1,0 +1,62 @@
+"""Opens the dialogs for what the user is looking at. Closed ones are kept, so that nothing typed is lost."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
+from pathlib import Path
+from typing import Final
+
+from kafkalab.records.sources import topic_source
+from kafkalab.ui.features.records.focus import RecordsFocus, focus_of
+from kafkalab.ui.features.writing.export_dialog import ExportDialog
+from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
+from kafkalab.ui.features.writing.import_dialog import ImportDialog
+from kafkalab.ui.features.writing.job_dialog import JobDialog
+from kafkalab.ui.features.writing.write_dialog import ResendDialog, WriteDialog
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.formats import formats_of
+
+KEPT_MAX: Final = 8
+
+
+class Dialogs:
+    def __init__(self, context: WindowContext) -> None:
+        self._context = context
+        self._kept: dict[Hashable, JobDialog] = {}
+
+    def write(self) -> None:
+        focus = self._focus()
+        self._show(("write", focus.topic, focus.partition), lambda: WriteDialog(self._context, focus.topic, focus.partition))
+
+    def generate(self) -> None:
+        focus = self._focus()
+        self._show(("generate", focus.topic, focus.partition), lambda: GenerateDialog(self._context, focus.topic, focus.partition))
+
+    def resend(self) -> None:
+        focus = self._focus()
+        if (record := focus.record) is not None:
+            formats = focus.key_format, focus.value_format
+            self._show((record, formats), lambda: ResendDialog(self._context, record, *formats))
+
+    def import_file(self, path: Path | None = None) -> None:
+        topic = self._focus().topic
+        self._show(("import", topic, path), lambda: ImportDialog(self._context, topic, path))
+
+    def export(self) -> None:
+        focus = self._focus()
+        sources = focus.sources or (topic_source(self._context.gateway.bootstrap_servers(), focus.topic, focus.partition),)
+        self._show(object(), lambda: ExportDialog(self._context, sources, {"key": focus.key_format, "value": focus.value_format}))
+
+    def _focus(self) -> RecordsFocus:
+        context = self._context
+        topic, link, formats = context.topic, context.selection.link, formats_of(context)
+        partition = link.partition if link is not None and link.name == topic and link.partition >= 0 else None
+        return focus_of(context) or RecordsFocus(topic, partition, None, (), formats.choice(topic, "key"), formats.choice(topic, "value"))
+
+    def _show(self, key: Hashable, build: Callable[[], JobDialog]) -> None:
+        closed = [other for other, dialog in self._kept.items() if dialog.isHidden() and not dialog.is_running]
+        for other in closed:
+            if not self._kept[other].is_worth_keeping or other in closed[:-KEPT_MAX]:
+                self._kept.pop(other).dispose()
+        dialog = self._kept[key] = self._kept.pop(key) if key in self._kept else build()
+        dialog.present()

@@ -1,0 +1,95 @@
+"""The dialog that writes records to a file."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Final
+
+from PySide6.QtCore import QStandardPaths
+
+from kafkalab.engine.client.errors import Cancelled
+from kafkalab.records.files.exporting import export_records
+from kafkalab.records.formats import FormatChoice
+from kafkalab.records.record import RecordSource
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.features.writing.job_dialog import JobDialog
+from kafkalab.ui.features.writing.sending_dialog import explain
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.file_field import FileField
+
+_SUFFIXES: Final = (".jsonl", ".csv")
+_FOLDER_KEY: Final = "writing/export_folder"
+
+
+class ExportDialog(JobDialog):
+    def __init__(self, context: WindowContext, sources: Sequence[RecordSource], formats: Mapping[str, FormatChoice]) -> None:
+        super().__init__(context, tr("Export records"), tr("Export"))
+        self.is_worth_keeping = False
+        self._sources = sources
+        self._formats = formats
+        self._count = 0
+        self._replaced: Path | None = None
+        """The existing file of which the user has been warned."""
+        self.source = Chooser(tr("Records to export"))
+        self.source.addItems([source.title for source in sources])
+        self.kind = Chooser(tr("Format"))
+        self.kind.addItems(["JSON Lines", "CSV"])
+        self.kind.activated.connect(self._rename)
+        self.file = FileField(tr("File to write"), "JSON Lines, CSV (*.jsonl *.csv)", for_saving=True)
+        self.file.edit.textChanged.connect(self._follow_name)
+        self.form.addRow(tr("Records"), self.source)
+        self.form.addRow(tr("Format"), self.kind)
+        self.form.addRow(tr("File"), self.file)
+        folder = context.settings.text(_FOLDER_KEY, QStandardPaths.writableLocation(QStandardPaths.StandardLocation.DocumentsLocation))
+        self.file.edit.setText(str((Path(folder) if os.path.isdir(folder) else Path.home()) / f"{sources[0].topic}.jsonl"))
+
+    def submit(self) -> None:
+        path, warned_of, source = self._path(), self._replaced, self._sources[self.source.currentIndex()]
+        if path is None:
+            self.say(tr("Enter the name of the file."), "error")
+            return
+        self._follow_name()
+        if self._replaced not in (None, warned_of):
+            return
+
+        def export(job: Job) -> None:
+            self._count = export_records(source, path, self._formats, job.cancelled, lambda done, total: job.report((done, total)))
+
+        self.context.settings.put(_FOLDER_KEY, str(path.parent))
+        self.start(tr("Exporting {topic}…").format(topic=source.topic), export)
+
+    def ended(self, error: Exception | None) -> None:
+        if error is None:
+            self.hide()
+            self.conclude(trn("Exported {n} record to {path}.", "Exported {n} records to {path}.", self._count, path=self._path()), "ok")
+        else:
+            self.conclude(f"{explain(error)}\n{tr('No file was written.')}", "warn" if isinstance(error, Cancelled) else "error")
+
+    def _path(self) -> Path | None:
+        """The typed path, ending as the chosen format does."""
+        path, suffix = self.file.path(), _SUFFIXES[self.kind.currentIndex()]
+        if path is None or os.path.isdir(path):
+            return None
+        typed = path.suffix.lower()
+        if typed == suffix or (typed in (".json", ".ndjson") and suffix == ".jsonl"):
+            return path
+        return path.with_suffix(suffix) if typed in _SUFFIXES else Path(f"{path}{suffix}")
+
+    def _rename(self) -> None:
+        if (path := self._path()) is not None:
+            self.file.edit.setText(str(path))
+
+    def _follow_name(self) -> None:
+        if (typed := self.file.path()) is not None and typed.suffix.lower() in _SUFFIXES:
+            self.kind.setCurrentIndex(_SUFFIXES.index(typed.suffix.lower()))
+        path = self._path()
+        self._replaced = path if path is not None and os.path.exists(path) else None
+        self.submit_button.setText(tr("Export") if self._replaced is None else tr("Replace"))
+        if self._replaced is None:
+            self.say(tr("The file has all that a record has, and can be imported again."))
+        else:
+            self.say(tr("{name} exists. It is replaced once the export is complete.").format(name=self._replaced.name), "warn")

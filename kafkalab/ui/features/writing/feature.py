@@ -1,0 +1,57 @@
+"""Adds the actions that write and export records, and the import of a dropped file."""
+
+from __future__ import annotations
+
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.ui.features.records.focus import focus_of
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.attachment import why_read_only
+from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+
+if TYPE_CHECKING:
+    from kafkalab.ui.features.writing.dialogs import Dialogs
+
+_DROPPED_SUFFIXES: Final = (".jsonl", ".ndjson", ".json", ".csv", ".tsv", ".txt")
+
+
+def install(context: WindowContext) -> None:
+    @cache
+    def dialogs() -> Dialogs:
+        from kafkalab.ui.features.writing.dialogs import Dialogs
+
+        return Dialogs(context)
+
+    def why_not_write() -> str:
+        has_topic = any(not topic.internal for topic in context.cluster.topics.values())
+        return why_read_only(context.cluster.attachment) or ("" if has_topic else tr("Create a topic first."))
+
+    def why_not_resend() -> str:
+        focus = focus_of(context)
+        if focus is None or focus.record is None:
+            return tr("Select a record in the Records view first.")
+        return why_not_write() if focus.record.is_data else tr("Only records that a producer wrote can be sent again.")
+
+    def why_not_export() -> str:
+        return "" if context.cluster.topics else tr("There is no topic yet.")
+
+    def is_importable(path: Path) -> bool:
+        return path.suffix.lower() in _DROPPED_SUFFIXES and path.name != "cluster.json"
+
+    def take(path: Path) -> None:
+        if reason := why_not_write():
+            context.tell(reason, error=True)
+        else:
+            dialogs().import_file(path)
+
+    add = context.registry.add
+    add("records.write", tr("Write record…"), lambda: dialogs().write(), menu="Topic", shortcut="Ctrl+Shift+W", why_not=why_not_write)
+    add("records.resend", tr("Edit and resend…"), lambda: dialogs().resend(), menu="Topic", why_not=why_not_resend)
+    add("records.generate", tr("Generate records…"), lambda: dialogs().generate(), menu="Topic", why_not=why_not_write)
+    add("records.import", tr("Import records…"), lambda: dialogs().import_file(), menu="File", shortcut="Ctrl+I", why_not=why_not_write)
+    add("records.export", tr("Export records…"), lambda: dialogs().export(), menu="File", why_not=why_not_export)
+    context.add_menu_entries(TOPIC_KINDS, "records.write", "records.generate", "records.import", "records.export")
+    context.add_inspector_button(TOPIC_KINDS, "records.write")
+    context.add_drop_handler(tr("Import records"), is_importable, take)

@@ -1,0 +1,93 @@
+"""The dialog that sends many records from a template, at a rate."""
+
+from __future__ import annotations
+
+from functools import partial
+from itertools import islice
+from typing import Final
+
+from PySide6.QtCore import QEvent, QObject
+from PySide6.QtWidgets import QMenu, QPlainTextEdit, QPushButton, QSpinBox
+
+from kafkalab.records.formats import Kind
+from kafkalab.records.writing.sending import Sending
+from kafkalab.records.writing.templates import GENERATORS
+from kafkalab.ui.features.writing.job_dialog import row_of
+from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
+from kafkalab.ui.features.writing.record_form import RecordForm
+from kafkalab.ui.features.writing.sending_dialog import BulkDialog
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.widgets.work_dialog import LatestCheck
+
+_PREVIEWED: Final = 3
+_FIRST_TEMPLATES: Final = {
+    "key": "customer-{{int 1 50}}",
+    "value": '{"id": {{seq}}, "customer": "{{key}}", "total": {{decimal 1 500}},\n "state": "{{choice new paid sent}}", "at": "{{now}}"}',
+}
+
+
+class GenerateDialog(BulkDialog):
+    """The templates of key and value are remembered for each topic."""
+
+    def __init__(self, context: WindowContext, topic: str, partition: int | None) -> None:
+        super().__init__(context, tr("Generate records"), tr("Send"), topic)
+        self.count = QSpinBox(minimum=1, maximum=2_000_000_000, value=1000)
+        self.count.setAccessibleName(tr("Number of records"))
+        self.rate.setValue(100)
+        insert = QPushButton(tr("Insert generator"), autoDefault=False)
+        self.generators = QMenu(insert)
+        for generator in GENERATORS.values():
+            self.generators.addAction(f"{tr(generator.meaning)}\t{generator.example}", partial(self._insert, generator.example))
+        insert.clicked.connect(lambda: self.generators.popup(insert.mapToGlobal(insert.rect().bottomLeft())))
+        self.form.addRow(tr("Records"), row_of(self.count, tr("Records per second"), self.rate, insert))
+        self.record = RecordForm(self, partition, is_template=True)
+        self.preview = PreviewTable()
+        self.preview.setFixedHeight(108)
+        self.body.addWidget(context.adopt(self.preview))
+        self._check = LatestCheck(self, context.jobs, self._make_preview)
+        self.record.changed.connect(self._check.soon)
+        self._editors = {"key": self.record.key, "value": self.record.value}
+        self._target = self.record.value.text
+        for part, editor in self._editors.items():
+            kind = editor.format.choice().kind
+            first = _FIRST_TEMPLATES[part] if kind is Kind.TEXT or (part, kind) == ("value", Kind.JSON) else ""
+            if text := context.settings.text(f"templates/{topic}/{part}", first):
+                editor.text.setPlainText(text)
+            elif editor.format.choice().may_block:
+                editor.insert_example()
+            editor.text.installEventFilter(self)
+        self.resize(720, 620)
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.FocusIn and isinstance(watched, QPlainTextEdit):
+            self._target = watched
+        return False
+
+    def new_sending(self) -> Sending:
+        self._check.cancel()
+        topic, records = self.topic.currentText(), self.record.draft().records()
+        for part, editor in self._editors.items():
+            self.context.settings.put(f"templates/{topic}/{part}", "" if editor.null.isChecked() else editor.text.toPlainText())
+        return Sending(topic, records, self.count.value(), codec=self.codec.currentIndex(), per_second=self.rate.value())
+
+    def _insert(self, example: str) -> None:
+        self._target.insertPlainText(example)
+        self._target.setFocus()
+
+    def _make_preview(self) -> None:
+        try:
+            draft = self.record.draft()
+        except ValueError as error:
+            self._show_failure(error)
+            return
+        formats = self.record.key.format.choice(), self.record.value.format.choice()
+        self._check.run(lambda job: preview_rows(islice(draft.records(), _PREVIEWED), *formats), self._show_preview, self._show_failure)
+
+    def _show_preview(self, rows: Rows) -> None:
+        self.preview.show_rows(rows)
+        self.say(tr("The records will look like these."))
+
+    def _show_failure(self, error: Exception) -> None:
+        self.preview.show_rows([])
+        self.say_failure(error)

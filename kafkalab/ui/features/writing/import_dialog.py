@@ -1,0 +1,173 @@
+"""The dialog that sends the records of a file. The whole file is checked before the first record is sent."""
+
+from __future__ import annotations
+
+import time
+from pathlib import Path
+from typing import Final
+
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton
+
+from kafkalab.records.files.importing import ImportOptions, Layout, RecordFile, Survey
+from kafkalab.records.times import format_time
+from kafkalab.records.writing.sending import Sending
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.features.writing.job_dialog import row_of
+from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
+from kafkalab.ui.features.writing.sending_dialog import BulkDialog
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.formats import formats_of
+from kafkalab.ui.theme.formats import format_count, join_names
+from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.file_field import FileField
+from kafkalab.ui.widgets.format_chooser import FormatChooser
+from kafkalab.ui.widgets.work_dialog import LatestCheck
+
+_LAYOUTS: Final = {
+    Layout.AUTO: translatable("Automatic"),
+    Layout.RECORDS: translatable("Records with key and value"),
+    Layout.VALUES: translatable("Each object or row is a value"),
+    Layout.LINES: translatable("Each line is a value"),
+}
+_ENCODINGS: Final = {
+    "utf-8": "UTF-8, UTF-16",
+    "cp1252": "Windows-1252",
+    "cp949": "CP949 (EUC-KR)",
+    "cp932": "Shift JIS",
+    "gb18030": "GB 18030",
+}
+_OLD_MS: Final = 3_600_000
+
+
+class ImportDialog(BulkDialog):
+    def __init__(self, context: WindowContext, topic: str, path: Path | None) -> None:
+        super().__init__(context, tr("Import records"), tr("Import"), topic)
+        self._checked: RecordFile | None = None
+        self._check = LatestCheck(self, context.jobs, self._read)
+        self.file = FileField(tr("File to import"), f"{tr('Records')} (*.jsonl *.ndjson *.json *.csv *.tsv *.txt)")
+        self.file.edit.setText(str(path or ""))
+        self.again_button = QPushButton(tr("Read again"), autoDefault=False)
+        self.layout_chooser, self.encoding = Chooser(tr("Content")), Chooser(tr("Encoding"))
+        self.layout_chooser.addItems([tr(title) for title in _LAYOUTS.values()])
+        self.encoding.addItems(list(_ENCODINGS.values()))
+        self.key_format, self.value_format = (FormatChooser(formats_of(context), part, for_writing=True) for part in ("key", "value"))
+        self.keep_partitions, self.keep_timestamps = QCheckBox(tr("Keep partitions")), QCheckBox(tr("Keep timestamps"))
+        self.keep_partitions.setChecked(True)
+        self.keep_timestamps.setChecked(True)
+        self.key_field = QLineEdit(placeholderText=tr("No key"))
+        self.key_field.setAccessibleName(tr("Key from field"))
+        self.numbers_as_text = QCheckBox(tr("All cells are strings"))
+        self._records_row = row_of(self.keep_partitions, self.keep_timestamps)
+        self._values_row = row_of(self.key_field, self.numbers_as_text)
+        self.form.addRow(tr("File"), row_of(self.file, self.again_button))
+        self.form.addRow(tr("Content"), row_of(self.layout_chooser, tr("Encoding"), self.encoding))
+        self.form.addRow(tr("Keys as"), row_of(self.key_format, tr("Values as"), self.value_format, tr("Records per second"), self.rate))
+        self.form.addRow(" ", self._records_row)
+        self.form.addRow(tr("Key from field"), self._values_row)
+        self.preview = PreviewTable()
+        self.body.addWidget(context.adopt(self.preview), 1)
+        for signal in (
+            *(field.textChanged for field in (self.file.edit, self.key_field)),
+            *(chooser.currentIndexChanged for chooser in (self.topic, self.layout_chooser, self.encoding)),
+            *(box.toggled for box in (self.keep_partitions, self.keep_timestamps, self.numbers_as_text)),
+            *(self.key_format.chosen, self.value_format.chosen, self.again_button.clicked),
+        ):
+            signal.connect(self._edited)
+        self._show_options(Survey(Layout.RECORDS))
+        self.file.setFocus()
+        self.resize(780, 540)
+
+    def present(self) -> None:
+        super().present()
+        if self.sending is None:
+            self._edited()
+            self._read()
+
+    def reject(self) -> None:
+        self._check.cancel()
+        super().reject()
+
+    def new_sending(self) -> Sending:
+        assert self._checked is not None
+        records, count = self._checked.records(), self._checked.survey.count
+        return Sending(self.topic.currentText(), records, count, codec=self.codec.currentIndex(), per_second=self.rate.value())
+
+    def ended(self, error: Exception | None) -> None:
+        if error is None:
+            self.hide()
+        super().ended(error)
+
+    def _edited(self) -> None:
+        self._checked = None
+        self.submit_button.setEnabled(False)
+        self.preview.show_rows([])
+        # The topic's own format is not taken over: an export has the encoded bytes already.
+        for chooser in (self.key_format, self.value_format):
+            chooser.set_topic(self.topic.currentText(), keep_choice=True)
+        self._check.soon()
+
+    def _read(self) -> None:
+        def check(job: Job) -> Rows:
+            def progress(count: int) -> None:
+                job.check()
+                job.report(count)
+
+            file.check(progress)
+            return preview_rows(file.survey.preview, options.key_format, options.value_format)
+
+        def refuse(error: Exception) -> None:
+            self._show_options(file.survey)
+            self.say_failure(error)
+
+        path = self.file.path()
+        if path is None:
+            self.say(tr("Choose a file of JSON Lines, JSON, CSV or text. You can also drop one on the main window."))
+            return
+        options = ImportOptions(
+            path,
+            layout=list(_LAYOUTS)[self.layout_chooser.currentIndex()],
+            encoding=list(_ENCODINGS)[self.encoding.currentIndex()],
+            key_field=self.key_field.text().strip(),
+            key_format=self.key_format.choice(),
+            value_format=self.value_format.choice(),
+            keep_partitions=self.keep_partitions.isChecked(),
+            keep_timestamps=self.keep_timestamps.isChecked(),
+            numbers_as_text=self.numbers_as_text.isChecked(),
+        )
+        file = RecordFile(options)
+        self._say_checked(0)
+        self._check.run(check, lambda rows: self._show(file, rows), refuse, self._say_checked)
+
+    def _say_checked(self, count: int) -> None:
+        self.say(tr("Checking the file: {count} records so far…").format(count=format_count(count)))
+
+    def _show_options(self, survey: Survey) -> None:
+        self.form.setRowVisible(self._records_row, survey.layout is Layout.RECORDS)
+        self.form.setRowVisible(self._values_row, survey.layout is Layout.VALUES)
+        self.numbers_as_text.setEnabled(survey.is_table)
+
+    def _show(self, file: RecordFile, rows: Rows) -> None:
+        survey, topic = file.survey, self.context.cluster.topics.get(self.topic.currentText())
+        self._show_options(survey)
+        self.preview.show_rows(rows)
+        if topic is not None and survey.partition_max >= len(topic.partitions):
+            text = tr("The file names partition {partition}, which {topic} does not have. Turn off Keep partitions, or add partitions.")
+            self.say(text.format(partition=survey.partition_max, topic=topic.name), "error")
+            return
+        self._checked = file
+        self.submit_button.setEnabled(True)
+        warnings = _warnings(survey)
+        ready = trn("{n} record is ready to import.", "{n} records are ready to import.", survey.count)
+        self.say(" ".join([ready, *warnings]), "warn" if warnings else "ok")
+
+
+def _warnings(survey: Survey) -> list[str]:
+    found = []
+    if survey.title_lines:
+        found.append(trn("{n} line above the header is skipped.", "{n} lines above the header are skipped.", survey.title_lines))
+    if survey.ignored_fields:
+        found.append(tr("These fields are left out: {names}.").format(names=join_names(sorted(survey.ignored_fields))))
+    if survey.oldest_ms is not None and survey.oldest_ms < time.time() * 1000 - _OLD_MS:
+        found.append(tr("Retention counts from the timestamps, and the oldest is {time}.").format(time=format_time(survey.oldest_ms)))
+    return found

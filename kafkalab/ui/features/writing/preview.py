@@ -1,0 +1,57 @@
+"""A table of the first records that would be sent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from operator import itemgetter
+from typing import Final
+
+from kafkalab.records.formats import Format, FormatChoice, Kind, decode_or_guess, open_format
+from kafkalab.records.formats.schema import brief
+from kafkalab.records.times import format_time
+from kafkalab.records.writing.producer import NewRecord
+from kafkalab.ui.itemmodels.tables import Column, TableModel
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.row_table import RowTable
+from kafkalab.ui.theme.formats import format_bytes
+
+_DECODED_BYTES_MAX: Final = 100_000
+
+Rows = list[tuple[str, ...]]
+
+
+def preview_rows(records: Iterable[NewRecord], key_format: FormatChoice, value_format: FormatChoice) -> Rows:
+    """Decodes the very bytes that would be sent, and so may block."""
+    automatic = open_format(FormatChoice())
+    keys, values = (automatic if choice.kind is Kind.TEXT else open_format(choice) for choice in (key_format, value_format))
+    return [
+        (
+            "" if record.partition is None else str(record.partition),
+            "" if record.timestamp_ms is None else format_time(record.timestamp_ms),
+            _cell(record.key, keys),
+            brief(", ".join(f"{name}={_cell(content, automatic)}" for name, content in record.headers)),
+            _cell(record.value, values),
+        )
+        for record in records
+    ]
+
+
+def _cell(content: bytes | None, chosen: Format) -> str:
+    if content is None:
+        return "null"
+    return format_bytes(len(content)) if len(content) > _DECODED_BYTES_MAX else brief(decode_or_guess(chosen, content).text) or '""'
+
+
+class PreviewTable(RowTable):
+    def __init__(self) -> None:
+        titles = tr("Partition"), tr("Timestamp"), tr("Key"), tr("Headers"), tr("Value")
+        columns = [Column[tuple[str, ...]](title, itemgetter(index), mono=True) for index, title in enumerate(titles)]
+        model = TableModel(columns, id, lambda row: None)
+        super().__init__(model, tr("Preview"), widths=(72, 200, 110, 120))
+        self.records = model
+        self.show_rows([])
+
+    def show_rows(self, rows: Rows) -> None:
+        self.records.set_rows(rows)
+        for optional in (0, 1, 3):
+            self.setColumnHidden(optional, not any(row[optional] for row in rows))

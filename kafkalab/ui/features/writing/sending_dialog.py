@@ -1,0 +1,193 @@
+"""What the dialogs that send records share: topic, compression, and what is said when the cluster refuses."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtGui import QShowEvent
+from PySide6.QtWidgets import QDoubleSpinBox, QPushButton
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.record.compression import Codec
+from kafkalab.records.writing.sending import Sending
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.features.records.focus import show_written
+from kafkalab.ui.features.writing.job_dialog import JobDialog, row_of
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.attachment import why_read_only
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.work_dialog import reason_of
+
+CLIENT_ID: Final = "kafkalab-window-writer"
+RETRY_S: Final = 30.0
+"""Longer than a failover takes with Kafka's default session time-out."""
+
+_TOO_FEW: Final = translatable("Fewer replicas are in sync than min.insync.replicas. Start the missing brokers, or lower that setting.")
+_ADVICE: Final = {
+    Errors.MESSAGE_TOO_LARGE: translatable("A record is larger than the topic's max.message.bytes. Raise that setting, or compress."),
+    Errors.NOT_ENOUGH_REPLICAS: _TOO_FEW,
+    Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND: _TOO_FEW,
+    Errors.INVALID_TIMESTAMP: translatable("The topic's message.timestamp.before.max.ms or after.max.ms does not allow this timestamp."),
+    Errors.LEADER_NOT_AVAILABLE: translatable("Start a broker that has a replica of the partition."),
+}
+
+
+def explain(error: Exception) -> str:
+    """Why sending has ended, and what to do."""
+    if isinstance(error, Cancelled):
+        return tr("Stopped.")
+    cause = error.__cause__ or error
+    advice = _ADVICE.get(cause.error) if isinstance(cause, BrokerError) else None
+    return f"{reason_of(error)}\n{tr(advice)}" if advice else reason_of(error)
+
+
+class SendingDialog(JobDialog):
+    def __init__(self, context: WindowContext, title: str, verb: str, topic: str) -> None:
+        super().__init__(context, title, verb)
+        self.sending: Sending | None = None
+        """Running, or interrupted and ready to be continued."""
+        self.topic = Chooser(tr("Topic"))
+        self.topic.setSizeAdjustPolicy(Chooser.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
+        self.topic.setPlaceholderText(tr("Choose a topic"))
+        self.codec = Chooser(tr("Compression"))
+        self.codec.addItems([codec.name.lower() for codec in Codec])
+        row = row_of(self.topic, tr("Compression"), self.codec)
+        row.setStretch(0, 4)
+        self.form.addRow(tr("Topic"), row)
+        known = context.cluster.topics.get(topic)
+        self._offer_topics(topic if known is not None and not known.internal else "")
+        context.changed.connect(self._follow_cluster)
+        context.closing.connect(self.drop_sending)
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self._follow_cluster()
+
+    def dispose(self) -> None:
+        self.drop_sending()
+        super().dispose()
+
+    def drop_sending(self) -> None:
+        if self.sending is not None and not self.is_running:
+            self.sending.close()
+            self.sending = None
+
+    def submit(self) -> None:
+        if reason := why_read_only(self.context.cluster.attachment) or ("" if self.topic.currentText() else tr("Choose a topic")):
+            self.say(reason, "error")
+            return
+        try:
+            sending = self.sending = self.next_sending()
+        except ValueError as error:
+            self.say_failure(error)
+            return
+        bootstrap = self.context.gateway.bootstrap_servers()
+
+        def send(job: Job) -> None:
+            sending.producer.on_retry = job.send
+            with KafkaClient(bootstrap, CLIENT_ID, timeout_s=RETRY_S, cancel=job.cancelled) as client:
+                sending.run(client, lambda count: job.report((count, sending.count)))
+
+        self.start(tr("Writing to {topic}…").format(topic=sending.producer.topic), send, self._say_retry)
+
+    def next_sending(self) -> Sending:
+        """:raises ValueError: with what is wrong with the input."""
+        raise NotImplementedError
+
+    def report(self, sending: Sending, error: Exception | None) -> str:
+        """What was written, and what was not."""
+        raise NotImplementedError
+
+    def ended(self, error: Exception | None) -> None:
+        sending = self.sending
+        assert sending is not None
+        if not isinstance(error, ClientError):
+            self.drop_sending()
+        if sending.producer.acknowledged:
+            show_written(self.context, sending.producer.topic)
+        if error is None:
+            self.conclude(self.report(sending, None), "ok")
+        else:
+            self.conclude(f"{explain(error)}\n{self.report(sending, error)}", "warn" if isinstance(error, Cancelled) else "error")
+
+    def _say_retry(self, error: Exception) -> None:
+        self.say(tr("Trying again: {reason}").format(reason=explain(error)), "warn")
+
+    def _follow_cluster(self) -> None:
+        if self.isVisible() and not self.topic.view().isVisible():
+            self._offer_topics(self.topic.currentText())
+
+    def _offer_topics(self, chosen: str) -> None:
+        # A deleted topic stays chosen: records must not go to its neighbour in the list.
+        names = {name for name, topic in self.context.cluster.topics.items() if not topic.internal} | {chosen}
+        self.topic.offer(sorted(names - {""}), chosen)
+
+
+class RateField(QDoubleSpinBox):
+    def __init__(self) -> None:
+        super().__init__(maximum=1_000_000, decimals=2)
+        self.setSpecialValueText(tr("No limit"))
+        self.setAccessibleName(tr("Records per second"))
+        self.setToolTip(tr("0 sends as fast as the cluster allows."))
+
+    def textFromValue(self, value: float) -> str:
+        return super().textFromValue(value).rstrip("0").removesuffix(self.locale().decimalPoint())
+
+
+class BulkDialog(SendingDialog):
+    """Sends many records. After an interruption the input is locked, until the user continues or starts over."""
+
+    def __init__(self, context: WindowContext, title: str, verb: str, topic: str) -> None:
+        super().__init__(context, title, verb, topic)
+        self._verb = verb
+        self.rate = RateField()
+        self.start_over_button = QPushButton(tr("Start over"), autoDefault=False)
+        self.start_over_button.setToolTip(tr("The records that are written stay in the topic."))
+        self.start_over_button.clicked.connect(self.start_over)
+        self.foot.insertWidget(0, self.start_over_button)
+        self.start_over_button.hide()
+
+    def new_sending(self) -> Sending:
+        raise NotImplementedError
+
+    def next_sending(self) -> Sending:
+        self.start_over_button.hide()
+        return self.sending or self.new_sending()
+
+    def start_over(self) -> None:
+        self.drop_sending()
+        self._lock()
+        self.say("")
+
+    def progressed(self, done: int, total: int) -> None:
+        super().progressed(done, total)
+        self.say(_share(done, total))
+
+    def report(self, sending: Sending, error: Exception | None) -> str:
+        producer = sending.producer
+        if error is None:
+            return trn("Wrote {n} record to {topic}.", "Wrote {n} records to {topic}.", producer.acknowledged, topic=producer.topic)
+        sentences = [_share(producer.acknowledged, sending.count)]
+        if producer.in_doubt:
+            sentences.append(tr("{count} more may be stored.").format(count=format_count(producer.in_doubt)))
+        if self.sending is not None:
+            sentences.append(tr("Continue sends the rest, and none twice."))
+        return " ".join(sentences)
+
+    def ended(self, error: Exception | None) -> None:
+        super().ended(error)
+        self._lock()
+
+    def _lock(self) -> None:
+        is_interrupted = self.sending is not None
+        self.content.setEnabled(not is_interrupted)
+        self.start_over_button.setVisible(is_interrupted)
+        self.submit_button.setText(tr("Continue") if is_interrupted else self._verb)
+
+
+def _share(done: int, total: int) -> str:
+    return tr("{done} of {total} records are written.").format(done=format_count(done), total=format_count(total))

@@ -1,0 +1,93 @@
+"""The dialogs that send one record: a new one, or an edited copy."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from PySide6.QtWidgets import QCheckBox
+
+from kafkalab.records.formats import FormatChoice
+from kafkalab.records.record import TopicRecord
+from kafkalab.records.times import format_time
+from kafkalab.records.writing.drafts import Draft
+from kafkalab.records.writing.sending import Sending
+from kafkalab.ui.features.writing.record_form import RecordForm
+from kafkalab.ui.features.writing.sending_dialog import SendingDialog
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.formats import format_offset
+
+
+class WriteDialog(SendingDialog):
+    """Stays open for the next record."""
+
+    def __init__(self, context: WindowContext, topic: str, partition: int | None) -> None:
+        super().__init__(context, tr("Write record"), tr("Send"), topic)
+        self.record = RecordForm(self, partition)
+        self._sent_input: object = None
+        self.resize(680, 560)
+
+    def draft(self) -> Draft:
+        return self.record.draft()
+
+    def next_sending(self) -> Sending:
+        draft, topic, codec = self.draft(), self.topic.currentText(), self.codec.currentIndex()
+        # The timestamp as it is typed: "-2h" is another time at each attempt.
+        typed = topic, codec, replace(draft, timestamp_ms=None), self.record.timestamp.text(), self.record.timestamp.isEnabled()
+        if self.sending is not None and self.sending.producer.in_doubt and typed == self._sent_input:
+            return self.sending
+        self._sent_input = typed
+        return Sending(topic, draft.records(), 1, codec=codec)
+
+    def report(self, sending: Sending, error: Exception | None) -> str:
+        producer = sending.producer
+        if error is None:
+            partition, offset = producer.last_written
+            text = tr("Written to {topic}, partition {partition}, at offset {offset}.")
+            return text.format(topic=producer.topic, partition=partition, offset=format_offset(offset))
+        if producer.in_doubt:
+            return tr("The record may be stored. If you send it again unchanged, it is stored only once.")
+        return tr("Nothing was written.")
+
+
+class ResendDialog(WriteDialog):
+    """Closes when the copy is written."""
+
+    def __init__(self, context: WindowContext, original: TopicRecord, key_format: FormatChoice, value_format: FormatChoice) -> None:
+        super().__init__(context, original.topic, original.partition)
+        self._original = original
+        self._is_partition_chosen = False
+        self.setWindowTitle(tr("Edit and resend"))
+        text = tr("A copy of {topic}, partition {partition}, offset {offset}. The original stays in the log.")
+        self.say(text.format(topic=original.topic, partition=original.partition, offset=format_offset(original.offset)))
+        record = self.record
+        self.keep_timestamp = QCheckBox(tr("Keep the original"))
+        self.keep_timestamp.setToolTip(format_time(original.timestamp_ms))
+        self.keep_timestamp.toggled.connect(record.timestamp.setDisabled)
+        record.place_row.addWidget(self.keep_timestamp)
+        self.setTabOrder(record.timestamp, self.keep_timestamp)
+        self.codec.setCurrentIndex(original.batch.codec if original.batch else 0)
+        record.key.load(original.key, key_format)
+        record.value.load(original.value, value_format)
+        record.headers.load(original.headers)
+        record.key.changed.connect(self._propose_partition)
+        record.partition.activated.connect(self._respect_partition)
+
+    def draft(self) -> Draft:
+        draft = super().draft()
+        return replace(draft, timestamp_ms=self._original.timestamp_ms) if self.keep_timestamp.isChecked() else draft
+
+    def ended(self, error: Exception | None) -> None:
+        if error is None:
+            self.is_worth_keeping = False
+            self.hide()
+        super().ended(error)
+
+    def _respect_partition(self) -> None:
+        self._is_partition_chosen = True
+
+    def _propose_partition(self) -> None:
+        # A correction must follow its original, whose producer may hash keys differently: librdkafka does by default.
+        if not self._is_partition_chosen:
+            is_same = (self.topic.currentText(), self.record.key.content()) == (self._original.topic, self._original.key)
+            self.record.set_partition(self._original.partition if is_same else None)

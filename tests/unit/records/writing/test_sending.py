@@ -1,0 +1,89 @@
+"""The producer on a real cluster. librdkafka reads what it wrote."""
+
+import pytest
+
+from kafkalab import Lab
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, Cancelled
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.compression import Codec
+from kafkalab.records.formats import FormatChoice, FormatError, Kind
+from kafkalab.records.writing.drafts import Draft, Typed
+from kafkalab.records.writing.sending import ROUND_RECORDS_MAX, Sending
+from tests.support.consuming import read_to_end
+
+
+@pytest.fixture(scope="module")
+def lab():
+    with Lab(brokers=1, controllers=1, port=0) as lab:
+        yield lab
+
+
+@pytest.fixture
+def client(lab):
+    with KafkaClient(lab.bootstrap_servers, "test", timeout_s=60) as client:
+        yield client
+
+
+def counting(topic, count, **options):
+    return Sending(topic, Draft(None, Typed("{{seq 0}}"), is_template=True).records(), count, **options)
+
+
+def numbers(lab, topic):
+    return list(map(int, read_to_end(lab.bootstrap_servers, topic)))
+
+
+def test_each_codec(lab, client):
+    lab.create_topic("codecs", 1, 1)
+    for codec in Codec:
+        counting("codecs", 3, codec=codec, per_second=500).run(client)
+    assert numbers(lab, "codecs") == [0, 1, 2] * len(Codec)
+
+
+def test_batches_are_split_to_the_topics_limit_and_a_larger_record_is_refused(lab, client):
+    lab.create_topic("small", 1, 1, config={"max.message.bytes": "500"})
+    counting("small", 300).run(client)
+    large = Sending("small", Draft(None, bytes(600)).records(), 1)
+    with pytest.raises(BrokerError, match="MESSAGE_TOO_LARGE"):
+        large.run(client)
+    assert (large.producer.acknowledged, numbers(lab, "small")) == (0, list(range(300)))
+
+
+def test_the_records_before_a_bad_one_are_written(lab, client):
+    lab.create_topic("shorts", 1, 1)
+    draft = Draft(None, Typed("{{seq 32766}}", FormatChoice(Kind.INT16)), is_template=True)
+    with pytest.raises(FormatError, match="Value: Write a whole number"):
+        Sending("shorts", draft.records(), 5).run(client)
+    assert read_to_end(lab.bootstrap_servers, "shorts") == [b"\x7f\xfe", b"\x7f\xff"]
+
+
+def test_continuing_after_an_unheard_answer_stores_nothing_twice(lab, client):
+    class Impatient(KafkaClient):
+        def send(self, node_id, api_key, body, **options):
+            response = super().send(node_id, api_key, body, **options)
+            if api_key is ApiKey.PRODUCE and not response.responses[0].partition_responses[0].error_code:
+                raise Cancelled
+            return response
+
+    lab.create_topic("unheard", 1, 1)
+    sending = counting("unheard", 5)
+    with Impatient(lab.bootstrap_servers, "test", timeout_s=60) as impatient, pytest.raises(Cancelled):
+        sending.run(impatient)
+    assert (sending.producer.acknowledged, sending.producer.in_doubt) == (0, 5)
+    sending.run(client)
+    assert (sending.producer.last_written, numbers(lab, "unheard")) == ((0, 4), list(range(5)))
+
+
+def test_the_leader_dies_in_the_middle():
+    def kill_after_first_round(count):
+        if count == ROUND_RECORDS_MAX:
+            lab.wait_until_healthy()
+            lab.kill(client.leader(TopicPartition("failover", 0)))
+
+    sending, retried = counting("failover", ROUND_RECORDS_MAX + 10), []
+    sending.producer.on_retry = retried.append
+    with Lab(brokers=2, controllers=1, port=0) as lab, KafkaClient(lab.bootstrap_servers, "test", timeout_s=60) as client:
+        lab.create_topic("failover", 1, 2, config={"min.insync.replicas": "1"})
+        sending.run(client, kill_after_first_round)
+        assert retried and numbers(lab, "failover") == list(range(sending.count))
