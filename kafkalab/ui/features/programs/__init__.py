@@ -1,0 +1,1 @@
+"""Producers and consumers that the user adds, sets up, watches and crashes."""

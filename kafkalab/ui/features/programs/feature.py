@@ -1,0 +1,132 @@
+"""Adds the Programs view and its actions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.bridge.programs import PRESETS, Kind, Preset, Program, Programs, ProgramSpec, ProgramState
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.panels.stage import PROGRAMS
+
+_ACTIVE: Final = (ProgramState.STARTING, ProgramState.RUNNING)
+
+
+def install(context: WindowContext) -> None:
+    """Add the view and the actions."""
+    programs = Programs(context.cluster, context.gateway, context)
+    programs.topic_refused.connect(context.tell_failure)
+    context.closing.connect(programs.close)
+    context.services["programs"] = programs
+
+    def build() -> QWidget:
+        from kafkalab.ui.features.programs.view import ProgramsView
+
+        return ProgramsView(context, programs)
+
+    context.add_view(PROGRAMS, tr("Programs"), build, order=70, help_page="programs.md")
+    actions = _Actions(context, programs)
+    actions.register_adding()
+    actions.register_of_selected()
+    context.add_menu_entries(TOPIC_KINDS, "programs.add_producer", "programs.add_consumer")
+
+
+class _Actions:
+    def __init__(self, context: WindowContext, programs: Programs) -> None:
+        self._context = context
+        self._programs = programs
+
+    def register_adding(self) -> None:
+        add, why_not = partial(self._context.registry.add, menu="Clients"), partial(self._programs.why_not_start, 1)
+        add("programs.add_producer", tr("Add producer…"), partial(self._add, "producer"), why_not=why_not)
+        add("programs.add_consumer", tr("Add consumer…"), partial(self._add, "consumer"), why_not=why_not)
+        for key, preset in PRESETS.items():
+            text = tr("Example: {title}").format(title=tr(preset.title))
+            add(
+                f"programs.preset.{key}",
+                text,
+                partial(self._run_preset, preset),
+                tip=tr(preset.lesson),
+                why_not=partial(self._why_no_preset, preset),
+            )
+
+    def register_of_selected(self) -> None:
+        programs, add = self._programs, self._add_for_selected
+        stop_tip = tr("A producer sends what it has buffered; a consumer commits and leaves its group")
+        crash_tip = tr("Kills the process: buffered records are lost, and the group is not told")
+        add("start", tr("Start program"), programs.start, self._why_no_start)
+        add("stop", tr("Stop program"), programs.stop, partial(self._why_not_in, _ACTIVE), stop_tip)
+        add("crash", tr("Crash program"), programs.crash, partial(self._why_not_in, (*_ACTIVE, ProgramState.STOPPING)), crash_tip)
+        add("edit", tr("Program settings…"), lambda one: self._open_dialog(one.spec, one), lambda _: programs.why_not_start())
+        add("duplicate", tr("Duplicate program"), self._duplicate, lambda _: programs.why_not_start(1))
+        add("remove", tr("Remove program"), self._remove, lambda _: "")
+        add("requests", tr("Show the program's requests"), self._show_requests, lambda _: self._why_not_own())
+        self._context.registry.add(
+            "programs.stop_all",
+            tr("Stop all programs"),
+            self._stop_all,
+            menu="Clients",
+            why_not=lambda: "" if any(programs.state_of(one) in _ACTIVE for one in programs.all) else tr("No program is running."),
+        )
+
+    def _add_for_selected(
+        self, name: str, text: str, run: Callable[[Program], None], why_not: Callable[[Program], str], tip: str = ""
+    ) -> None:
+        programs = self._programs
+        self._context.registry.add(
+            f"programs.{name}",
+            text,
+            lambda: None if programs.selected is None else run(programs.selected),
+            menu="Clients",
+            tip=tip,
+            why_not=lambda: tr("Select a program in the Programs view.") if programs.selected is None else why_not(programs.selected),
+        )
+
+    def _why_no_start(self, program: Program) -> str:
+        return tr("The program is running.") if self._programs.state_of(program) in _ACTIVE else self._programs.why_not_start()
+
+    def _why_not_in(self, states: Collection[ProgramState], program: Program) -> str:
+        return "" if self._programs.state_of(program) in states else tr("The program is not running.")
+
+    def _why_not_own(self) -> str:
+        return "" if self._context.cluster.attachment is None else tr("This needs a cluster that runs in KafkaLab.")
+
+    def _why_no_preset(self, preset: Preset) -> str:
+        return self._why_not_own() or self._programs.why_not_start(len(preset.programs))
+
+    def _add(self, kind: Kind) -> None:
+        topic = self._context.cluster.topics.get(self._context.topic)
+        name = "my-topic" if topic is None or topic.internal else topic.name
+        self._open_dialog(ProgramSpec(self._programs.free_name(f"my-{kind}"), kind, name), None)
+
+    def _open_dialog(self, spec: ProgramSpec, program: Program | None) -> None:
+        from kafkalab.ui.features.programs.dialog import ProgramDialog
+
+        ProgramDialog(self._context, self._programs, spec, program).open()
+
+    def _run_preset(self, preset: Preset) -> None:
+        self._programs.add(preset.programs)
+        self._context.show_view(PROGRAMS)
+
+    def _duplicate(self, program: Program) -> None:
+        stem, _, number = program.spec.name.rpartition("-")
+        self._programs.add([replace(program.spec, name=self._programs.free_name(stem if stem and number.isdigit() else program.spec.name))])
+
+    def _remove(self, program: Program) -> None:
+        remove = partial(self._programs.remove, program.spec.name)
+        remove()
+        self._context.undo.push(tr("Remove program"), partial(self._programs.add, [program.spec], start=False), remove)
+
+    def _show_requests(self, program: Program) -> None:
+        show = self._context.services["clients.show_program"]
+        assert callable(show)
+        show(program.spec.name)
+
+    def _stop_all(self) -> None:
+        for program in self._programs.all:
+            self._programs.stop(program)

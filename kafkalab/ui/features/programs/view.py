@@ -1,0 +1,162 @@
+"""The Programs view: the table of the user's programs, and the inside of the selected one."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QMenu, QPushButton, QScrollArea, QSplitter, QVBoxLayout, QWidget
+
+from kafkalab.ui.bridge.programs import PRESETS, Programs, ProgramStatus
+from kafkalab.ui.features.programs.gauges import Gauges
+from kafkalab.ui.features.programs.lanes import Lanes
+from kafkalab.ui.features.programs.words import batch_words, note_on, state_words
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.theme.formats import format_count, join_names
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label, set_role
+
+WIDTHS: Final = (130, 104, 240, 84, 62, 72, 120)
+
+
+def _activity(program: ProgramStatus) -> str:
+    spec = program.spec
+    if spec.kind == "producer":
+        return tr("writes {topics}").format(topics=spec.topic)
+    assigned = join_names([str(one.partition) for one in sorted(program.report.partitions)]) if program.is_alive else ""
+    return tr("reads {topics} for {group}").format(
+        topics=f"{spec.topic} [{assigned}]" if assigned else spec.topic, group=spec.text("group.id")
+    )
+
+
+class ProgramsView(StageView):
+    """Follows the programs' reports, not the model of the cluster."""
+
+    PARTS = ()
+
+    def __init__(self, context: WindowContext, programs: Programs) -> None:
+        super().__init__()
+        self._context = context
+        self._programs = programs
+        self._is_refreshing = False
+        self._buttons = {
+            "programs.start": tr("Start"),
+            "programs.stop": tr("Stop"),
+            "programs.crash": tr("Crash"),
+            "programs.edit": tr("Settings…"),
+            "programs.requests": tr("Requests"),
+            "programs.duplicate": tr("Duplicate"),
+            "programs.remove": tr("Remove"),
+        }
+        self.panel = self._make_table()
+        self._title = ElidedLabel("", "heading")
+        self.note = label("", "muted", selectable=True, wrap=True)
+        self.gauges = Gauges(context)
+        self.lanes = Lanes(context)
+        self._inside = self._make_inside()
+        splitter = QSplitter(Qt.Orientation.Vertical)
+        splitter.setHandleWidth(1)
+        splitter.setChildrenCollapsible(False)
+        splitter.addWidget(self.panel)
+        splitter.addWidget(self._inside)
+        splitter.setSizes([4_300, 5_700])
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addWidget(splitter)
+        programs.changed.connect(self._refresh_when_seen)
+
+    def _make_table(self) -> TablePanel[ProgramStatus]:
+        registry = self._context.registry
+        columns: list[Column[ProgramStatus]] = [
+            Column(tr("Program"), lambda one: one.spec.name, name=True),
+            Column(tr("State"), lambda one: state_words(one)[0], tone=lambda one: state_words(one)[1]),
+            Column(tr("Activity"), _activity),
+            Column(tr("Records"), lambda one: format_count(one.report.done), lambda one: one.report.done, mono=True),
+            Column(
+                tr("Failed"),
+                lambda one: format_count(one.report.failed),
+                lambda one: one.report.failed,
+                mono=True,
+                tone=lambda one: Tone.WARN if one.report.failed else Tone.MUTED,
+            ),
+            Column(
+                tr("Buffer"),
+                lambda one: format_count(one.report.buffered) if one.is_alive else "",
+                lambda one: one.report.buffered,
+                mono=True,
+            ),
+            Column(tr("Average batch"), lambda one: batch_words(one.history), mono=True, tip=tr("Records per batch")),
+        ]
+        sentence = tr("Add real producers and consumers, watch their buffers and batches, and crash them. Or begin with an example.")
+        empty = EmptyState(sentence, registry["programs.preset.keys"])
+        panel = TablePanel(self._context, "programs", tr("Programs"), columns, lambda one: one.spec.name, widths=WIDTHS, empty=empty)
+        panel.table.horizontalHeader().setStretchLastSection(True)
+        panel.table.menu_opening.connect(self._fill_menu)
+        panel.current_changed.connect(self._row_selected)
+        panel.activated.connect(lambda _: registry["programs.edit"].trigger())
+        examples = QPushButton(tr("Examples", "sets of programs"))
+        menu = QMenu(examples)
+        menu.setToolTipsVisible(True)
+        menu.addActions([registry[f"programs.preset.{key}"] for key in PRESETS])
+        examples.setMenu(menu)
+        for button in (ActionButton(registry["programs.add_producer"]), ActionButton(registry["programs.add_consumer"]), examples):
+            panel.head.addWidget(button)
+        return panel
+
+    def _make_inside(self) -> QScrollArea:
+        head = QHBoxLayout()
+        head.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
+        head.addWidget(self._title, 1)
+        for name, text in self._buttons.items():
+            head.addWidget(ActionButton(self._context.registry[name], text=text))
+        self.note.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
+        self.note.setMinimumWidth(1)
+        content = QWidget()
+        content.setProperty("role", "stage")
+        column = QVBoxLayout(content)
+        column.setContentsMargins(0, 8, 0, 2)
+        column.setSpacing(5)
+        column.addLayout(head)
+        column.addWidget(self.note)
+        column.addWidget(self.gauges)
+        column.addWidget(self.lanes, 1)
+        area = QScrollArea()
+        area.setAccessibleName(tr("The selected program"))
+        area.setFrameShape(QFrame.Shape.NoFrame)
+        area.setWidgetResizable(True)
+        area.setWidget(content)
+        return area
+
+    def refresh(self) -> None:
+        super().refresh()
+        everyone, selected = self._programs.statuses(), self._programs.selected
+        summary = tr("{running} of {total} running").format(running=sum(one.is_alive for one in everyone.values()), total=len(everyone))
+        self._is_refreshing = True
+        self.panel.set_rows(list(everyone.values()), summary)
+        self.panel.select_key(None if selected is None else selected.spec.name)
+        self._is_refreshing = False
+        self._show_selected(None if selected is None else everyone[selected.spec.name])
+
+    def _show_selected(self, program: ProgramStatus | None) -> None:
+        self._inside.setVisible(program is not None)
+        if program is not None:
+            note, tone = note_on(program, self._context.cluster.now_ms)
+            self._title.set_text(program.spec.name)
+            self.note.setText(note)
+            set_role(self.note, tone.value)
+            self.gauges.show_program(program)
+            self.lanes.show_program(program)
+
+    def _row_selected(self, program: ProgramStatus | None) -> None:
+        if program is not None and not self._is_refreshing:
+            self._programs.selected = self._programs.named(program.spec.name)
+            self._context.registry.refresh()
+            self._show_selected(program)
+
+    def _fill_menu(self, menu: QMenu) -> None:
+        menu.addActions([self._context.registry[name] for name in (*self._buttons, "programs.stop_all")])

@@ -1,0 +1,69 @@
+"""The state of a program in words."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from kafkalab.ui.bridge.programs import PRESETS, ProgramReport, ProgramState, ProgramStatus
+from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.formats import format_bytes, format_clock_second
+
+ERROR_SHOWN_MS: Final = 30_000.0
+_STATES: Final = {
+    ProgramState.STOPPED: ("○", translatable("stopped"), Tone.MUTED),
+    ProgramState.STARTING: ("○", translatable("starting"), Tone.ACCENT),
+    ProgramState.RUNNING: ("●", translatable("running"), Tone.OK),
+    ProgramState.STOPPING: ("○", translatable("stopping"), Tone.ACCENT),
+    ProgramState.CRASHED: ("✕", translatable("crashed"), Tone.ERROR),
+    ProgramState.FAILED: ("✕", translatable("failed"), Tone.ERROR),
+}
+
+
+def state_words(program: ProgramStatus) -> tuple[str, Tone]:
+    """The state, and of a running program what holds it up."""
+    glyph, word, tone = _STATES[program.state]
+    report = program.report
+    if program.state is ProgramState.RUNNING:
+        if report.is_blocked:
+            return "▲ " + tr("buffer full"), Tone.WARN
+        if program.spec.kind == "consumer" and not report.partitions:
+            return ("▲ " + tr("idle"), Tone.WARN) if report.is_joined else ("○ " + tr("joining"), Tone.ACCENT)
+    return f"{glyph} {tr(word)}", tone
+
+
+def batch_words(history: Sequence[ProgramReport]) -> str:
+    """The average batch of these reports; empty if none was sent."""
+    batches = sum(one.batches for one in history)
+    if not batches:
+        return ""
+    return (
+        f"{sum(one.batched_records for one in history) / batches:.1f} · {format_bytes(sum(one.batched_bytes for one in history) / batches)}"
+    )
+
+
+def note_on(program: ProgramStatus, now_ms: float) -> tuple[str, Tone]:
+    """What has happened to a program; else the lesson of its example, if it is unchanged."""
+    report = program.report
+    if program.state is ProgramState.CRASHED:
+        return _crash_words(program), Tone.ERROR
+    if program.failure:
+        return tr_message(program.failure), Tone.ERROR
+    if report.error and (not program.is_alive or now_ms - report.error_at_ms < ERROR_SHOWN_MS):
+        return f"{format_clock_second(report.error_at_ms)} {report.error}", Tone.WARN
+    return next((tr(preset.lesson) for preset in PRESETS.values() if program.spec in preset.programs), ""), Tone.MUTED
+
+
+def _crash_words(program: ProgramStatus) -> str:
+    if program.spec.kind == "producer":
+        return trn(
+            "At its last report {n} record was in the buffer. What had not reached a broker is lost.",
+            "At its last report {n} records were in the buffer. What had not reached a broker is lost.",
+            program.report.buffered,
+        )
+    return trn(
+        "The group notices only when the session times out. {n} record was not committed at the last report, and is read again.",
+        "The group notices only when the session times out. {n} records were not committed at the last report, and are read again.",
+        program.report.uncommitted,
+    )

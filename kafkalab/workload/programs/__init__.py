@@ -1,0 +1,1 @@
+"""Producers and consumers that the user sets up: real clients, each in a process of its own."""

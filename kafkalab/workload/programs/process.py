@@ -1,0 +1,64 @@
+"""The process of one program; :class:`~kafkalab.workload.programs.program.Program` starts it."""
+
+from __future__ import annotations
+
+import logging
+import os
+import threading
+from functools import partial
+from typing import Final
+
+from confluent_kafka import KafkaException
+
+from kafkalab.engine.cluster.frames import RemoteCall
+from kafkalab.engine.cluster.parent_link import LinkEnd, ParentLink, parent_link
+from kafkalab.engine.common.texts import translatable
+from kafkalab.workload.programs.consumer import RunningConsumer
+from kafkalab.workload.programs.producer import FLUSH_TIMEOUT_S, RunningProducer
+from kafkalab.workload.programs.running import RunningProgram
+from kafkalab.workload.programs.spec import ProgramSpec
+
+_log = logging.getLogger(__name__)
+
+STOP_TIMEOUT_S: Final = FLUSH_TIMEOUT_S + 5.0
+
+
+def main() -> None:
+    """Run the program of the first call until the second one, or until the parent is gone."""
+    with parent_link() as link:
+        start = link.take()
+        if isinstance(start, RemoteCall):
+            _supervise(link, *start.args)
+    # At an ordinary exit librdkafka would wait for brokers that may be gone.
+    os._exit(0)
+
+
+def _supervise(link: ParentLink, spec: ProgramSpec, bootstrap_servers: str) -> None:
+    make = RunningProducer if spec.kind == "producer" else RunningConsumer
+    program = make(spec, bootstrap_servers, partial(link.send, "report"))
+    threading.Thread(target=_work, args=(link, program), name="kafkalab-program", daemon=True).start()
+    if link.take() in (LinkEnd.PARENT_GONE, LinkEnd.WORK_ENDED):
+        return
+    program.stopping.set()
+    threading.Timer(STOP_TIMEOUT_S, _give_up, (link,)).start()
+    link.take()
+
+
+def _work(link: ParentLink, program: RunningProgram) -> None:
+    try:
+        program.run()
+    except KafkaException as e:
+        link.send("failure", e.args[0].str())
+    except Exception as e:
+        _log.exception("the program has failed")
+        link.send("failure", f"{type(e).__name__}: {e}")
+    link.end(LinkEnd.WORK_ENDED)
+
+
+def _give_up(link: ParentLink) -> None:
+    link.send("failure", translatable("The cluster did not answer, so the program ended without closing its client."))
+    link.end(LinkEnd.WORK_ENDED)
+
+
+if __name__ == "__main__":
+    main()

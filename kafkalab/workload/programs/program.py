@@ -1,0 +1,134 @@
+"""Starts, stops and crashes one program, and keeps its reports."""
+
+from __future__ import annotations
+
+import threading
+from collections import deque
+from dataclasses import dataclass, replace
+from enum import Enum, auto
+from typing import Any, Final
+
+from kafkalab.engine.cluster.child_process import ChildProcess
+from kafkalab.engine.common.texts import translatable
+from kafkalab.workload.programs.report import ProgramReport
+from kafkalab.workload.programs.spec import ProgramSpec
+
+PROCESS_MODULE: Final = "kafkalab.workload.programs.process"
+HISTORY_MAX: Final = 150
+"""Reports: 15 s."""
+
+
+class ProgramState(Enum):
+    """The state of a program's process."""
+
+    STOPPED = auto()
+    STARTING = auto()
+    RUNNING = auto()
+    STOPPING = auto()
+    CRASHED = auto()
+    FAILED = auto()
+    """It has ended by itself."""
+
+
+_ALIVE: Final = (ProgramState.STARTING, ProgramState.RUNNING, ProgramState.STOPPING)
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class ProgramStatus:
+    """A program at one moment, so that all numbers on the screen agree."""
+
+    spec: ProgramSpec
+    state: ProgramState
+    failure: str
+    report: ProgramReport
+    history: tuple[ProgramReport, ...]  # the last reports of this run without their records, the newest last
+
+    @property
+    def is_alive(self) -> bool:
+        """Whether it has a process."""
+        return self.state in _ALIVE
+
+
+class Program:
+    """Only :meth:`close` waits. Commands come from one thread; the state follows from the thread that reads the process's messages."""
+
+    def __init__(self, spec: ProgramSpec) -> None:
+        self.spec = spec
+        """A new one applies from the next start."""
+        self.state = ProgramState.STOPPED
+        self.failure = ""
+        self.report = ProgramReport()
+        self._history: deque[ProgramReport] = deque(maxlen=HISTORY_MAX)
+        self._child: ChildProcess | None = None
+        self._is_killed = False
+        self._lock = threading.Lock()
+
+    @property
+    def is_alive(self) -> bool:
+        """Whether it has a process."""
+        return self.state in _ALIVE
+
+    @property
+    def pid(self) -> int | None:
+        """The id of its last process."""
+        return None if self._child is None else self._child.pid
+
+    def status(self) -> ProgramStatus:
+        """Its state and reports now."""
+        with self._lock:
+            return ProgramStatus(self.spec, self.state, self.failure, self.report, tuple(self._history))
+
+    def start(self, bootstrap_servers: str) -> None:
+        """Start a new process, unless one is alive."""
+        if self.is_alive:
+            return
+        self.report, self.failure, self._is_killed = ProgramReport(), "", False
+        self._history.clear()
+        try:
+            self._child = ChildProcess(PROCESS_MODULE)
+        except OSError as e:
+            self.failure = translatable("The program's process could not be started: {reason}").format(reason=e)
+            self.state = ProgramState.FAILED
+            return
+        self.state = ProgramState.STARTING
+        self._child.listen(self._take, self._ended)
+        self._child.call("start", self.spec, bootstrap_servers)
+
+    def stop(self) -> None:
+        """Have it end in order: a producer sends what it has buffered, and a consumer commits and leaves its group."""
+        with self._lock:
+            if self._child is None or self.state not in (ProgramState.STARTING, ProgramState.RUNNING):
+                return
+            self.state = ProgramState.STOPPING
+        self._child.call("stop")
+
+    def crash(self) -> None:
+        """Kill its process. Nothing more is sent, and the last report shows what was lost."""
+        if self._child is not None and self.is_alive:
+            self._is_killed = True
+            self._child.kill()
+
+    def close(self) -> None:
+        """Kill its process, and wait until that is gone."""
+        self.crash()
+        if self._child is not None:
+            self._child.close()
+
+    def _take(self, kind: str, value: Any) -> None:
+        with self._lock:
+            if kind == "failure":
+                self.failure = value
+                return
+            self.report = value
+            self._history.append(replace(value, recent=()))
+            if self.state is ProgramState.STARTING:
+                self.state = ProgramState.RUNNING
+
+    def _ended(self, status: int) -> None:
+        with self._lock:
+            if status and self._is_killed:
+                self.state = ProgramState.CRASHED
+                return
+            if status:
+                self.failure = translatable("The program's process has ended with status {status}.").format(status=status)
+            self.state = ProgramState.FAILED if self.failure else ProgramState.STOPPED

@@ -1,0 +1,61 @@
+"""What a running program reports several times a second, in a module that does not load the client library."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final, NamedTuple
+
+REPORT_INTERVAL_MS: Final = 100
+RECENT_RECORDS_MAX: Final = 120
+
+
+class RecentRecord(NamedTuple):
+    """A record that was delivered or read."""
+
+    number: int  # in the order in which the program has sent or read its records
+    partition: int
+    key: str  # its beginning; empty without one
+
+
+class PartitionReport(NamedTuple):
+    """A partition to which a producer can write, or which is assigned to a consumer."""
+
+    partition: int
+    leader: int  # as the client believes; -1: none
+    done: int  # records delivered or read
+    lag: int = -1  # records that a consumer has not handled yet; -1: unknown
+    uncommitted: int = 0  # records that a consumer has handled since its last commit
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProgramReport:
+    """The program's own counts since its start, and librdkafka's statistics."""
+
+    done: int = 0  # records delivered or read
+    failed: int = 0
+    is_blocked: bool = False  # a producer waits for room in its buffer
+    is_joined: bool = False  # a consumer has its assignment, which may be empty
+    error: str = ""  # the last one, in librdkafka's words
+    error_at_ms: float = 0.0
+    buffered: int = 0  # records; a producer's include those in flight
+    buffered_bytes: int = 0  # of their values
+    buffer_max_bytes: int = 0
+    in_flight: int = 0  # requests without a response, over all brokers
+    retries: int = 0
+    round_trip_ms: float = 0.0  # average of the last interval with requests
+    throttle_ms: int = 0  # the longest that a broker has imposed since the last report
+    batches: int = 0  # sent since the last report
+    batched_records: int = 0  # in these batches
+    batched_bytes: int = 0
+    partitions: tuple[PartitionReport, ...] = ()
+    recent: tuple[RecentRecord, ...] = ()
+
+    @property
+    def lag(self) -> int:
+        """Of a consumer's partitions together."""
+        return sum(max(one.lag, 0) for one in self.partitions)
+
+    @property
+    def uncommitted(self) -> int:
+        """How many records would be read again after a crash."""
+        return sum(one.uncommitted for one in self.partitions)

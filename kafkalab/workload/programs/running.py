@@ -1,0 +1,97 @@
+"""What running producers and consumers share: the client's settings, the counts, and the report.
+
+The fields of the statistics are described in librdkafka's STATISTICS.md.
+"""
+
+from __future__ import annotations
+
+import json
+import threading
+import time
+from abc import ABC, abstractmethod
+from collections import Counter, deque
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import Any, Final
+
+from confluent_kafka import KafkaError, Message
+
+from kafkalab.workload.programs.report import RECENT_RECORDS_MAX, REPORT_INTERVAL_MS, PartitionReport, ProgramReport, RecentRecord
+from kafkalab.workload.programs.spec import ProgramSpec
+
+POLL_S: Final = 0.05
+KEY_SHOWN_BYTES_MAX: Final = 24
+
+Statistics = Mapping[str, Any]
+
+
+class RunningProgram(ABC):
+    """A program in its own process. Everything but ``stopping`` belongs to the thread that calls :meth:`run`."""
+
+    def __init__(self, spec: ProgramSpec, bootstrap_servers: str, send: Callable[[ProgramReport], None]) -> None:
+        self.stopping: Final = threading.Event()
+        self._spec = spec
+        self._send = send
+        self._settings: Final[dict[str, Any]] = {
+            **spec.client_settings(),
+            "bootstrap.servers": bootstrap_servers,
+            "allow.auto.create.topics": False,
+            "statistics.interval.ms": REPORT_INTERVAL_MS,
+            "stats_cb": self._take_statistics,
+            "error_cb": self._take_error,
+            # Lost connections are routine here, and reach the window through error_cb.
+            "log_level": 0,
+            # Restarted brokers and added partitions are noticed while the user still watches.
+            "reconnect.backoff.max.ms": 1_000,
+            "topic.metadata.refresh.interval.ms": 5_000,
+            "metadata.max.age.ms": 900_000,
+        }
+        self._done: Counter[int] = Counter()  # by partition
+        self._failed = 0
+        self._recent: deque[RecentRecord] = deque(maxlen=RECENT_RECORDS_MAX)
+        self._error = ""
+        self._error_at_ms = 0.0
+        self._last = ProgramReport()
+
+    @abstractmethod
+    def run(self) -> None:
+        """Work until ``stopping`` is set, and close the client in order.
+
+        :raises KafkaException: when the client refuses its settings or has failed for good.
+        """
+
+    @abstractmethod
+    def _complete(self, report: ProgramReport, statistics: Statistics, topic: Statistics) -> ProgramReport:
+        """Add what only producers or only consumers have."""
+
+    def _count(self, number: int, message: Message) -> None:
+        partition = message.partition() or 0
+        self._done[partition] += 1
+        self._recent.append(RecentRecord(number, partition, (message.key() or b"")[:KEY_SHOWN_BYTES_MAX].decode(errors="replace")))
+
+    def _take_error(self, error: KafkaError) -> None:
+        self._error, self._error_at_ms = f"{error.name().lstrip('_')}: {error.str()}", time.time() * 1000
+
+    def _counts(self) -> ProgramReport:
+        return ProgramReport(
+            done=self._done.total(), failed=self._failed, error=self._error, error_at_ms=self._error_at_ms, recent=tuple(self._recent)
+        )
+
+    def _take_statistics(self, text: str) -> None:
+        # librdkafka writes the client id without escaping it.
+        statistics = json.loads("{" + text[text.index('"ts":') :])
+        brokers = statistics["brokers"].values()
+        answered = sum(one["rtt"]["cnt"] for one in brokers)
+        report = replace(
+            self._counts(),
+            in_flight=sum(one["waitresp_cnt"] for one in brokers),
+            retries=sum(one["txretries"] for one in brokers),
+            round_trip_ms=sum(one["rtt"]["sum"] for one in brokers) / answered / 1000 if answered else self._last.round_trip_ms,
+            throttle_ms=max((one["throttle"]["max"] for one in brokers), default=0),
+        )
+        self._last = self._complete(report, statistics, statistics["topics"].get(self._spec.topic, {}))
+        self._send(self._last)
+
+    def _send_final_counts(self) -> None:
+        partitions = tuple(PartitionReport(one.partition, one.leader, self._done[one.partition]) for one in self._last.partitions)
+        self._send(replace(self._counts(), partitions=partitions, retries=self._last.retries, buffer_max_bytes=self._last.buffer_max_bytes))

@@ -1,0 +1,97 @@
+"""The description of one program, and the checks of what was typed."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.workload.programs.settings import SETTINGS, Kind, Setting
+
+IDEMPOTENT_IN_FLIGHT_MAX: Final = 5
+"""Brokers remember this many batches of a producer."""
+_MESSAGE_MAX_BYTES: Final = 1_000_000
+"""librdkafka's default of ``message.max.bytes``."""
+_NAME: Final = re.compile(r"(?!\.{1,2}$)[A-Za-z0-9._-]{1,249}")
+_NUMBER: Final = re.compile(r"-?(\d{1,12}|\d{1,3}([\s,_]\d{3}){1,3})")
+_TEXT_MAX: Final = 249
+
+
+@dataclass(frozen=True, slots=True)
+class ProgramSpec:
+    """A producer or consumer of one topic."""
+
+    name: str  # also its client id
+    kind: Kind
+    topic: str
+    values: Mapping[str, str] = field(default_factory=dict)  # as typed; other settings have their defaults
+
+    def text(self, name: str) -> str:
+        """The value of a setting."""
+        return self.values.get(name, SETTINGS[self.kind][name].default).strip()
+
+    def number(self, name: str) -> int:
+        """The value of a setting that is a number, which may have separators of thousands."""
+        return int(re.sub(r"[\s,_]", "", self.text(name)))
+
+    def applies(self, setting: Setting) -> bool:
+        """Whether a setting is used with the chosen group protocol."""
+        return not setting.protocol or setting.protocol == self.text("group.protocol")
+
+    def client_settings(self) -> dict[str, str]:
+        """The settings for librdkafka, without the address. The spec must have no problems."""
+        used = [one for one in SETTINGS[self.kind].values() if not one.label and self.applies(one)]
+        settings = {one.name: str(self.number(one.name)) if one.bounds else self.text(one.name) for one in used}
+        # librdkafka would itself refuse a large record, which is for the broker to do, and a fetch.max.bytes below this limit.
+        if self.kind == "producer":
+            limit = max(_MESSAGE_MAX_BYTES, 2 * self.number("value_bytes"))
+        else:
+            limit = min(_MESSAGE_MAX_BYTES, self.number("fetch.max.bytes"))
+        if limit != _MESSAGE_MAX_BYTES:
+            settings["message.max.bytes"] = str(limit)
+        return {"client.id": self.name, **settings}
+
+    def problems(self) -> dict[str, str]:
+        """What must be corrected, by ``name``, ``topic`` or the name of a setting."""
+        return dict(self._invalid_values()) or dict(self._producer_conflicts() if self.kind == "producer" else self._consumer_conflicts())
+
+    def _invalid_values(self) -> Iterator[tuple[str, str]]:
+        if not _NAME.fullmatch(self.topic):
+            yield "topic", translatable("Enter up to 249 Latin letters, digits, dots, hyphens and underscores.")
+        texts = {"name": self.name}
+        for setting in filter(self.applies, SETTINGS[self.kind].values()):
+            name, text = setting.name, self.text(setting.name)
+            if setting.bounds is not None:
+                low, high = setting.bounds
+                if not _NUMBER.fullmatch(text) or not low <= self.number(name) <= high:
+                    yield name, translatable("Enter a whole number from {low} to {high}.").format(low=f"{low:,}", high=f"{high:,}")
+            elif not setting.choices:
+                texts[name] = text
+            elif text not in setting.choices:
+                yield name, translatable("Choose one of {choices}.").format(choices=", ".join(setting.choices))
+        for name, text in texts.items():
+            if not 0 < len(text) <= _TEXT_MAX or not text.isprintable():
+                yield name, translatable("Enter a name of up to 249 printable characters.")
+
+    def _producer_conflicts(self) -> Iterator[tuple[str, str]]:
+        if self.text("enable.idempotence") == "true":
+            needs = translatable("Idempotence needs {condition}. Change this, or set enable.idempotence to false.")
+            if self.text("acks") != "all":
+                yield "acks", needs.format(condition="acks=all")
+            if not self.number("retries"):
+                yield "retries", needs.format(condition="retries ≥ 1")
+            if self.number("max.in.flight") > IDEMPOTENT_IN_FLIGHT_MAX:
+                yield "max.in.flight", needs.format(condition=f"max.in.flight ≤ {IDEMPOTENT_IN_FLIGHT_MAX}")
+        yield from self._below("linger.ms", "delivery.timeout.ms")
+        if self.number("value_bytes") > 1024 * self.number("queue.buffering.max.kbytes"):
+            yield "queue.buffering.max.kbytes", translatable("Not even one value fits. Enlarge the buffer, or make the values smaller.")
+
+    def _consumer_conflicts(self) -> Iterator[tuple[str, str]]:
+        if self.text("group.protocol") == "classic":
+            yield from self._below("heartbeat.interval.ms", "session.timeout.ms")
+
+    def _below(self, name: str, limit: str) -> Iterator[tuple[str, str]]:
+        if self.number(name) >= self.number(limit):
+            yield name, translatable("Enter less than {setting}, which is {value}.").format(setting=limit, value=self.text(limit))
