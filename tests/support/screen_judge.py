@@ -15,7 +15,6 @@ from typing import Final
 from kafkalab.engine.cluster.lab import Lab
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.itemmodels.inspection import inspect
-from kafkalab.ui.model.clients import OWN_CLIENT_IDS
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition
 from kafkalab.ui.model.outlook import WriteAnswer
@@ -256,7 +255,7 @@ class Judge:
             self._calm_since_s = time.monotonic()
         if time.monotonic() - self._calm_since_s < CLIENTS_SETTLE_S or time.time() - self._witnesses.started_s < CLIENTS_SETTLE_S:
             return
-        cards = [one for one in self.model.clients.values() if one.connections and not one.client_ids <= OWN_CLIENT_IDS]
+        cards = [one for one in self.model.clients.values() if one.connections]
         producers = [one for one in cards if one.kind == "producer"]
         may_be = range(sum(one.count for one in producers), sum(one.most for one in producers) + 1)
         self.doubts.compare("producers", len(ACKS) if len(ACKS) in may_be else may_be, len(ACKS))

@@ -66,7 +66,8 @@ def _of_partition(services: BrokerServices, name: str, index: int) -> Numbers:
     registered = services.image.partition(name, index)
     if registered is not None:
         numbers |= {"leader_epoch": registered.leader_epoch, "replicas": registered.replicas}
-        numbers |= {"leader": registered.leader} if registered.leader >= 0 else {"leaderless": 1}
+        if registered.leader >= 0:
+            numbers["leader"] = registered.leader
     hosted = services.replica_manager.partition((name, index))
     if hosted is None:
         return numbers
@@ -107,6 +108,8 @@ def _of_coordinator(services: BrokerServices, topic: str, index: int) -> Numbers
     if registered is None:
         return {"coordinator_topic_exists": 0, "coordinator_topic": topic, "brokers": sum(1 for _ in services.image.alive_brokers())}
     numbers: Numbers = {"coordinator_partition": f"{topic}-{index}", "coordinator_isr": registered.isr}
+    if awaited := _of_partition(services, topic, index).get("awaited"):
+        numbers["coordinator_awaited"] = awaited
     return numbers | ({"coordinator": registered.leader} if registered.leader >= 0 else {})
 
 

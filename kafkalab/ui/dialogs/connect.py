@@ -8,6 +8,7 @@ from typing import Final
 from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QHBoxLayout, QVBoxLayout, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.connecting import OPEN_TIP, WayIn
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.basic import label
@@ -22,7 +23,7 @@ class ConnectDialog(QDialog):
     def __init__(self, parent: QWidget | None, ways: Sequence[WayIn], theme: Theme, *, is_open: bool) -> None:
         """``is_open``: other machines can connect."""
         super().__init__(parent)
-        self.setWindowTitle("Connect a client")
+        self.setWindowTitle(tr("Connect a client"))
         self.setMinimumWidth(WIDTH)
         column = QVBoxLayout(self)
         column.setContentsMargins(16, 16, 16, 16)
@@ -33,18 +34,19 @@ class ConnectDialog(QDialog):
             head.addWidget(label(way.origin, "heading"))
             head.addStretch(1)
             if not way.address:
-                head.addWidget(label("○ not available", "muted"))
+                head.addWidget(label(tr("○ not available"), "muted"))
             column.addLayout(head)
             if way.address:
-                column.addWidget(self._box(way.address, f"Address for {way.origin}", f"bootstrap.servers={way.address}", theme))
+                name = tr("Address for {origin}").format(origin=way.origin)
+                column.addWidget(self._box(way.address, name, f"bootstrap.servers={way.address}", theme))
             column.addWidget(label(way.note, "muted", selectable=True, wrap=True))
             if way.command:
-                column.addWidget(self._box(way.command, "Example", way.command, theme))
+                column.addWidget(self._box(way.command, tr("Example"), way.command, theme))
             column.addSpacing(14)
         if is_open:
-            column.addWidget(label(OPEN_TIP, "warn", wrap=True))
+            column.addWidget(label(tr(OPEN_TIP), "warn", wrap=True))
         if not ways:
-            column.addWidget(label("Addresses appear here when the cluster is running.", "muted"))
+            column.addWidget(label(tr("Addresses appear here when the cluster is running."), "muted"))
         column.addStretch(1)
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
         buttons.button(QDialogButtonBox.StandardButton.Close).setIcon(QIcon())
@@ -54,6 +56,6 @@ class ConnectDialog(QDialog):
     def _box(self, words: str, name: str, tip: str, theme: Theme) -> CopyBox:
         made = CopyBox()
         made.set_theme(theme)
-        made.set_words(words, name=f"{name}, {words}: copy", tip=f"{tip}\nClick to copy")
+        made.set_words(words, name=tr("{name}, {words}: copy").format(name=name, words=words), tip=f"{tip}\n" + tr("Click to copy"))
         self.boxes.append(made)
         return made

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QDialog, QVBoxLayout, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.widgets.traffic import TrafficControls
 
 
@@ -12,7 +13,7 @@ class TrafficDialog(QDialog):
 
     def __init__(self, parent: QWidget | None, controls: TrafficControls) -> None:
         super().__init__(parent)
-        self.setWindowTitle("Sample traffic")
+        self.setWindowTitle(tr("Sample traffic"))
         self.controls = controls
         column = QVBoxLayout(self)
         column.setContentsMargins(16, 16, 16, 16)

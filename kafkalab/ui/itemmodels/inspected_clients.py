@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from kafkalab.ui.itemmodels.inspected import ROWS_LISTED_MAX, Fact, Inspection
 from kafkalab.ui.itemmodels.pushed_metrics import show_metrics
+from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.model.client_entries import newest_error
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Client, Connection, Group
+from kafkalab.ui.model.error_rules import advice_of, reason_of
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import (
@@ -18,7 +21,6 @@ from kafkalab.ui.theme.formats import (
     format_lag_time,
     format_ms,
     format_offset,
-    plural,
 )
 
 _APIS_LISTED_MAX = 16
@@ -30,85 +32,100 @@ def inspect_group(group: Group, now_ms: float) -> Inspection:
     shown = Inspection(group.group_id, f"{sign.glyph} {group.standing}", sign.tone)
     facts = shown.facts
     if group.since_ms > 0:
-        facts.append(Fact("since", f"{format_clock(group.since_ms)} · {format_ago(now_ms - group.since_ms)}"))
+        facts.append(Fact(tr("since"), f"{format_clock(group.since_ms)} · {format_ago(now_ms - group.since_ms)}"))
     if group.cause:
-        facts.append(Fact("cause", group.cause, prose=True))
+        facts.append(Fact(tr("cause"), tr_message(group.cause), prose=True))
+    coordinator = tr("broker {id}, away") if group.is_orphaned else tr("broker {id}")
     facts += [
-        Fact("members", format_count(len(group.members))),
+        Fact(tr("members"), format_count(len(group.members))),
         *_epochs_of(group),
         Fact(
-            "coordinator",
-            f"broker {group.coordinator_id}{', away' if group.is_orphaned else ''}" if group.coordinator_id >= 0 else UNKNOWN,
+            tr("coordinator"),
+            coordinator.format(id=group.coordinator_id) if group.coordinator_id >= 0 else UNKNOWN,
             Tone.WARN if group.is_orphaned else Tone.TEXT,
             link=Link.node(group.coordinator_id) if group.coordinator_id >= 0 else None,
         ),
-        Fact("lag", f"{format_count(group.lag)} · {format_lag_time(group.lag_ms)}"),
+        Fact(tr("lag"), f"{format_count(group.lag)} · {format_lag_time(group.lag_ms)}"),
     ]
     if group.is_rebalancing and not group.is_orphaned:
-        facts.append(Fact("rebalancing for", format_ms(now_ms - group.rebalance_began_ms), Tone.WARN))
+        facts.append(Fact(tr("rebalancing for"), format_ms(now_ms - group.rebalance_began_ms), Tone.WARN))
     elif group.last_rebalance_ms >= 0:
-        facts.append(Fact("last rebalance", format_ms(group.last_rebalance_ms)))
-    shown.more_title = "Members" if group.members else ""
+        facts.append(Fact(tr("last rebalance"), format_ms(group.last_rebalance_ms)))
+    shown.more_title = tr("Members") if group.members else ""
     shown.more = [
         Fact(
             member.instance_id or member.client_id or member.member_id,
-            plural(len(member.assignment), "partition") if member.assignment else group.unassigned_word,
+            trn("{n} partition", "{n} partitions", len(member.assignment)) if member.assignment else group.unassigned_word,
             Tone.TEXT if member.assignment else Tone.WARN,
-            tip=f"{member.member_id} at {member.client_host}",
+            tip=f"{member.member_id} · {member.client_host}",
         )
         for member in group.members
     ]
-    shown.actions = [("group.show", "Groups")]
+    shown.actions = [("group.show", tr("Groups"))]
     return shown
 
 
 def _epochs_of(group: Group) -> list[Fact]:
     if group.is_consumer_type:
         return [
-            Fact("type", "consumer protocol (KIP-848)"),
-            Fact("epoch", format_offset(group.generation)),
+            Fact(tr("type"), tr("consumer protocol (KIP-848)")),
+            Fact(tr("epoch"), format_offset(group.generation)),
             Fact(
-                "assignment epoch",
+                tr("assignment epoch"),
                 format_offset(group.assignment_epoch),
                 Tone.TEXT if group.assignment_epoch == group.generation else Tone.WARN,
             ),
-            Fact("assignor", group.protocol or UNKNOWN),
+            Fact(tr("assignor"), group.protocol or UNKNOWN),
         ]
     return [
-        Fact("type", "classic protocol"),
-        Fact("generation", format_offset(group.generation)),
-        Fact("protocol", " · ".join(filter(None, (group.protocol_type, group.protocol))) or UNKNOWN),
+        Fact(tr("type"), tr("classic protocol")),
+        Fact(tr("generation"), format_offset(group.generation)),
+        Fact(tr("protocol"), " · ".join(filter(None, (group.protocol_type, group.protocol))) or UNKNOWN),
     ]
 
 
 def inspect_client(model: ClusterModel, client: Client) -> Inspection:
     """A client with its connections."""
     connected = len(client.connections)
-    shown = Inspection(client.title, f"{'●' if connected else '○'} {plural(connected, 'connection')}", Tone.OK if connected else Tone.MUTED)
-    shown.facts = [Fact("kind", client.kind), Fact("software", client.software or UNKNOWN)]
+    badge = ("● " if connected else "○ ") + trn("{n} connection", "{n} connections", connected)
+    shown = Inspection(client.title, badge, Tone.OK if connected else Tone.MUTED)
+    shown.facts = [Fact(tr("kind"), tr(client.kind)), Fact(tr("software"), client.software or UNKNOWN)]
     if client.group_id:
-        shown.facts.append(Fact("group", client.group_id, link=Link.group(client.group_id)))
+        shown.facts.append(Fact(tr("group"), client.group_id, link=Link.group(client.group_id)))
     elif client.most > 1:
-        shown.facts.append(Fact("programs", "several share this client id: set a client.id for each to tell them apart", prose=True))
+        shown.facts.append(
+            Fact(tr("programs"), tr("several share this client id: set a client.id for each to tell them apart"), prose=True)
+        )
     if client.acks is not None:
         shown.facts.append(Fact("acks", "all" if client.acks == -1 else str(client.acks)))
     if client.producer_id >= 0:
-        shown.facts.append(Fact("producer id", str(client.producer_id)))
+        shown.facts.append(Fact(tr("producer id"), str(client.producer_id)))
     shown.facts += [
-        Fact("produces", format_byte_rate(client.produce_rate)),
-        Fact("fetches", format_byte_rate(client.fetch_rate)),
+        Fact(tr("produces"), format_byte_rate(client.produce_rate)),
+        Fact(tr("fetches"), format_byte_rate(client.fetch_rate)),
     ]
-    if client.last_error:
-        shown.facts.append(Fact("last error", client.last_error, Tone.WARN))
     own = [model.connections[key] for key in sorted(client.connections) if key in model.connections]
-    shown.more_title = "Connections" if own else ""
+    shown.facts += _last_error(model, own)
+    shown.more_title = tr("Connections") if own else ""
     shown.more = [
-        Fact(f"broker {one.node_id}", f"{one.level.address} · {format_count(one.level.in_flight)} in flight", link=one.link)
+        Fact(
+            tr("broker {id}").format(id=one.node_id),
+            tr("{address} · {count} in flight").format(address=one.level.address, count=format_count(one.level.in_flight)),
+            link=one.link,
+        )
         for one in own[:ROWS_LISTED_MAX]
     ]
     show_metrics(shown, own)
-    shown.actions = [("clients.show", "Clients")]
+    shown.actions = [("clients.show", tr("Clients"))]
     return shown
+
+
+def _last_error(model: ClusterModel, connections: list[Connection]) -> list[Fact]:
+    given = newest_error(one.level for one in connections)
+    if given is None:
+        return []
+    reason = " · ".join(filter(None, (reason_of(given), format_ago(model.now_ms - given.last_ms))))
+    return [Fact(tr("last error"), given.error, Tone.WARN, tip=advice_of(given)), Fact(tr("cause"), reason, prose=True)]
 
 
 def inspect_connection(model: ClusterModel, connection: Connection) -> Inspection:
@@ -116,27 +133,28 @@ def inspect_connection(model: ClusterModel, connection: Connection) -> Inspectio
     level = connection.level
     node = model.nodes.get(connection.node_id)
     shown = Inspection(
-        level.client_id or f"connection {connection.key.connection_id}", f"→ {node.name if node else connection.node_id}", Tone.MUTED
+        level.client_id or tr("connection {id}").format(id=connection.key.connection_id),
+        f"→ {node.name if node else connection.node_id}",
+        Tone.MUTED,
     )
     shown.facts = [
-        Fact("address", level.address),
-        Fact("listener", level.listener),
-        Fact("software", level.software or UNKNOWN),
-        Fact("requests", format_count(level.requests)),
-        Fact("in flight", format_count(level.in_flight)),
-        Fact("received", f"{format_bytes(level.bytes_in)} · {format_byte_rate(connection.bytes_in.rate)}"),
-        Fact("sent", f"{format_bytes(level.bytes_out)} · {format_byte_rate(connection.bytes_out.rate)}"),
+        Fact(tr("address"), level.address),
+        Fact(tr("listener"), level.listener),
+        Fact(tr("software"), level.software or UNKNOWN),
+        Fact(tr("requests"), format_count(level.requests)),
+        Fact(tr("in flight"), format_count(level.in_flight)),
+        Fact(tr("received"), f"{format_bytes(level.bytes_in)} · {format_byte_rate(connection.bytes_in.rate)}"),
+        Fact(tr("sent"), f"{format_bytes(level.bytes_out)} · {format_byte_rate(connection.bytes_out.rate)}"),
     ]
     if level.acks is not None:
         shown.facts.append(Fact("acks", "all" if level.acks == -1 else str(level.acks)))
     if level.producer_id >= 0:
-        shown.facts.append(Fact("producer id", str(level.producer_id)))
+        shown.facts.append(Fact(tr("producer id"), str(level.producer_id)))
     if level.group_id:
-        shown.facts.append(Fact("group", level.group_id, link=Link.group(level.group_id)))
-    if level.last_error:
-        shown.facts.append(Fact("last error", level.last_error, Tone.WARN))
-    shown.more_title = "APIs used" if level.apis else ""
+        shown.facts.append(Fact(tr("group"), level.group_id, link=Link.group(level.group_id)))
+    shown.facts += _last_error(model, [connection])
+    shown.more_title = tr("APIs used") if level.apis else ""
     shown.more = [Fact(f"{name} v{version}", format_count(count)) for name, version, count in level.apis[:_APIS_LISTED_MAX]]
     show_metrics(shown, [connection])
-    shown.actions = [("clients.show", "Clients")]
+    shown.actions = [("clients.show", tr("Clients"))]
     return shown

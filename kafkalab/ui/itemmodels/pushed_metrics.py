@@ -8,8 +8,9 @@ from typing import Final
 
 from kafkalab.engine.telemetry.levels import ClientMetric, PushedMetrics
 from kafkalab.ui.itemmodels.inspected import ROWS_LISTED_MAX, Fact, Inspection
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Connection
-from kafkalab.ui.theme.formats import UNKNOWN, format_clock_second, format_count, plural
+from kafkalab.ui.theme.formats import UNKNOWN, format_clock_second, format_count
 
 _PREFIX: Final = "org.apache.kafka."
 """All standard metrics begin with it."""
@@ -31,13 +32,13 @@ def show_metrics(shown: Inspection, connections: Iterable[Connection]) -> None:
     if len(latest) == 1:
         ((pushed, _),) = latest.values()
         shown.metrics = [_fact(metric) for metric in pushed.metrics[:ROWS_LISTED_MAX]]
-        shown.metrics_title = f"Client metrics, pushed at {format_clock_second(pushed.pushed_ms)}"
+        shown.metrics_title = tr("Client metrics, pushed at {time}").format(time=format_clock_second(pushed.pushed_ms))
         if (omitted := len(pushed.metrics) - ROWS_LISTED_MAX) > 0:
-            shown.metrics.append(Fact("not shown", plural(omitted, "more metric")))
+            shown.metrics.append(Fact(tr("not shown"), trn("{n} more metric", "{n} more metrics", omitted)))
     elif latest:
-        shown.metrics_title = "Client metrics"
+        shown.metrics_title = tr("Client metrics")
         shown.metrics = [
-            Fact(connection.level.address, plural(len(pushed.metrics), "metric"), link=connection.link, tip=instance_id)
+            Fact(connection.level.address, trn("{n} metric", "{n} metrics", len(pushed.metrics)), link=connection.link, tip=instance_id)
             for instance_id, (pushed, connection) in list(latest.items())[:ROWS_LISTED_MAX]
         ]
 
@@ -48,7 +49,7 @@ def _fact(metric: ClientMetric) -> Fact:
     value = _format(metric.value)
     tip = f"{metric.name} {labels}".strip()
     if metric.is_delta:
-        value, tip = f"{'+' if metric.value >= 0 else ''}{value}", f"{tip}: the change since the previous push"
+        value, tip = f"{'+' if metric.value >= 0 else ''}{value}", tr("{metric}: the change since the previous push").format(metric=tip)
     return Fact(f"{name} · {labels}" if labels else name, value, tip=tip)
 
 

@@ -13,13 +13,14 @@ from math import inf
 from typing import Final
 
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ConnectionKey, ConnectionLevel
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.closed_connections import ClosedConnections
 from kafkalab.ui.model.entities import Client, ClientLink, Connection, Group, PeerLink
 from kafkalab.ui.model.feed import LevelsByKind
 from kafkalab.ui.model.groups import group_words
 from kafkalab.ui.model.programs import BY_ITSELF, Member, Program, tell_apart
-from kafkalab.ui.theme.formats import format_count, join_names, plural
+from kafkalab.ui.theme.formats import format_count, join_names
 
 LOST_GRACE_MS: Final = 1_500.0
 """A line without connections stays this long: clients reconnect, and a kill is reported after its sockets closed."""
@@ -31,8 +32,8 @@ WRITER_WINDOW_MS: Final = 2_000.0
 BROKEN_KEPT_MS: Final = 60_000.0
 """A broken line of a client with no other connection stays this long."""
 TOPICS_NAMED_MAX: Final = 2
-OWN_CLIENT_IDS: Final = frozenset({"kafkalab-host"})
-"""Connections of the program itself are not counted as clients."""
+KINDS: Final = (translatable("producer"), translatable("consumer"), translatable("group"), translatable("client"))
+"""The values of ``Client.kind``, which views translate."""
 
 
 def peer_of(level: ConnectionLevel) -> int:
@@ -165,7 +166,7 @@ class Clients:
         client_ids, self._unsettled = self._unsettled, set()
         members: dict[str, list[Member]] = {}
         for group in groups.values():
-            since_ms = group.since_ms if group.standing == "Stable" else inf
+            since_ms = group.since_ms if group.state == "Stable" and not group.is_orphaned else inf
             for member in group.members:
                 if member.client_id in client_ids:
                     members.setdefault(member.client_id, []).append(Member(group.group_id, member, since_ms))
@@ -220,7 +221,7 @@ class Clients:
         connection.client_key = key
         client = self.clients.get(key)
         if client is None:
-            client = self.clients[key] = Client(key=key, title=key[2:] or "unnamed client", since_ms=connection.opened_at_ms)
+            client = self.clients[key] = Client(key=key, title=key[2:] or tr("unnamed client"), since_ms=connection.opened_at_ms)
             if key.startswith("g:"):
                 client.kind, client.group_id = "group", key[2:]
             change.parts.add(Part.CLIENTS)
@@ -281,7 +282,8 @@ class Clients:
             client.acks, client.producer_id = written.acks, written.producer_id
         if client.kind != "group":
             client.kind, client.count, client.most = program.kind, program.count, program.most
-            client.title = f"{title} ({count_words(program.count, program.most)} {program.kind}s)" if program.most > 1 else title
+            several = tr("{name} ({count} producers)") if program.kind == "producer" else tr("{name} ({count} consumers)")
+            client.title = several.format(name=title, count=count_words(program.count, program.most)) if program.most > 1 else title
             client.subtitle = _words(client, program)
         if before != (client.kind, client.title):
             change.parts.add(Part.CLIENTS)
@@ -292,7 +294,7 @@ class Clients:
         client = self.clients.get(f"g:{group.group_id}")
         if client is None:
             return
-        title = f"{group.group_id} ({plural(len(group.members), 'member')})"
+        title = trn("{name} ({n} member)", "{name} ({n} members)", len(group.members), name=group.group_id)
         if client.title != title:
             client.title = title
             client.count = client.most = max(len(group.members), 1)
@@ -380,7 +382,7 @@ class Clients:
 
 def _titles(client_id: str, programs: Sequence[Program]) -> list[str]:
     """The name of each program: its client id, and if several share it, what tells them apart."""
-    titles = [client_id or "unnamed client"] * len(programs)
+    titles = [client_id or tr("unnamed client")] * len(programs)
     for mark_of in (_topics_of, _producer_id_of, _kind_of):
         # A group's card has the name of the group, so only the others can be confused.
         shared = Counter(title for title, program in zip(titles, programs, strict=True) if program.kind != "group")
@@ -397,11 +399,11 @@ def _topics_of(program: Program) -> str:
 
 def _producer_id_of(program: Program) -> str:
     known = {producer_id for one in program.connections for producer_id in one.producer_ids}
-    return f"producer {max(known)}" if known else ""
+    return tr("producer {id}").format(id=max(known)) if known else ""
 
 
 def _kind_of(program: Program) -> str:
-    return program.kind
+    return tr(program.kind)
 
 
 def _identity(level: ConnectionLevel) -> tuple[object, ...]:
@@ -424,7 +426,8 @@ def count_words(least: int, most: int) -> str:
     """``2``, or ``1 or 2`` if the number is not certain."""
     if least == most:
         return format_count(most)
-    return f"{format_count(least)} {'or' if most == least + 1 else 'to'} {format_count(most)}"
+    words = tr("{least} or {most}") if most == least + 1 else tr("{least} to {most}")
+    return words.format(least=format_count(least), most=format_count(most))
 
 
 def acks_words(acks: int | None) -> str:
@@ -439,10 +442,11 @@ def software_words(software: str) -> str:
 
 def _words(client: Client, program: Program) -> str:
     """The second line of a card: the client library, and how the client writes or reads."""
-    parts = [software_words(client.software) or "unknown software"]
+    parts = [software_words(client.software) or tr("unknown software")]
     if program.kind == "producer":
-        parts += [acks_words(client.acks), f"producer id {client.producer_id}" if client.producer_id >= 0 else ""]
+        parts += [acks_words(client.acks), tr("producer id {id}").format(id=client.producer_id) if client.producer_id >= 0 else ""]
     elif len(program.group_ids) > 1:
         groups = [group_id for group_id in program.group_ids if group_id != BY_ITSELF]
-        parts.insert(0, f"reads for group {' or '.join(groups)}{' or no group' if BY_ITSELF in program.group_ids else ''}")
+        words = tr("reads for group {groups} or no group") if BY_ITSELF in program.group_ids else tr("reads for group {groups}")
+        parts.insert(0, words.format(groups=f" {tr('or')} ".join(groups)))
     return " · ".join(part for part in parts if part)

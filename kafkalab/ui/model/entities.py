@@ -18,6 +18,7 @@ from kafkalab.engine.telemetry.levels import (
     RetentionFacts,
     SegmentFacts,
 )
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.elections import LeaderElection, QuorumElection
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.rates import RateMeter, TimeSeries
@@ -72,8 +73,8 @@ class Node:
     def name(self) -> str:
         """ "broker 2", "controller 102", or "node 1" if it is both."""
         if self.is_broker and self.is_controller:
-            return f"node {self.node_id}"
-        return f"{'controller' if self.is_controller else 'broker'} {self.node_id}"
+            return tr("node {id}").format(id=self.node_id)
+        return (tr("controller {id}") if self.is_controller else tr("broker {id}")).format(id=self.node_id)
 
     @property
     def meters(self) -> tuple[RateMeter, ...]:
@@ -452,14 +453,14 @@ class Group:
     def epoch_words(self) -> str:
         """Its generation, or its epoch and that of the target assignment if they differ."""
         if not self.is_consumer_type:
-            return f"generation {format_offset(self.generation)}"
-        behind = "" if self.assignment_epoch == self.generation else f", assignment of epoch {format_offset(self.assignment_epoch)}"
-        return f"epoch {format_offset(self.generation)}{behind}"
+            return tr("generation {generation}").format(generation=format_offset(self.generation))
+        words = tr("epoch {epoch}") if self.assignment_epoch == self.generation else tr("epoch {epoch}, assignment of epoch {assigned}")
+        return words.format(epoch=format_offset(self.generation), assigned=format_offset(self.assignment_epoch))
 
     @property
     def unassigned_word(self) -> str:
         """The word for a member without partitions: it waits for them during a rebalance, otherwise there are too few."""
-        return "waiting" if self.is_rebalancing else "idle"
+        return tr("waiting") if self.is_rebalancing else tr("idle")
 
     @property
     def sign(self) -> Sign:
@@ -469,7 +470,7 @@ class Group:
     @property
     def standing(self) -> str:
         """Its state in Kafka's words, or that it has no coordinator."""
-        return "No coordinator" if self.is_orphaned else self.state
+        return tr("No coordinator") if self.is_orphaned else self.state
 
     @property
     def link(self) -> Link:

@@ -69,6 +69,11 @@ class Program:
     most: int = 1  # and at most
 
 
+def is_default_id(client_id: str) -> bool:
+    """Whether a library gives this client id to all programs that set none."""
+    return _OF_LIBRARIES.fullmatch(client_id) is not None
+
+
 def tell_apart(connections: Iterable[Connection], members: Sequence[Member], now_ms: float) -> tuple[list[Program], list[Connection]]:
     """Group connections with one client id by program. Returns the programs, and the connections that cannot be assigned.
 
@@ -184,7 +189,7 @@ def _count(connections: Sequence[Connection]) -> tuple[int, int]:
     configured is taken for one program until there is proof of more; a library's default id is not.
     """
     least = _busiest(connections)
-    if any(one.producer_ids for one in connections) or not _OF_LIBRARIES.fullmatch(connections[0].level.client_id):
+    if any(one.producer_ids for one in connections) or not is_default_id(connections[0].level.client_id):
         return least, least
     return least, max(least, sum(_busiest(part) for part in _linked(connections, _topics)))
 

@@ -13,7 +13,6 @@ from typing import Final
 
 from PySide6.QtCore import QPointF, QRectF
 
-from kafkalab.ui.model.clients import OWN_CLIENT_IDS
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Client, Node, Partition, Topic
 
@@ -131,7 +130,7 @@ class StageLayout:
 def shown_clients(model: ClusterModel) -> list[Client]:
     """The clients on show: producers, groups, then others, each by name."""
     order = {"producer": 0, "group": 1, "consumer": 2, "client": 3}
-    clients = [client for client in model.clients.values() if not client.client_ids <= OWN_CLIENT_IDS]
+    clients = list(model.clients.values())
     return sorted(clients, key=lambda client: (order.get(client.kind, 9), client.title, client.key))
 
 

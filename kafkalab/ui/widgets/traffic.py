@@ -8,6 +8,7 @@ from typing import Final, Protocol
 from PySide6.QtCore import QSignalBlocker, Qt, QTimer, Signal
 from PySide6.QtWidgets import QButtonGroup, QGridLayout, QHBoxLayout, QPushButton, QSlider, QSpinBox, QVBoxLayout, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
 from kafkalab.ui.widgets.basic import label, segment_button
@@ -81,14 +82,14 @@ class TrafficControls(QWidget):
         super().__init__(parent)
         self._slider = QSlider(Qt.Orientation.Horizontal)
         self._slider.setRange(0, STEPS)
-        self._slider.setAccessibleName("Records per second")
+        self._slider.setAccessibleName(tr("Records per second"))
         self._rate = QSpinBox()
         self._rate.setRange(RATE_MIN, RATE_MAX)
         self._rate.setSuffix(" /s")
         self._rate.setKeyboardTracking(False)
         self._rate.setAlignment(Qt.AlignmentFlag.AlignRight)
         self._rate.setFixedWidth(90)
-        self._rate.setAccessibleName("Records per second")
+        self._rate.setAccessibleName(tr("Records per second"))
         self._settle = QTimer(self)
         self._settle.setSingleShot(True)
         self._settle.setInterval(SETTLE_MS)
@@ -114,7 +115,7 @@ class TrafficControls(QWidget):
         grid.setContentsMargins(0, 0, 0, 0)
         grid.setHorizontalSpacing(10)
         grid.setVerticalSpacing(6)
-        grid.addWidget(label("rate", "muted"), 0, 0)
+        grid.addWidget(label(tr("rate"), "muted"), 0, 0)
         grid.addWidget(self._slider, 0, 1)
         grid.addWidget(self._rate, 0, 2)
         grid.addWidget(label("acks", "muted"), 1, 0)
@@ -135,7 +136,7 @@ class TrafficControls(QWidget):
     def show_status(self, status: TrafficStatus | None) -> None:
         """Show the state; None before the first start."""
         if status is None:
-            self._counters.setText("Real clients over TCP: one producer with keys and a group of three consumers, on topic orders.")
+            self._counters.setText(tr("Real clients over TCP: one producer with keys and a group of three consumers, on topic orders."))
             return
         if not self._settle.isActive() and not self._rate.hasFocus() and not self._slider.isSliderDown():
             with QSignalBlocker(self._rate), QSignalBlocker(self._slider):
@@ -145,7 +146,7 @@ class TrafficControls(QWidget):
         if button is not None and not button.isChecked():
             button.setChecked(True)
         done, failed, read = (format_count(count) for count in (status.acknowledged, status.failed, status.consumed))
-        self._counters.setText(f"{done} acknowledged · {failed} failed · {read} read")
+        self._counters.setText(tr("{done} acknowledged · {failed} failed · {read} read").format(done=done, failed=failed, read=read))
         self._error.setText(status.last_error)
         self._error.setVisible(bool(status.last_error))
 

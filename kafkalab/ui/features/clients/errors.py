@@ -1,0 +1,99 @@
+"""The errors that the chosen program was given, or all programs, and the explanation of one."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QAbstractItemModel
+from PySide6.QtWidgets import QCheckBox, QVBoxLayout, QWidget
+
+from kafkalab.ui.features.clients.overview import ProgramsTable
+from kafkalab.ui.features.clients.roster import Roster, RosterPage
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.client_entries import ErrorRow, by_urgency
+from kafkalab.ui.model.error_rules import advice_of, error_words, reason_of
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage import CLIENTS, OVERVIEW
+from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label
+
+COLUMNS: Final[tuple[Column[ErrorRow], ...]] = (
+    Column(translatable("Time"), lambda row: format_clock_second(row.given.last_ms), mono=True),
+    Column(translatable("Program"), lambda row: row.entry.title, name=True),
+    Column(translatable("Error"), lambda row: row.given.error, tone=lambda row: Tone.MUTED if row.given.is_routine else Tone.WARN),
+    Column(translatable("Concerns"), lambda row: row.given.subject, name=True),
+    Column(translatable("Times"), lambda row: format_count(row.given.times), lambda row: row.given.times, mono=True),
+    Column(translatable("Reason"), lambda row: reason_of(row.given)),
+)
+WIDTHS: Final = (88, 120, 220, 100, 56, 200)
+
+
+def _key(row: ErrorRow) -> object:
+    return row.entry.key, row.node_id, row.given.error, row.given.api, row.given.subject
+
+
+class ErrorsPage(RosterPage):
+    """Explains the selected error, or else the first of the table."""
+
+    def __init__(self, context: WindowContext, roster: Roster) -> None:
+        super().__init__(context, roster)
+        empty = EmptyState(tr("No errors. Those that a broker gives appear here with the rule and the numbers behind them."))
+        self.panel = TablePanel(context, "client-errors", tr("Errors"), COLUMNS, _key, widths=WIDTHS, empty=empty)
+        self.panel.table.horizontalHeader().setStretchLastSection(True)
+        self.panel.current_changed.connect(self._explain)
+        self.routine = QCheckBox(tr("Include routine answers"))
+        self.routine.setToolTip(tr("Errors that healthy clients get too, such as MEMBER_ID_REQUIRED"))
+        self.routine.toggled.connect(self.refresh)
+        self.panel.head.addWidget(self.routine)
+        self.reason = label("", "strong", selectable=True, wrap=True)
+        self.advice = label("", selectable=True, wrap=True)
+        self.origin = ElidedLabel("", "muted")
+        self._explanation = QWidget()
+        self._explanation.setProperty("role", "status")
+        lines = QVBoxLayout(self._explanation)
+        lines.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
+        lines.setSpacing(3)
+        for line in (self.reason, self.advice, self.origin):
+            # A long name without spaces must not widen the window.
+            line.setMinimumWidth(1)
+            lines.addWidget(line)
+        self._column.addWidget(self.panel, 1)
+        self._column.addWidget(self._explanation)
+
+    def refresh(self) -> None:
+        super().refresh()
+        chosen, with_routine = self._roster.chosen, self.routine.isChecked()
+        entries = self._roster.entries.values() if chosen is None else [chosen]
+        rows = (row for entry in entries if with_routine or entry.last_error is not None for row in entry.errors)
+        self.panel.set_rows(
+            by_urgency(row for row in rows if with_routine or not row.given.is_routine),
+            tr("All programs") if chosen is None else chosen.title,
+        )
+        self._explain()
+
+    def facts_table(self) -> QAbstractItemModel:
+        """What is exported: the errors, or without any the programs, which are then the only table in sight."""
+        programs = self._context.page(CLIENTS, OVERVIEW)
+        assert isinstance(programs, ProgramsTable)
+        self.refresh()
+        programs.refresh()
+        return self.panel.model if self.panel.source.rows else programs.panel.model
+
+    def _explain(self) -> None:
+        row = self.panel.current or self.panel.row_at(self.panel.model.index(0, 0))
+        self._explanation.setVisible(row is not None)
+        if row is None:
+            return
+        given = row.given
+        self.reason.setText(error_words(given))
+        self.advice.setText(advice_of(given))
+        parts = (
+            f"{self._context.cluster.node_name(row.node_id)} → {row.entry.title}",
+            given.api,
+            " – ".join(map(format_clock, sorted({given.first_ms, given.last_ms}))),
+            given.message if given.message != reason_of(given) else "",
+        )
+        self.origin.set_text(" · ".join(filter(None, parts)))

@@ -1,0 +1,109 @@
+"""The table with one row for each program."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtWidgets import QPushButton
+
+from kafkalab.ui.features.clients.roster import Roster, RosterPage
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.client_entries import ClientEntry
+from kafkalab.ui.model.error_rules import error_words
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.theme.formats import format_ago, format_byte_rate, format_count, join_names
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import EmptyState
+
+WIDTHS: Final = (160, 130, 200, 86, 70, 180)
+ERROR_IS_NEW_MS: Final = 60_000.0
+
+
+def activity_words(entry: ClientEntry) -> str:
+    """What a program writes and reads."""
+    parts = [tr("writes {topics}").format(topics=join_names(entry.writes))] if entry.writes else []
+    read = join_names(sorted({topic for topic, _ in entry.reads}))
+    if read:
+        parts.append(
+            (tr("reads {topics} for {group}") if entry.group_id else tr("reads {topics}")).format(topics=read, group=entry.group_id)
+        )
+    elif entry.assigned is not None:
+        parts.append(tr("has no partition in {group}").format(group=entry.group_id))
+    return " · ".join(parts)
+
+
+class ProgramsTable(RosterPage):
+    """Selecting a row chooses the program for the tabs below."""
+
+    def __init__(self, context: WindowContext, roster: Roster) -> None:
+        super().__init__(context, roster)
+        self._is_refreshing = False
+        columns: list[Column[ClientEntry]] = [
+            Column(tr("Program"), lambda one: one.title, name=True, detail=lambda one: one.software),
+            Column(tr("State"), self._state, lambda one: one.gone_ms, tone=lambda one: Tone.OK if one.connections else Tone.MUTED),
+            Column(tr("Activity"), activity_words),
+            Column(tr("Rate"), lambda one: format_byte_rate(one.rate) if one.connections else "", lambda one: one.rate, mono=True),
+            Column(
+                tr("In flight"), lambda one: format_count(one.in_flight) if one.connections else "", lambda one: one.in_flight, mono=True
+            ),
+            Column(
+                tr("Last error"),
+                lambda one: "" if one.last_error is None else f"▲ {one.last_error.error}",
+                lambda one: 0 if one.last_error is None else -one.last_error.last_ms,
+                tone=self._error_tone,
+                detail=lambda one: "" if one.last_error is None else error_words(one.last_error),
+            ),
+        ]
+        empty = EmptyState(tr("Programs appear here when they connect to the bootstrap address."), context.registry["traffic.start"])
+        self.panel = TablePanel(context, "clients", tr("Programs"), columns, lambda one: one.key, widths=WIDTHS, sort=0, empty=empty)
+        self.panel.table.horizontalHeader().setStretchLastSection(True)
+        self.panel.current_changed.connect(self._row_selected)
+        self.all_button = QPushButton(tr("All programs"))
+        self.all_button.setToolTip(tr("Show the errors and connections of all programs"))
+        self.all_button.clicked.connect(lambda: roster.choose(None))
+        self.panel.head.addWidget(self.all_button)
+        self.panel.head.addWidget(ActionButton(context.registry["clients.copy_as"]))
+        self._column.addWidget(self.panel)
+
+    def refresh(self) -> None:
+        super().refresh()
+        entries = list(self._roster.entries.values())
+        connected = sum(bool(one.connections) for one in entries)
+        summary = tr("{connected} connected · {gone} gone").format(
+            connected=format_count(connected), gone=format_count(len(entries) - connected)
+        )
+        if refused := sum(one.last_error is not None for one in entries):
+            summary += " · " + trn("{n} with an error", "{n} with errors", refused)
+        self._is_refreshing = True
+        self.panel.set_rows(entries, summary)
+        self._is_refreshing = False
+        self._show_choice()
+
+    def _choice_changed(self) -> None:
+        if self.isVisible():
+            self._show_choice()
+        else:
+            super()._choice_changed()
+
+    def _show_choice(self) -> None:
+        chosen = self._roster.chosen
+        self.all_button.setEnabled(chosen is not None)
+        self._is_refreshing = True
+        self.panel.select_key(None if chosen is None else chosen.key)
+        self._is_refreshing = False
+
+    def _row_selected(self, entry: ClientEntry | None) -> None:
+        if not self._is_refreshing:
+            self._roster.choose(entry)
+
+    def _state(self, entry: ClientEntry) -> str:
+        if entry.connections:
+            return "● " + tr("connected")
+        return "○ " + tr("left {ago}").format(ago=format_ago(self._context.cluster.now_ms - entry.gone_ms))
+
+    def _error_tone(self, entry: ClientEntry) -> Tone:
+        is_new = entry.last_error is not None and self._context.cluster.now_ms - entry.last_error.last_ms < ERROR_IS_NEW_MS
+        return Tone.WARN if is_new else Tone.MUTED

@@ -1,0 +1,84 @@
+"""The programs that the Clients view lists, the chosen one, and the base of the pages that show them."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtWidgets import QVBoxLayout
+
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.client_entries import ClientEntry, EntryKey, client_entries
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage_view import StageView
+
+
+class Roster(QObject):
+    """The choice is its own, because the window's selection has no link for one member of a group or for a program that has gone."""
+
+    choice_changed = Signal()
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        self._context = context
+        self._entries: dict[EntryKey, ClientEntry] = {}
+        self._made_at_ms = -1.0
+        self._key: EntryKey | None = None
+        context.selection.changed.connect(self._follow)
+        self._follow(context.selection.link)
+
+    @property
+    def entries(self) -> dict[EntryKey, ClientEntry]:
+        """All programs, gathered at most once for each state of the model."""
+        cluster = self._context.cluster
+        if self._made_at_ms != cluster.now_ms:
+            self._entries, self._made_at_ms = client_entries(cluster), cluster.now_ms
+        return self._entries
+
+    @property
+    def chosen(self) -> ClientEntry | None:
+        """The chosen program. It stays chosen as it joins a group, goes, or comes back."""
+        if self._key is None:
+            return None
+        if self._key in self.entries:
+            return self.entries[self._key]
+        namesakes = [entry for key, entry in self.entries.items() if key.client_id == self._key.client_id]
+        return max(namesakes, key=lambda entry: entry.gone_ms, default=None)
+
+    def choose(self, entry: ClientEntry | None) -> None:
+        """Choose a program, or all, and select its card."""
+        self._set(entry)
+        self._context.selection.select(None if entry is None else entry.link)
+
+    def _set(self, entry: ClientEntry | None) -> None:
+        self._key = None if entry is None else entry.key
+        self.choice_changed.emit()
+
+    def _follow(self, link: Link | None) -> None:
+        if link is None:
+            return
+        chosen = self.chosen
+        if link.kind is LinkKind.CONNECTION:
+            if chosen is not None and all(one.link != link for one in chosen.connections):
+                self._set(None)
+        elif link.kind in (LinkKind.CLIENT, LinkKind.GROUP) and (chosen is None or chosen.link != link):
+            self._set(next((entry for entry in self.entries.values() if entry.link == link), None))
+
+
+class RosterPage(StageView):
+    """A page that refreshes with each sample of the rates, and when another program is chosen."""
+
+    PARTS = (Part.RATES,)
+
+    def __init__(self, context: WindowContext, roster: Roster) -> None:
+        super().__init__()
+        self._context = context
+        self._roster = roster
+        self._column = QVBoxLayout(self)
+        self._column.setContentsMargins(0, 0, 0, 0)
+        self._column.setSpacing(0)
+        self.setProperty("role", "stage")
+        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        roster.choice_changed.connect(self._choice_changed)
+
+    def _choice_changed(self) -> None:
+        self._refresh_when_seen()

@@ -1,0 +1,141 @@
+"""The dialog that shows a small program for this cluster, to be copied."""
+
+from __future__ import annotations
+
+import sys
+from dataclasses import replace
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QButtonGroup, QDialog, QHBoxLayout, QLineEdit, QPlainTextEdit, QPushButton, QVBoxLayout
+
+from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.client_entries import ClientEntry
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.theme.fonts import MONO_FAMILY
+from kafkalab.ui.widgets.basic import Chooser, label, segment_button
+
+LANGUAGE_KEY: Final = "clients/language"
+
+
+def sample_for(context: WindowContext, entry: ClientEntry | None) -> Sample:
+    """A producer for the selected topic, or else a program that does what the chosen one does."""
+    sample = Sample(context.gateway.bootstrap_servers(), context.topic or "my-topic", on_windows=sys.platform == "win32")
+    link = context.selection.link
+    if link is not None and link.kind in TOPIC_KINDS:
+        return sample
+    if entry is None:
+        return replace(sample, produces=False, group_id=link.name) if link is not None and link.kind is LinkKind.GROUP else sample
+    if entry.writes and entry.written is not None:
+        return replace(sample, topic=entry.writes[0], acks=entry.written.acks if entry.written.acks in (0, 1) else -1)
+    topic = entry.reads[0][0] if entry.reads else sample.topic
+    return replace(sample, topic=topic, produces=False, group_id=entry.group_id or sample.group_id)
+
+
+class SnippetDialog(QDialog):
+    """The code follows each change of the fields."""
+
+    def __init__(self, context: WindowContext, sample: Sample) -> None:
+        super().__init__(context.window)
+        self._context = context
+        self._sample = sample
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.setWindowTitle(tr("Copy as a program"))
+        self.code = QPlainTextEdit()
+        self.code.setReadOnly(True)
+        self.code.setTabChangesFocus(True)
+        self.code.setTabStopDistance(28)
+        self.code.setAccessibleName(tr("Code"))
+        self.code.setStyleSheet(f'QPlainTextEdit {{ font-family: "{MONO_FAMILY}"; }}')
+        column = QVBoxLayout(self)
+        column.setContentsMargins(16, 16, 16, 16)
+        column.setSpacing(10)
+        column.addLayout(self._language_row())
+        column.addLayout(self._field_row())
+        column.addWidget(self.code, 1)
+        column.addLayout(self._button_row())
+        self.resize(820, 580)
+        self._show_code()
+
+    def _language_row(self) -> QHBoxLayout:
+        row = QHBoxLayout()
+        row.setSpacing(4)
+        self.languages = {name: segment_button(name) for name in LANGUAGES}
+        group = QButtonGroup(self)
+        for button in self.languages.values():
+            button.setAutoDefault(False)
+            group.addButton(button)
+            row.addWidget(button)
+        self.languages.get(self._context.settings.text(LANGUAGE_KEY, ""), self.languages["Python"]).setChecked(True)
+        group.buttonToggled.connect(self._show_code)
+        self.origin = Chooser(tr("Where the program runs"))
+        for way in self._context.gateway.ways_in():
+            if way.address:
+                self.origin.addItem(way.origin, way.address)
+        self.origin.currentIndexChanged.connect(self._show_code)
+        row.addStretch(1)
+        row.addWidget(self.origin)
+        if self.origin.count() < 2:
+            self.origin.hide()
+        return row
+
+    def _field_row(self) -> QHBoxLayout:
+        self.kind = Chooser(tr("Kind of program"))
+        self.kind.addItems([tr("Producer"), tr("Consumer")])
+        self.kind.setCurrentIndex(0 if self._sample.produces else 1)
+        self.kind.currentIndexChanged.connect(self._show_code)
+        self.topic = QLineEdit(self._sample.topic)
+        self.group = QLineEdit(self._sample.group_id)
+        self._group_label = label(tr("Group"), "muted")
+        row = QHBoxLayout()
+        row.addWidget(self.kind)
+        for name, field in ((label(tr("Topic"), "muted"), self.topic), (self._group_label, self.group)):
+            field.setAccessibleName(name.text())
+            field.setPlaceholderText(field.text())
+            field.textChanged.connect(self._show_code)
+            row.addWidget(name)
+            row.addWidget(field, 1)
+        return row
+
+    def _button_row(self) -> QHBoxLayout:
+        self.note = label("", "warn", wrap=True)
+        close = QPushButton(tr("Close"))
+        close.clicked.connect(self.reject)
+        self.copy_button = QPushButton(tr("Copy"))
+        self.copy_button.setDefault(True)
+        self.copy_button.clicked.connect(self._copy)
+        row = QHBoxLayout()
+        row.addWidget(self.note, 1)
+        row.addWidget(close)
+        row.addWidget(self.copy_button)
+        return row
+
+    @property
+    def _language(self) -> str:
+        return next(name for name, button in self.languages.items() if button.isChecked())
+
+    def _show_code(self) -> None:
+        sample = replace(
+            self._sample,
+            bootstrap_servers=self.origin.currentData() or self._sample.bootstrap_servers,
+            topic=self.topic.text().strip() or self._sample.topic,
+            group_id=self.group.text() or self._sample.group_id,
+            produces=self.kind.currentIndex() == 0,
+        )
+        self.group.setHidden(sample.produces)
+        self._group_label.setHidden(sample.produces)
+        self.code.setPlainText(LANGUAGES[self._language](sample))
+        if sample.topic not in self._context.cluster.topics:
+            self.note.setText(tr("The cluster has no topic of this name."))
+        elif not sample.produces and sample.group_id in self._context.cluster.groups:
+            self.note.setText(tr("This group exists: the program will take partitions from its members and move its offsets."))
+        else:
+            self.note.clear()
+
+    def _copy(self) -> None:
+        QGuiApplication.clipboard().setText(self.code.toPlainText())
+        self._context.settings.put(LANGUAGE_KEY, self._language)
+        self.accept()

@@ -1,0 +1,91 @@
+"""What the chosen program is and does, and the versions of the protocol that it uses."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtWidgets import QHBoxLayout, QWidget
+
+from kafkalab.engine.protocol.apis import API_SPECS
+from kafkalab.ui.features.clients.roster import Roster, RosterPage
+from kafkalab.ui.itemmodels.tables import Column, TableModel
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.client_entries import ClientEntry
+from kafkalab.ui.model.clients import acks_words
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.row_table import RowTable
+from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_ms, format_offset, join_names
+from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
+
+NAMES_SHOWN_MAX: Final = 24
+_SERVED: Final = {spec.name: f"{spec.min_version}–{spec.max_version}" for spec in API_SPECS.values()}
+_FACT_COLUMNS: Final[tuple[Column[tuple[str, str]], ...]] = (
+    Column(translatable("Property"), lambda row: row[0], tone=lambda _: Tone.MUTED),
+    Column(translatable("Value"), lambda row: row[1]),
+)
+_VERSION_COLUMNS: Final[tuple[Column[tuple[str, int, int]], ...]] = (
+    Column("API", lambda row: f"{row[0]} v{row[1]}"),
+    Column(
+        translatable("Served"),
+        lambda row: _SERVED[row[0]],
+        mono=True,
+        tone=lambda _: Tone.MUTED,
+        tip=translatable("The versions that brokers offer"),
+    ),
+    Column(translatable("Requests"), lambda row: format_count(row[2]), lambda row: row[2], mono=True),
+)
+
+
+def facts_of(entry: ClientEntry, cluster: ClusterModel) -> list[tuple[str, str]]:
+    """Labels and values; those that do not apply are left out."""
+    facts = [
+        ("client.id", entry.key.client_id),
+        (tr("software"), entry.software or UNKNOWN),
+        (tr("address"), ", ".join(sorted({level.address.rpartition(":")[0] for level in entry.levels}))),
+    ]
+    if (written := entry.written) is not None:
+        facts.append((tr("writes"), f"{join_names(entry.writes, NAMES_SHOWN_MAX)} · {acks_words(written.acks)}"))
+        producer = tr("{id}, epoch {epoch}").format(id=written.producer_id, epoch=format_offset(written.producer_epoch))
+        facts.append((tr("producer id"), producer if written.producer_id >= 0 else tr("none: not idempotent")))
+        facts += [("transactional.id", name) for name, one in cluster.transactions.items() if one.producer_id == written.producer_id]
+    held_ms = max(level.held_ms for level in entry.levels)
+    held = tr("a connection quota made it wait {time}").format(time=format_ms(held_ms))
+    facts += [
+        (tr("reads"), join_names([f"{topic}-{partition}" for topic, partition in entry.reads], NAMES_SHOWN_MAX)),
+        (tr("group"), entry.group_id),
+        (tr("in flight"), format_count(entry.in_flight)),
+        (tr("throttling"), held if held_ms >= 1 else tr("none: only connection quotas are enforced")),
+    ]
+    return [(name, value) for name, value in facts if value]
+
+
+class SummaryPage(RosterPage):
+    """Two tables side by side."""
+
+    def __init__(self, context: WindowContext, roster: Roster) -> None:
+        super().__init__(context, roster)
+        self.facts = TableModel(_FACT_COLUMNS, lambda row: row[0], lambda _: None, self)
+        self.versions = TableModel(_VERSION_COLUMNS, lambda row: row[:2], lambda _: None, self)
+        self._tables = QWidget()
+        row = QHBoxLayout(self._tables)
+        row.setContentsMargins(0, 0, 0, 0)
+        for table, stretch in (
+            (RowTable(self.facts, tr("Summary"), widths=(120, 100), edge=DOCK_PADDING), 5),
+            (RowTable(self.versions, tr("APIs used"), widths=(205, 70, 70), edge=DOCK_PADDING), 4),
+        ):
+            table.horizontalHeader().setStretchLastSection(True)
+            row.addWidget(context.adopt(table), stretch)
+        self._empty = EmptyState(tr("Select a program to see what it writes and reads, and which versions of the protocol it uses."))
+        self._column.addWidget(self._tables)
+        self._column.addWidget(self._empty)
+
+    def refresh(self) -> None:
+        super().refresh()
+        chosen = self._roster.chosen
+        self._tables.setVisible(chosen is not None)
+        self._empty.setVisible(chosen is None)
+        if chosen is not None:
+            self.facts.set_rows(facts_of(chosen, self._context.cluster))
+            self.versions.set_rows(chosen.versions())

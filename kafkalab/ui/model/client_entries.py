@@ -1,0 +1,209 @@
+"""One entry for each program, connected or lately gone, with what all its connections have reported.
+
+The stage draws a group as one card. Here each of its members has an entry, if it has a client id of its own.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import NamedTuple
+
+from kafkalab.engine.telemetry.levels import ConnectionLevel
+from kafkalab.engine.telemetry.requests import AnsweredRequest, GivenError, unpack_requests
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.clients import is_of_user
+from kafkalab.ui.model.closed_connections import ClosedConnection
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Client, Connection
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.programs import is_default_id
+
+
+class EntryKey(NamedTuple):
+    """Programs without a card on the stage are told apart by their library."""
+
+    client_id: str
+    card: str = ""
+    software: str = ""
+
+
+class ErrorRow(NamedTuple):
+    """An error that one broker has given to a program, over all connections between them."""
+
+    entry: ClientEntry
+    node_id: int
+    given: GivenError
+
+
+class RequestRow(NamedTuple):
+    """A request, and the connection that carried it."""
+
+    connection: Connection | ClosedConnection
+    place: int  # counts the connection's requests that began at the same time
+    request: AnsweredRequest
+
+
+@dataclass(eq=False)
+class ClientEntry:
+    """A program at one moment. Its facts are computed when they are first read, which is only for visible rows."""
+
+    key: EntryKey
+    title: str
+    client: Client | None = None
+    connections: list[Connection] = field(default_factory=list)
+    closed: list[ClosedConnection] = field(default_factory=list)
+    assigned: set[tuple[str, int]] | None = None  # by its group; None if it is no member
+
+    @property
+    def link(self) -> Link | None:
+        """The link to its card on the stage."""
+        return None if self.client is None else self.client.link
+
+    @property
+    def all_connections(self) -> list[Connection | ClosedConnection]:
+        """The open ones first."""
+        return [*self.connections, *self.closed]
+
+    @cached_property
+    def levels(self) -> list[ConnectionLevel]:
+        """Of the open connections, or of the closed ones if the program has gone."""
+        return [one.level for one in self.connections or self.closed[::-1]]
+
+    @property
+    def gone_ms(self) -> float:
+        """When its last connection closed; -1 while it has one."""
+        return -1.0 if self.connections else max(one.closed_ms for one in self.closed)
+
+    @property
+    def software(self) -> str:
+        """Its library with the version, or empty."""
+        return next((level.software for level in self.levels if level.software), "")
+
+    @property
+    def group_id(self) -> str:
+        """The group that it is a member of or commits for, or empty."""
+        of_card = "" if self.client is None else self.client.group_id
+        return of_card or next((level.group_id for level in self.levels if level.group_id), "")
+
+    @property
+    def writes(self) -> list[str]:
+        """The topics that it has written to."""
+        return sorted({topic for level in self.levels for topic in level.writes})
+
+    @property
+    def reads(self) -> list[tuple[str, int]]:
+        """The partitions that are assigned to it, or else those that it fetched last."""
+        return sorted({tp for level in self.levels for tp in level.reads} if self.assigned is None else self.assigned)
+
+    @property
+    def written(self) -> ConnectionLevel | None:
+        """Of the connections that it has produced on, the one with its newest producer id and epoch."""
+        writing = [level for level in self.levels if level.acks is not None]
+        return max(writing, key=lambda level: (level.producer_id, level.producer_epoch), default=None)
+
+    @property
+    def rate(self) -> float:
+        """Bytes of records a second, in both directions."""
+        return sum(one.produced.rate + one.fetched.rate for one in self.connections)
+
+    @property
+    def in_flight(self) -> int:
+        """Requests that brokers have received and not answered."""
+        return sum(one.level.in_flight for one in self.connections)
+
+    @cached_property
+    def errors(self) -> list[ErrorRow]:
+        """The newest first, and routine ones after all others."""
+        merged: dict[tuple[int, str, str, str], GivenError] = {}
+        for one in self.all_connections:
+            for given in one.level.errors:
+                key = (one.key.node_id, given.error, given.api, given.subject)
+                merged[key] = _joined(merged[key], given) if key in merged else given
+        return by_urgency(ErrorRow(self, key[0], given) for key, given in merged.items())
+
+    @cached_property
+    def last_error(self) -> GivenError | None:
+        """The newest error that is not routine."""
+        return newest_error(one.level for one in self.all_connections)
+
+    def requests(self) -> list[RequestRow]:
+        """The last requests of all its connections, the newest first."""
+        rows = []
+        for one in self.all_connections:
+            places: Counter[float] = Counter()
+            for request in unpack_requests(one.level.last_requests):
+                places[request.began_ms] += 1
+                rows.append(RequestRow(one, places[request.began_ms], request))
+        return sorted(rows, key=lambda row: (row.request.began_ms, row.place), reverse=True)
+
+    def versions(self) -> list[tuple[str, int, int]]:
+        """API, version and number of requests, by name."""
+        counts: Counter[tuple[str, int]] = Counter()
+        for one in self.all_connections:
+            counts.update({(name, version): count for name, version, count in one.level.apis})
+        return [(name, version, count) for (name, version), count in sorted(counts.items())]
+
+
+def newest_error(levels: Iterable[ConnectionLevel]) -> GivenError | None:
+    """The newest error on these connections that is not routine."""
+    errors = [given for level in levels if level.last_error for given in reversed(level.errors) if not given.is_routine]
+    return max(errors, key=lambda given: given.last_ms, default=None)
+
+
+def by_urgency(rows: Iterable[ErrorRow]) -> list[ErrorRow]:
+    """Routine errors last. The others are ordered by their first time, so that repeated ones keep their places."""
+    return sorted(rows, key=lambda row: (row.given.is_routine, -row.given.first_ms))
+
+
+def _joined(one: GivenError, other: GivenError) -> GivenError:
+    newer = one if one.last_ms > other.last_ms else other
+    return newer._replace(first_ms=min(one.first_ms, other.first_ms), times=one.times + other.times)
+
+
+def client_entries(cluster: ClusterModel) -> dict[EntryKey, ClientEntry]:
+    """The entries of all programs."""
+    entries: dict[EntryKey, ClientEntry] = {}
+    for connection in cluster.connections.values():
+        level = connection.level
+        client = cluster.clients.get(connection.client_key)
+        # A connection that could be any of several programs' is listed only if it has an error to show.
+        if client is not None or (level.last_error and is_of_user(level)):
+            _entry(entries, level, client).connections.append(connection)
+    connected: dict[str, list[ClientEntry]] = {}
+    for entry in entries.values():
+        connected.setdefault(entry.key.client_id, []).append(entry)
+    for closed in cluster.closed_connections:
+        (_owner(closed, connected.get(closed.level.client_id, [])) or _entry(entries, closed.level, None)).closed.append(closed)
+    _add_assignments(entries, cluster)
+    return entries
+
+
+def _entry(entries: dict[EntryKey, ClientEntry], level: ConnectionLevel, client: Client | None) -> ClientEntry:
+    key = EntryKey(level.client_id, software=level.software) if client is None else EntryKey(level.client_id, client.key)
+    entry = entries.get(key)
+    if entry is None:
+        title = client.title if client is not None and client.kind != "group" else level.client_id or tr("unnamed client")
+        entry = entries[key] = ClientEntry(key, title, client)
+    return entry
+
+
+def _owner(closed: ClosedConnection, namesakes: list[ClientEntry]) -> ClientEntry | None:
+    """The connected program whose connection this was. A library's default id alone is no proof."""
+    for entry in namesakes:
+        if entry.client is not None and entry.client.key == closed.client_key and entry.client.since_ms <= closed.closed_ms:
+            return entry
+    return namesakes[0] if len(namesakes) == 1 and not is_default_id(closed.level.client_id) else None
+
+
+def _add_assignments(entries: dict[EntryKey, ClientEntry], cluster: ClusterModel) -> None:
+    for group in cluster.groups.values():
+        namesakes = Counter(member.client_id for member in group.members)
+        for member in group.members:
+            entry = entries.get(EntryKey(member.client_id, f"g:{group.group_id}"))
+            if entry is not None:
+                entry.assigned = {*(entry.assigned or ()), *member.assignment}
+                if (count := namesakes[member.client_id]) > 1:
+                    entry.title = trn("{name} ({n} member)", "{name} ({n} members)", count, name=member.client_id)
