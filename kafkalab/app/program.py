@@ -29,6 +29,7 @@ from kafkalab.engine.cluster.signals import end_signals
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.language import SYSTEM
 from kafkalab.ui.model.attachment import Attachment
+from kafkalab.ui.panels.appearance import use_saved_scale
 from kafkalab.ui.panels.settings import WindowSettings
 from kafkalab.ui.theme.translator import apply_language
 
@@ -103,6 +104,7 @@ def run(
     on_shown: Callable[[Any], None] | None = None,
     process: ChildProcess | None = None,
     log_file: Path | None = None,
+    resets_window: bool = False,
 ) -> int:
     """Run the desktop program and return its exit status.
 
@@ -111,11 +113,21 @@ def run(
     :param on_shown: called with each :class:`Session` before its window is shown.
     :param process: the cluster's process, if it was started before this module was imported.
     :param log_file: the file that standard error is redirected to, if any.
+    :param resets_window: whether to forget the window's layout and preferences first.
     """
     if process is None and not isinstance(options, Attachment):
         process = start_host_process()
     import qasync
 
+    path = settings_file if settings_file is not None else settings_path()
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        _log.warning("the layout of the window will not be kept: %s", error)
+    settings = QSettings(str(path), QSettings.Format.IniFormat)
+    if resets_window:
+        settings.clear()
+    use_saved_scale(WindowSettings(settings))
     QGuiApplication.setDesktopFileName(NAME)
     app = QApplication.instance()
     if not isinstance(app, QApplication):
@@ -125,12 +137,6 @@ def run(
     app.setAttribute(Qt.ApplicationAttribute.AA_DontShowIconsInMenus)
     # Closing a dialog while there is no window must not end the program.
     app.setQuitOnLastWindowClosed(False)
-    path = settings_file if settings_file is not None else settings_path()
-    try:
-        path.parent.mkdir(parents=True, exist_ok=True)
-    except OSError as error:
-        _log.warning("the layout of the window will not be kept: %s", error)
-    settings = QSettings(str(path), QSettings.Format.IniFormat)
     apply_language(app, WindowSettings(settings).text("language", SYSTEM))
     # The client library logs every lost connection. The window shows those with their real cause.
     logging.getLogger("librdkafka").setLevel(logging.CRITICAL)

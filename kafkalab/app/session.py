@@ -20,6 +20,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump, HubReader
 from kafkalab.ui.bridge.frame_meter import FrameMeter
+from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.bridge.saved_clusters import Switch, Switcher
 from kafkalab.ui.features.clusters.switching import install_switching
 from kafkalab.ui.language import tr, tr_message
@@ -98,6 +99,10 @@ class Session(QObject):
 
     def _opened(self) -> None:
         """The cluster works, so its place and options are worth remembering."""
+        if self._closing is not None:
+            return
+        # Started now, so that the first page of records does not wait for a process.
+        RecordReader.of(self.window.context).start()
         library, entry = self.switcher.library, self.switcher.current
         self.window.context.jobs.start(
             lambda _: library.note_opened(entry), on_error=lambda error: _log.warning("the cluster is not saved in the list: %s", error)

@@ -72,6 +72,7 @@ def app(
     given: Given,
     attach: Annotated[str | None, typer.Option("--attach", metavar="HOST:PORT", help="Show this Kafka cluster, and start none.")] = None,
     read_only: Annotated[bool, typer.Option("--read-only", help="With --attach: change nothing in the cluster.")] = False,
+    reset_window: Annotated[bool, typer.Option("--reset-window", help="Forget layout and preferences; clusters are kept.")] = False,
     log_level: LogLevel = "info",
 ) -> None:
     """The window, over a cluster that is kept in your user data folder unless --data-dir says otherwise."""
@@ -90,7 +91,7 @@ def app(
     process = start_host_process() if attach is None else None
     from kafkalab.app import run as run_window
 
-    raise typer.Exit(run_window(options, process=process, log_file=log_file))
+    raise typer.Exit(run_window(options, process=process, log_file=log_file, resets_window=reset_window))
 
 
 @commands.command()

@@ -28,11 +28,11 @@ from kafkalab.engine.cluster.command import (
     commands_of,
 )
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.wire_commands import WireCommands
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
 
 if TYPE_CHECKING:
-    from kafkalab.engine.cluster.admin import AdminClient
     from kafkalab.engine.cluster.clocks import ClockControl
     from kafkalab.engine.cluster.disk_faults import DiskControl
     from kafkalab.engine.cluster.link_faults import LinkControl
@@ -98,10 +98,8 @@ def _says_reassign(call: Spoken) -> str:
     return f"Move {name} to {', '.join(map(str, call['replicas']))}"
 
 
-class ClientCommands:
+class ClientCommands(WireCommands):
     """The commands that need nothing but Kafka's protocol, so an attached cluster has them too."""
-
-    _admin: AdminClient
 
     def describe(self) -> ClusterSnapshot:
         """A snapshot of the cluster."""

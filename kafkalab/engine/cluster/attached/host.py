@@ -23,6 +23,7 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 
 LOOK_S: Final = 0.1
+_CHANGE_NOTHING: Final = frozenset({"propose_plan"})
 
 
 def probe(address: str, cancel: threading.Event | None = None) -> ClusterMetadata:
@@ -67,7 +68,7 @@ class AttachedCluster(ClientCommands):
         """Carry out a command, if a client can and may."""
         if call.name not in CLIENT_COMMANDS:
             raise HostError(NEEDS_OWN_CLUSTER)
-        if self._is_read_only:
+        if self._is_read_only and call.name not in _CHANGE_NOTHING:
             raise HostError(translatable("This cluster is attached read-only."))
         try:
             return call.carry_out(self)

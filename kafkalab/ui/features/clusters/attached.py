@@ -11,14 +11,13 @@ from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage import CLIENTS, FAILOVER, GROUPS, TOPIC
+from kafkalab.ui.panels.stage import CLIENTS, FAILOVER, TOPIC
 from kafkalab.ui.theme.formats import format_clock
 
 _NO_PAGE: Final = {
     (FAILOVER, ""): translatable("A client does not learn when and why leaders change. The timeline lists the changes that it sees."),
     (CLIENTS, ""): translatable("Brokers do not tell a client about other clients. The members of consumer groups are under Groups."),
     (TOPIC, "segments"): translatable("Brokers do not tell a client about the segments of their logs."),
-    (GROUPS, "rebalances"): translatable("A client does not see the steps of a rebalance. The timeline lists the states that it sees."),
 }
 """By view and tab; an empty tab stands for all."""
 _NEED_NODES: Final = ("node.", "link.", "disk.", "clock.", "quorum.", "broker.", "cluster.restart_down")
