@@ -27,7 +27,7 @@ from tests.support.live_window import LiveWindow, open_window
 from tests.support.sample_records import produce
 
 TOPICS = {"100B": (1_000_000, 100, "none"), "100B-lz4": (500_000, 100, "lz4"), "1kB": (200_000, 1000, "none")}
-FILTERS = ("order-0001234", "key = order-0001234", r"/order-0+12\d4/", "value.customer = c001234", "value.amount > 9998")
+FILTERS = ("order-0001234", "key = order-0001234", r"/order-0+12\d4$/", "value.customer = c001234", "value.amount > 9998")
 UNSIEVED_FILTER = "value.currency != EUR"
 FRAMES = 300
 
@@ -80,7 +80,6 @@ def scroll(live: LiveWindow, view: RecordsView, reader: psutil.Process) -> None:
     for _ in range(FRAMES):
         began, used = time.perf_counter(), time.thread_time()
         bar.setValue(rng.randrange(bar.maximum()))
-        view.table.viewport().repaint()
         while not is_filled(view):
             time.sleep(0.0002)
             QApplication.processEvents()

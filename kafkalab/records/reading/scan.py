@@ -83,6 +83,9 @@ class PartitionScan:
             reached = min(reached, high) if reached > low else high
             yield chunk, low, reached
             low, size_bytes = reached, min(size_bytes * 2, FETCH_BYTES_MAX)
+            if chunk is not None and chunk.next_offset > chunk.first_offset:
+                rest_bytes = (high - low) * chunk.size_bytes // (chunk.next_offset - chunk.first_offset)
+                size_bytes = min(size_bytes, rest_bytes + FETCH_BYTES_MIN)
 
     def _chunks_backwards(self) -> Iterator[tuple[Chunk | None, int, int]]:
         """Kafka reads only forwards, so this reads window after window, each sized by the records of the one before."""
@@ -105,7 +108,7 @@ class PartitionScan:
             while window:
                 yield window.pop()
             size_bytes = min(size_bytes * GROWTH, self._fetch_bytes)
-            span = max(1, int((high - low) * 0.8 * size_bytes / held_bytes)) if held_bytes else span * GROWTH
+            span = max(1, int((high - low) * 0.95 * size_bytes / held_bytes)) if held_bytes else span * GROWTH
             high = low
 
 

@@ -139,7 +139,7 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
     is_member = bool(root) and not root.startswith("headers") and MEMBERS_ONLY.fullmatch(name) is not None
     marks = _marking(rf'"{_escaped(name)}": ?("[^"]*"|[^,\]}}]*)' if is_member else _escaped(text[:200]))
     if number is not None:
-        return Filter(test, sieves.json_number(name, lambda found: holds(found, number)) if is_member and name.isascii() else None, marks)
+        return Filter(test, sieves.json_number(name, holds, number) if is_member and name.isascii() else None, marks)
     return Filter(test, _word_sieve(text) if node.operator == "=" and not re.fullmatch(r"[-+.0-9e]+", text) else None, marks)
 
 

@@ -11,6 +11,8 @@ import sys
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, Final
 
+import re2
+
 NOWHERE: Final = sys.maxsize
 
 Finder = Callable[[int], int]
@@ -30,11 +32,15 @@ def spellings(text: str) -> set[bytes]:
 
 def any_text(needles: Iterable[bytes]) -> Sieve:
     """Finds any of the needles, whatever the case of their ASCII letters."""
-    lowered = {needle.lower() for needle in needles}
-    sieve = either([exactly(needle) for needle in lowered])
-    if all(needle == needle.upper() for needle in lowered):
-        return sieve
-    return lambda data: sieve(data.lower())
+    return either([exactly(needle) if needle == needle.upper() else _in_any_case(needle) for needle in {one.lower() for one in needles}])
+
+
+def _in_any_case(needle: bytes) -> Sieve:
+    options = re2.Options()
+    options.encoding = re2.Options.Encoding.LATIN1
+    options.literal = True
+    options.case_sensitive = False
+    return matching(re2.compile(needle, options))
 
 
 def exactly(needle: bytes) -> Sieve:
@@ -70,16 +76,28 @@ def matching(pattern: Any) -> Sieve:
     return sieve
 
 
-def json_number(name: str, accepts: Callable[[float], bool]) -> Sieve:
-    """Finds JSON members of this name, but for those whose value is plainly a number that is not accepted."""
+def json_number(name: str, holds: Callable[[float, float], bool], limit: float) -> Sieve:
+    """Finds JSON members of this name, but for those whose value is plainly a number for which the comparison fails."""
+    # Most numbers are ruled out by their leading digits, without a step in Python.
+    failing = ["(?!)"]
+    if 0 <= limit < 1e9:
+        digits = str(int(limit))
+        places = [(digits[:at], int(digit), len(digits) - at - 1) for at, digit in enumerate(digits)]
+        if not holds(limit - 1, limit):
+            failing += [rf"{head}[0-{digit - 1}]\d{{{rest}}}" for head, digit, rest in places if digit > 0]
+            failing.append(rf"\d{{0,{len(digits) - 1}}}(?<=\d)")
+        if not holds(limit + 1, limit):
+            failing += [rf"{head}[{digit + 1}-9]\d{{{rest}}}" for head, digit, rest in places if digit < 9]
+            failing.append(rf"\d{{{len(digits) + 1},}}")
+    ruled_out = rf": ?(?:{'|'.join(failing)})(?:[,}}\s]|\.\d{{1,6}}[,}}\s])"
     # A float holds 15 digits exactly; longer numbers are left to the test of the record.
-    pattern = re.compile(b'"' + re.escape(name.encode()) + rb'"(?:: ?(-?\d{1,15}(?:\.\d+)?)[,}\s])?')
+    pattern = re.compile(rf'"{re.escape(name)}"(?!{ruled_out})(?:: ?(-?\d{{1,15}}(?:\.\d+)?)[,}}\s])?'.encode())
 
     def sieve(data: bytes) -> Finder:
         def find(at: int) -> int:
             for match in pattern.finditer(data, at):
                 number = match[1]
-                if number is None or accepts(float(number)):
+                if number is None or holds(float(number), limit):
                     return match.start()
             return NOWHERE
 

@@ -1,4 +1,5 @@
 import json
+import operator
 
 import pytest
 from hypothesis import given, settings
@@ -88,6 +89,17 @@ def test_the_search_sees_what_the_chosen_format_shows():
 def test_a_sieve_spares_the_building_of_other_records():
     sieve = compile_filter("value.amount < 100 and key:eu", Decoder("t"), NOW_MS).sieve
     assert [record.offset for record in Chunk("t", 0, Fetched(build_batch(RECORDS[:2])), 99, sieve).records(backwards=True)] == [1]
+
+
+@pytest.mark.parametrize(
+    ("sign", "holds"), {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}.items()
+)
+def test_numbers_are_compared_rightly_at_every_change_of_digits(sign, holds):
+    limits = [-10, -0.5, 0, 0.5, 1, 9, 10, 99.5, 100, 100.25, 109, 190, 999, 1000, 2**53, 2**53 + 1]
+    numbers = [*limits, 100.0, 1e-7, 1e22]
+    records = [Record(0, 0, None, json.dumps({"n": number}).encode()) for number in numbers]
+    for limit in limits:
+        assert found(f"value.n {sign} {limit}", records) == [offset for offset, number in enumerate(numbers) if holds(number, limit)]
 
 
 TEXTS = st.text('aA1 "\\/<é서\n.', max_size=4)

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtCore import QItemSelectionModel, QModelIndex, QRect, Qt, Signal
+from PySide6.QtCore import QItemSelectionModel, QModelIndex, QRect, Qt, QTimer, Signal
 from PySide6.QtGui import QColor, QFontMetricsF, QKeyEvent, QKeySequence, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu
 
-from kafkalab.ui.features.records.model import FIGURES, MARGIN_ROWS, OFFSET, TIME, TITLES, VALUE, RecordsModel, Run
+from kafkalab.ui.features.records.model import FIGURES, MARGIN_ROWS, OFFSET, TIME, TITLES, VALUE, Line, RecordsModel, Run
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
 
 PADDING: Final = 8
-_ELIDE_END: Final = Qt.TextElideMode.ElideRight
+HOLD_MS: Final = 100
 
 
 class RecordsTable(RowTable):
@@ -27,6 +27,10 @@ class RecordsTable(RowTable):
         super().__init__(records, tr("Records"), widths=(72, 84, 104, 120, 200, 110, 70), role="panel")
         self._records = records
         self._empty_text = ""
+        self._held: list[Line | None] = []
+        self._hold = QTimer(self, singleShot=True, interval=HOLD_MS)
+        self._hold.timeout.connect(self._drop_held)
+        records.modelReset.connect(self._drop_held)
         self._metrics = QFontMetricsF(mono_font())
         self._advance = self._metrics.horizontalAdvance("0")
         self.set_theme(DARK)
@@ -86,13 +90,27 @@ class RecordsTable(RowTable):
         if value and value >= self.verticalScrollBar().maximum() - MARGIN_ROWS:
             self._records.reached_end()
 
+    def _lines(self, rows: range) -> list[Line | None]:
+        """While rows are on their way the last picture stays for a moment, or each jump and each round of the tail would flicker."""
+        lines = list(map(self._records.line, rows))
+        if all(lines):
+            self._held = lines
+            self._hold.stop()
+        elif self._held and not self._hold.isActive():
+            self._hold.start()
+        return self._held or lines
+
+    def _drop_held(self) -> None:
+        self._held = []
+        self.viewport().update()
+
     def _width(self, text: str) -> float:
         return len(text) * self._advance if text.isascii() else self._metrics.horizontalAdvance(text)
 
     def _fit(self, text: str, room: float) -> str:
         count = max(0, int(room / self._advance))
         if not text.isascii():
-            return self._metrics.elidedText(text[: 2 * count + 1], _ELIDE_END, room)
+            return self._metrics.elidedText(text[: 2 * count + 1], Qt.TextElideMode.ElideRight, room)
         return text if len(text) <= count else text[: count - 1] + "…" if count else ""
 
     def _paint_runs(self, painter: QPainter, runs: tuple[Run, ...], x: float, baseline: int, room: float) -> None:
@@ -144,7 +162,7 @@ class RecordsTable(RowTable):
             columns = [(one, self.columnViewportPosition(one) + PADDING, self.columnWidth(one) - 2 * PADDING) for one in range(len(TITLES))]
             selected, current = self.selected_ranges(), self.currentIndex().row() if self.hasFocus() else -1
             ascent = round((ROW_HEIGHT - self._metrics.height()) / 2 + self._metrics.ascent())
-            for row in rows:
+            for row, line in zip(rows, self._lines(rows), strict=False):
                 band = QRect(0, self.rowViewportPosition(row), area.width(), ROW_HEIGHT)
                 if not band.intersects(event.rect()):
                     continue
@@ -152,7 +170,7 @@ class RecordsTable(RowTable):
                     painter.fillRect(band, colours["selection"])
                 if row == current:
                     painter.fillRect(0, band.top(), 2, ROW_HEIGHT, colours["accent"])
-                if (line := self._records.line(row)) is None:
+                if line is None:
                     continue
                 baseline = band.top() + ascent
                 for column, x, room in columns:

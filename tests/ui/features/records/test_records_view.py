@@ -10,6 +10,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QInputDialog, QMenu, QTabBar, QTreeView
 
 from kafkalab import Lab
+from kafkalab.records.formats import FormatChoice, Kind
 from kafkalab.records.reading.shown import TEXT_CHARACTERS
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import detail
@@ -184,6 +185,19 @@ def test_huge_binary_and_null_values(live, view):
     pane.forms.button(detail.TREE).click()
     live.context.show_view(CLUSTER)
     assert not pane.isVisible()
+
+
+def test_records_are_decoded_and_searched_by_a_schema(live, view, tmp_path):
+    schema = tmp_path / "reading.avsc"
+    schema.write_text(json.dumps({"type": "record", "name": "Reading", "fields": [{"name": "degrees", "type": "int"}]}))
+    live.lab.create_topic("readings", 1)
+    produce(live.lab, "readings", [{"value": b"\x0e"}, {"value": b"\x3c"}, {"value": b"\xff"}])
+    live.wait(lambda: "readings" in live.context.cluster.topics)
+    show_records(live.context, "readings")
+    view.bar.value_format.choose(FormatChoice(Kind.AVRO, str(schema)))
+    assert texts(live, view, VALUE)[0] == "▲ ff"
+    enter(view.bar.search, "value.degrees > 20")
+    assert list(map(json.loads, texts(live, view, VALUE))) == [{"degrees": 30}]
 
 
 def test_the_life_of_a_topic_with_the_live_tail(live, view):
