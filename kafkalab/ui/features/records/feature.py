@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from functools import partial
-
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.features.records.focus import pages_of, show_records, visible_page
@@ -13,10 +11,10 @@ from kafkalab.ui.panels.stage import RECORDS, TOPIC
 
 
 def install(context: WindowContext) -> None:
-    def build(*, is_tab: bool) -> QWidget:
+    def build() -> QWidget:
         from kafkalab.ui.features.records.view import RecordsView
 
-        view = RecordsView(context, is_tab=is_tab)
+        view = RecordsView(context)
         pages_of(context).append(view)
         return view
 
@@ -28,8 +26,8 @@ def install(context: WindowContext) -> None:
         if (page := visible_page(context)) is not None:
             page.reload()
 
-    context.add_view(RECORDS, tr("Records"), partial(build, is_tab=False), order=30, help_page="records.md")
-    context.add_tab(TOPIC, "records", tr("Records"), partial(build, is_tab=True), order=20, help_page="records.md")
+    context.add_view(RECORDS, tr("Records"), build, order=30, help_page="records.md")
+    context.add_tab(TOPIC, "records", tr("Records"), build, order=20, help_page="records.md")
     context.registry.add(
         "records.show",
         tr("Find records"),

@@ -33,7 +33,7 @@ class QueryBar(QWidget):
 
     changed = Signal()
 
-    def __init__(self, context: WindowContext, *, offers_topics: bool) -> None:
+    def __init__(self, context: WindowContext) -> None:
         super().__init__()
         self._context = context
         self.topic = ""
@@ -88,7 +88,6 @@ class QueryBar(QWidget):
             column.addLayout(row)
             for widget in widgets:
                 row.addWidget(widget, int(isinstance(widget, QLineEdit) or widget is self.topics))
-        self.topics.setVisible(offers_topics)
 
     @property
     def start(self) -> Start:

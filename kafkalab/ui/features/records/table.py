@@ -8,7 +8,7 @@ from PySide6.QtCore import QItemSelectionModel, QModelIndex, QRect, Qt, QTimer, 
 from PySide6.QtGui import QColor, QFontMetricsF, QKeyEvent, QKeySequence, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu
 
-from kafkalab.ui.features.records.model import FIGURES, MARGIN_ROWS, OFFSET, TIME, TITLES, VALUE, Line, RecordsModel, Run
+from kafkalab.ui.features.records.model import FIGURES, HEADERS, KEY, MARGIN_ROWS, OFFSET, TIME, TITLES, VALUE, Line, RecordsModel, Run
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.theme.fonts import mono_font, ui_font
@@ -16,6 +16,9 @@ from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
 
 PADDING: Final = 8
 HOLD_MS: Final = 100
+FITTED_WIDTH_MIN: Final = 76
+FITTED_SHARES: Final = {OFFSET: 0.2, TIME: 0.3, KEY: 0.3, HEADERS: 0.13}
+"""Columns that are fitted to the first rows of each topic, and how much of the table each may take."""
 
 
 class RecordsTable(RowTable):
@@ -26,7 +29,7 @@ class RecordsTable(RowTable):
     def __init__(self, records: RecordsModel) -> None:
         super().__init__(records, tr("Records"), widths=(72, 84, 104, 120, 200, 110, 70), role="panel")
         self._records = records
-        self._empty_text = ""
+        self._empty_text = self._fitted_topic = ""
         self._held: list[Line | None] = []
         self._hold = QTimer(self, singleShot=True, interval=HOLD_MS)
         self._hold.timeout.connect(self._drop_held)
@@ -72,6 +75,11 @@ class RecordsTable(RowTable):
         self._fill_column_menu(menu.addMenu(tr("Columns")), index.column())
 
     def _show_lines(self) -> None:
+        listing = self._records.listing
+        if listing is not None and listing.query.topic != self._fitted_topic:
+            self._fitted_topic = listing.query.topic
+            for column, share in FITTED_SHARES.items():
+                self.setColumnWidth(column, max(FITTED_WIDTH_MIN, min(self.sizeHintForColumn(column) + PADDING, int(share * self.width()))))
         for column in (OFFSET, TIME):
             if not self.isColumnHidden(column) and (width := self.sizeHintForColumn(column)) > self.columnWidth(column):
                 self.setColumnWidth(column, width)

@@ -35,12 +35,12 @@ PROGRESS_STEPS: Final = 1000
 
 
 class RecordsView(StageView):
-    """:param is_tab: below the table of topics, which then chooses the topic."""
+    """Serves as a view of the stage and as a tab of a topic."""
 
     PARTS = (Part.TOPICS, Part.PARTITIONS, Part.REPLICAS)
     export_action = "records.export"
 
-    def __init__(self, context: WindowContext, *, is_tab: bool) -> None:
+    def __init__(self, context: WindowContext) -> None:
         super().__init__()
         self._context = context
         self._subject: object = None
@@ -50,7 +50,7 @@ class RecordsView(StageView):
         self._may_select = False
         reader = RecordReader.of(context)
         self.records = RecordsModel(reader, self)
-        self.bar = QueryBar(context, offers_topics=not is_tab)
+        self.bar = QueryBar(context)
         self.table = RecordsTable(self.records)
         self.table.filter_field = self.bar.search
         self.table.keep_columns(context.settings, "records")
