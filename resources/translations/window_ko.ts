@@ -311,7 +311,7 @@ Choose another folder, or free some disk space.</source>
     <name>kafkalab/ui/itemmodels/timeline.py</name>
     <message>
       <source>Time</source>
-      <translation>시간</translation>
+      <translation>시각</translation>
     </message>
     <message>
       <source>What happened</source>

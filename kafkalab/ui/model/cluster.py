@@ -12,6 +12,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.changes import ChangeSet, Part
@@ -68,6 +69,7 @@ class ClusterModel:
 
         self._clients = Clients()
         self._groups = Groups()
+        self.group_tracker: Final = self._groups  # also has each group's rebalances
         self._transactions = Transactions()
         self._outages = Outages()
         self._nodes = Nodes(self.quorum, self._node_changed)
@@ -106,6 +108,7 @@ class ClusterModel:
                     ev.QuorumLeaderElected: self._quorum_leader_elected,
                     ev.PartitionChanged: self._partition_changed,
                     ev.FirstWriteAcknowledged: self._first_write_acknowledged,
+                    RebalanceStepped: self._groups.stepped,
                     ev.GroupStateChanged: self._group_state_changed,
                     **dict.fromkeys((ev.LinkCut, ev.LinkImpaired, ev.LinkHealed), self._link_changed),
                 },

@@ -9,7 +9,6 @@ from PySide6.QtWidgets import QTableView, QWidget
 
 from kafkalab.ui.itemmodels.facts import band_table, group_table, replica_table, text_table
 from kafkalab.ui.language import tr
-from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage import CLIENTS, CLUSTER, FAILOVER, GROUPS, TOPIC, TRANSACTIONS
 from kafkalab.ui.panels.stage_view import StageView
@@ -38,11 +37,6 @@ def add_standard_views(context: WindowContext, cluster_view: PaintedView, failov
 
         return following(GroupsView(cluster, selection, registry))
 
-    def connections() -> QWidget:
-        from kafkalab.ui.panels.clients import ClientsView
-
-        return following(ClientsView(cluster, selection, registry))
-
     def transactions() -> QWidget:
         from kafkalab.ui.panels.transactions import TransactionsView
 
@@ -60,7 +54,6 @@ def add_standard_views(context: WindowContext, cluster_view: PaintedView, failov
     context.add_view(TRANSACTIONS, tr("Transactions"), transactions, order=80, help_page="window.md#transactions")
     context.add_tab(TOPIC, "partitions", tr("Partitions"), partitions, order=10).facts = lambda: replica_table(cluster, context.topic)
     context.add_tab(GROUPS, "members", tr("Members"), members, order=10).facts = group_facts
-    context.add_tab(CLIENTS, "connections", tr("Connections"), connections, order=50, shows=[LinkKind.CONNECTION])
     context.stage.views[CLUSTER].current.facts = lambda: text_table(*cluster_view.facts())
     context.stage.views[FAILOVER].current.facts = lambda: band_table(cluster)
 

@@ -27,7 +27,9 @@ QCheckBox::indicator {{ width: 13px; height: 13px; border: 1px solid {t.muted}; 
 QCheckBox::indicator:checked {{ border: 4px solid {t.accent}; width: 7px; height: 7px; background: {t.panel}; }}
 QSlider::groove:horizontal {{ height: 4px; background: {t.line}; border-radius: 2px; }}
 QSlider::handle:horizontal {{ width: 12px; margin: -5px 0; border-radius: 6px; background: {t.accent}; }}
-QLabel[role="mono"] {{ {mono}; }}
+QLabel[role="mono"], QWidget[face="mono"] {{ {mono}; }}
+QLineEdit:disabled, QPlainTextEdit:disabled, QComboBox:disabled, QAbstractSpinBox:disabled, QCheckBox:disabled {{ color: {t.off}; }}
+QHeaderView[role="indented"]::section:first {{ padding-left: {tokens.DOCK_PADDING}px; }}
 QLabel[role="title"] {{ font-size: {tokens.FONT_TITLE_PX}px; font-weight: 600; }}
 QLabel[role="heading"] {{ font-size: {tokens.FONT_NAME_PX}px; font-weight: 600; }}
 QLabel[role="strong"] {{ font-weight: 600; }}
