@@ -539,8 +539,8 @@
       <translation>초당 레코드</translation>
     </message>
     <message>
-      <source>The records will look like these.</source>
-      <translation>이와 같은 레코드가 생성됩니다.</translation>
+      <source>Preview</source>
+      <translation>미리 보기</translation>
     </message>
   </context>
   <context>
@@ -659,8 +659,12 @@
       <translation>키로 쓸 필드</translation>
     </message>
     <message>
-      <source>All cells are strings</source>
-      <translation>모든 셀을 문자열로</translation>
+      <source>Names with commas, or * for all</source>
+      <translation>쉼표로 구분한 이름, 전체는 *</translation>
+    </message>
+    <message>
+      <source>Text columns</source>
+      <translation>텍스트 열</translation>
     </message>
     <message>
       <source>File</source>
@@ -705,6 +709,10 @@
     <message>
       <source>These fields are left out: {names}.</source>
       <translation>다음 필드는 제외됩니다: {names}.</translation>
+    </message>
+    <message>
+      <source>These columns mix numbers and text, or group digits: {names}. Write numbers like 1234.5, or name them as text columns.</source>
+      <translation>다음 열에는 숫자와 텍스트가 섞여 있거나 자릿수 구분 기호가 있습니다: {names}. 숫자를 1234.5처럼 쓰거나 텍스트 열로 지정하세요.</translation>
     </message>
     <message>
       <source>Retention counts from the timestamps, and the oldest is {time}.</source>
@@ -966,8 +974,8 @@
       <translation>스키마에 맞는 레코드 예시가 여기에 표시됩니다.</translation>
     </message>
     <message>
-      <source>Example</source>
-      <translation>예시</translation>
+      <source>Preview</source>
+      <translation>미리 보기</translation>
     </message>
     <message>
       <source>The schema is valid {language}.</source>

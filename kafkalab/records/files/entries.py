@@ -171,6 +171,7 @@ def _rows(lines: Iterator[str], skipped: int, delimiter: str, *, is_spaced: bool
         if len(set(distinct)) < len(distinct):
             raise at_line(line, translatable("Two columns have the same name. The first row must name the columns."))
         width = max((index + 1 for index, name in enumerate(names) if name), default=0)
+        columns = [name or f"column_{number}" for number, name in enumerate(names[:width], 1)]
         line = skipped + reader.line_num + 1
         for cells in reader:
             is_header_again = width > 1 and bool(cells) and [cells[0].lstrip("\ufeff"), *cells[1:]] == names
@@ -180,7 +181,7 @@ def _rows(lines: Iterator[str], skipped: int, delimiter: str, *, is_spaced: bool
                         "The row has {found} cells, the header {expected}. Check its quotes, and that the file is complete."
                     )
                     raise at_line(line, message.format(found=len(cells), expected=width))
-                yield Entry(line, {name: cell for name, cell in zip(names, cells, strict=False) if name}, None)
+                yield Entry(line, {column: cell for column, name, cell in zip(columns, names, cells, strict=False) if name or cell}, None)
             line = skipped + reader.line_num + 1
     except csv.Error as error:
         raise at_line(line, translatable("The quotes of this row do not match ({reason}).").format(reason=error)) from None

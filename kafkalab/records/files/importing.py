@@ -22,7 +22,8 @@ from kafkalab.records.writing.sending import Records
 
 PREVIEW_RECORDS: Final = 20
 _PROGRESS_RECORDS: Final = 500
-_LITERAL: Final = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]+)?|true|false")
+_LITERAL: Final = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][-+][0-9]+)?|true|false")
+_LOCAL_NUMBER: Final = re.compile(r"-?\d+([.,\s]\d{3})*(,\d+|[,\s]\d{3}(\.\d+)?)")
 
 
 class Layout(StrEnum):
@@ -47,8 +48,8 @@ class ImportOptions:
     value_format: FormatChoice = TEXT.choice
     keep_partitions: bool = True
     keep_timestamps: bool = True
-    numbers_as_text: bool = False
-    """Whether the cells of a table stay strings in its JSON even if they are spelled as numbers or booleans."""
+    text_columns: frozenset[str] = frozenset()
+    """The columns of a table that stay strings in its JSON even if they are spelled as numbers; "*" is all."""
 
 
 @dataclass(slots=True)
@@ -63,6 +64,8 @@ class Survey:
     oldest_ms: int | None = None
     preview: list[NewRecord] = field(default_factory=list)
     ignored_fields: set[str] = field(default_factory=set)
+    doubtful_columns: set[str] = field(default_factory=set)
+    """Columns with both numbers and text, or with numbers such as 1,5 that stay text."""
 
 
 class RecordFile:
@@ -73,6 +76,7 @@ class RecordFile:
         self.survey = Survey(options.layout)
         self._key_format = open_format(options.key_format)
         self._value_format = open_format(options.value_format)
+        self._has_literals: dict[str, bool] = {}
         self._stamp: tuple[int, int] | None = None
 
     def check(self, progress: Callable[[int], None] = lambda count: None) -> None:
@@ -143,13 +147,21 @@ class RecordFile:
         )
 
     def _value(self, entry: Entry) -> NewRecord:
-        if self.survey.is_table and not self.options.numbers_as_text:
-            entry = entry._replace(
-                data={name: Spelled(cell) if _LITERAL.fullmatch(cell) else cell or None for name, cell in entry.data.items()}
-            )
+        if self.survey.is_table:
+            entry = entry._replace(data={name: self._typed(name, cell) for name, cell in entry.data.items()})
         key = None
         if (name := self.options.key_field) and self.survey.layout is Layout.VALUES:
             if not isinstance(entry.data, dict) or name not in entry.data:
                 raise FormatError(translatable("There is no field “{name}” to take the key from.").format(name=name))
             key = content_of(entry.data[name], "", self._key_format)
         return NewRecord(key, self._value_format.encode(entry.as_value()))
+
+    def _typed(self, column: str, cell: str) -> str | None:
+        if not self.options.text_columns.isdisjoint((column, "*")):
+            return cell
+        if not cell:
+            return None
+        is_literal = bool(_LITERAL.fullmatch(cell))
+        if self._has_literals.setdefault(column, is_literal) != is_literal or _LOCAL_NUMBER.fullmatch(cell):
+            self.survey.doubtful_columns.add(column)
+        return Spelled(cell) if is_literal else cell

@@ -37,7 +37,7 @@ class _SchemaDialog(WorkDialog):
         self.form.addRow(tr("Message type"), self.message)
         self.form.setRowVisible(self.message, False)
         self.example = QPlainTextEdit(readOnly=True, placeholderText=tr("An example of the schema's records appears here."))
-        self.example.setAccessibleName(tr("Example"))
+        self.example.setAccessibleName(tr("Preview"))
         self.example.setProperty("face", "mono")
         self.body.addWidget(self.example, 1)
         self._offer(None)

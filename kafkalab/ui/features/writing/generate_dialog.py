@@ -18,6 +18,7 @@ from kafkalab.ui.features.writing.record_form import RecordForm
 from kafkalab.ui.features.writing.sending_dialog import BulkDialog
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.widgets.basic import hairline, label
 from kafkalab.ui.widgets.work_dialog import LatestCheck
 
 _PREVIEWED: Final = 3
@@ -44,6 +45,8 @@ class GenerateDialog(BulkDialog):
         self.record = RecordForm(self, partition, is_template=True)
         self.preview = PreviewTable()
         self.preview.setFixedHeight(108)
+        self.body.addWidget(hairline())
+        self.body.addWidget(label(tr("Preview"), "strong"))
         self.body.addWidget(context.adopt(self.preview))
         self._check = LatestCheck(self, context.jobs, self._make_preview)
         self.record.changed.connect(self._check.soon)
@@ -86,7 +89,7 @@ class GenerateDialog(BulkDialog):
 
     def _show_preview(self, rows: Rows) -> None:
         self.preview.show_rows(rows)
-        self.say(tr("The records will look like these."))
+        self.say("")
 
     def _show_failure(self, error: Exception) -> None:
         self.preview.show_rows([])

@@ -57,9 +57,10 @@ class ImportDialog(BulkDialog):
         self.keep_timestamps.setChecked(True)
         self.key_field = QLineEdit(placeholderText=tr("No key"))
         self.key_field.setAccessibleName(tr("Key from field"))
-        self.numbers_as_text = QCheckBox(tr("All cells are strings"))
+        self.text_columns = QLineEdit(placeholderText=tr("Names with commas, or * for all"))
+        self.text_columns.setAccessibleName(tr("Text columns"))
         self._records_row = row_of(self.keep_partitions, self.keep_timestamps)
-        self._values_row = row_of(self.key_field, self.numbers_as_text)
+        self._values_row = row_of(self.key_field, tr("Text columns"), self.text_columns)
         self.form.addRow(tr("File"), row_of(self.file, self.again_button))
         self.form.addRow(tr("Content"), row_of(self.layout_chooser, tr("Encoding"), self.encoding))
         self.form.addRow(tr("Keys as"), row_of(self.key_format, tr("Values as"), self.value_format, tr("Records per second"), self.rate))
@@ -68,9 +69,9 @@ class ImportDialog(BulkDialog):
         self.preview = PreviewTable()
         self.body.addWidget(context.adopt(self.preview), 1)
         for signal in (
-            *(field.textChanged for field in (self.file.edit, self.key_field)),
+            *(field.textChanged for field in (self.file.edit, self.key_field, self.text_columns)),
             *(chooser.currentIndexChanged for chooser in (self.topic, self.layout_chooser, self.encoding)),
-            *(box.toggled for box in (self.keep_partitions, self.keep_timestamps, self.numbers_as_text)),
+            *(box.toggled for box in (self.keep_partitions, self.keep_timestamps)),
             *(self.key_format.chosen, self.value_format.chosen, self.again_button.clicked),
         ):
             signal.connect(self._edited)
@@ -133,7 +134,7 @@ class ImportDialog(BulkDialog):
             value_format=self.value_format.choice(),
             keep_partitions=self.keep_partitions.isChecked(),
             keep_timestamps=self.keep_timestamps.isChecked(),
-            numbers_as_text=self.numbers_as_text.isChecked(),
+            text_columns=frozenset(name.strip() for name in self.text_columns.text().split(",")),
         )
         file = RecordFile(options)
         self._say_checked(0)
@@ -145,7 +146,7 @@ class ImportDialog(BulkDialog):
     def _show_options(self, survey: Survey) -> None:
         self.form.setRowVisible(self._records_row, survey.layout is Layout.RECORDS)
         self.form.setRowVisible(self._values_row, survey.layout is Layout.VALUES)
-        self.numbers_as_text.setEnabled(survey.is_table)
+        self.text_columns.setEnabled(survey.is_table)
 
     def _show(self, file: RecordFile, rows: Rows) -> None:
         survey, topic = file.survey, self.context.cluster.topics.get(self.topic.currentText())
@@ -168,6 +169,9 @@ def _warnings(survey: Survey) -> list[str]:
         found.append(trn("{n} line above the header is skipped.", "{n} lines above the header are skipped.", survey.title_lines))
     if survey.ignored_fields:
         found.append(tr("These fields are left out: {names}.").format(names=join_names(sorted(survey.ignored_fields))))
+    if survey.doubtful_columns:
+        text = tr("These columns mix numbers and text, or group digits: {names}. Write numbers like 1234.5, or name them as text columns.")
+        found.append(text.format(names=join_names(sorted(survey.doubtful_columns))))
     if survey.oldest_ms is not None and survey.oldest_ms < time.time() * 1000 - _OLD_MS:
         found.append(tr("Retention counts from the timestamps, and the oldest is {time}.").format(time=format_time(survey.oldest_ms)))
     return found

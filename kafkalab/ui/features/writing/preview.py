@@ -48,6 +48,7 @@ class PreviewTable(RowTable):
         columns = [Column[tuple[str, ...]](title, itemgetter(index), mono=True) for index, title in enumerate(titles)]
         model = TableModel(columns, id, lambda row: None)
         super().__init__(model, tr("Preview"), widths=(72, 200, 110, 120))
+        self.horizontalHeader().setStretchLastSection(True)
         self.records = model
         self.show_rows([])
 

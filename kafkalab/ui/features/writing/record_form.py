@@ -34,7 +34,8 @@ class RecordForm(QObject):
         dialog.form.addRow(tr("Partition"), self.place_row)
         self.key, self.value = (ContentEditor(formats_of(dialog.context), part, is_template=is_template) for part in ("key", "value"))
         self.key.null.setChecked(True)
-        self.key.text.setFixedHeight(48)
+        self.key.text.blockCountChanged.connect(self._fit_key)
+        self._fit_key(1)
         self.headers = HeadersEditor()
         for editor in (self.key, self.value, self.headers):
             dialog.body.addSpacing(4)
@@ -59,6 +60,9 @@ class RecordForm(QObject):
         index = 0 if partition is None else partition + 1
         names = [tr("By key"), *map(str, range(max(index, len(topic.partitions) if topic else 0)))]
         self.partition.offer(names, names[index])
+
+    def _fit_key(self, lines: int) -> None:
+        self.key.text.setFixedHeight(min(5, max(2, lines)) * self.key.text.fontMetrics().lineSpacing() + 14)
 
     def _partition(self) -> int | None:
         return self.partition.currentIndex() - 1 if self.partition.currentIndex() > 0 else None

@@ -118,7 +118,8 @@ def test_files_of_other_programs(tmp_path, name, content):
         ("a.jsonl", '{"value": {"n": 0.12345678901234567890}}', {}, None, b'{"n":0.12345678901234567890}'),
         ("a.jsonl", '{"key": 1, "value": 2}', {"layout": Layout.VALUES}, None, b'{"key": 1, "value": 2}'),
         ("a.csv", "id,zip,total,note\n7,007,1.50,", {"key_field": "zip"}, b"007", b'{"id":7,"zip":"007","total":1.50,"note":null}'),
-        ("a.csv", "id\n7", {"numbers_as_text": True}, None, b'{"id":"7"}'),
+        ("a.csv", "id\n7", {"text_columns": frozenset({"id"})}, None, b'{"id":"7"}'),
+        ("a.csv", ",n\n0,1.5E+3", {}, None, b'{"column_1":0,"n":1.5E+3}'),
         ("a.csv", "key,value\n,'=1", {}, None, b"'=1"),
         ("a.csv", "key,value\n1,2", {"value_format": FormatChoice(Kind.INT16)}, b"1", b"\0\2"),
         ("a.txt", "[INFO] 주문, ok\r\n\r\n".encode("cp949"), {"encoding": "cp949"}, None, "[INFO] 주문, ok".encode()),
@@ -163,3 +164,10 @@ def test_a_file_that_changed_after_its_check_is_not_sent(tmp_path):
     file.options.path.write_text("a\nb")
     with pytest.raises(FormatError, match="has changed"):
         next(file.records())
+
+
+def test_columns_whose_numbers_stay_text_are_reported(tmp_path):
+    file = RecordFile(ImportOptions(tmp_path / "a.csv"))
+    file.options.path.write_text("id;name;zip;total\n1;a;01234;1,5\n2;b;12345;2,5\n")
+    file.check()
+    assert file.survey.doubtful_columns == {"zip", "total"}
