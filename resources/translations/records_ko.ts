@@ -315,7 +315,7 @@
     </message>
     <message>
       <source>Time</source>
-      <translation>시각</translation>
+      <translation>시간</translation>
     </message>
     <message>
       <source>Key</source>
@@ -393,18 +393,6 @@
       <translation>검색: 텍스트, /정규식/, key = x, value.amount &gt; 100</translation>
     </message>
     <message>
-      <source>Write…</source>
-      <translation>쓰기…</translation>
-    </message>
-    <message>
-      <source>Export…</source>
-      <translation>내보내기…</translation>
-    </message>
-    <message>
-      <source>Import…</source>
-      <translation>가져오기…</translation>
-    </message>
-    <message>
       <source>key</source>
       <translation>키</translation>
     </message>
@@ -423,6 +411,18 @@
     <message>
       <source>“{text}” is not an offset. Write a whole number, or choose From time.</source>
       <translation>“{text}”은(는) 오프셋이 아닙니다. 정수를 입력하거나 시각 지정을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>More</source>
+      <translation>더 보기</translation>
+    </message>
+    <message>
+      <source>Write…</source>
+      <translation>쓰기…</translation>
+    </message>
+    <message>
+      <source>Export…</source>
+      <translation>내보내기…</translation>
     </message>
   </context>
   <context>

@@ -7,7 +7,7 @@ import time
 from typing import Final
 
 from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QCheckBox, QComboBox, QHBoxLayout, QLineEdit, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QComboBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QVBoxLayout, QWidget
 
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.records.reading.query import Query, Start
@@ -67,13 +67,11 @@ class QueryBar(QWidget):
         for chooser in (self.key_format, self.value_format):
             chooser.chosen.connect(self.changed)
 
-        titles = {"records.write": tr("Write…"), "records.export": tr("Export…"), "records.import": tr("Import…")}
-        buttons = [ActionButton(context.registry[name], text=text) for name, text in titles.items() if name in context.registry]
         column = QVBoxLayout(self)
         column.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
         column.setSpacing(6)
         for widgets in (
-            (self.topics, self.partitions, self.starts, self.position, *buttons),
+            (self.topics, self.partitions, self.starts, self.position, *self._buttons()),
             (
                 self.search,
                 self.filters,
@@ -149,6 +147,14 @@ class QueryBar(QWidget):
             return ""
         node_id = cluster.quorum.leader_id if cluster.quorum.leader_id >= 0 else cluster.controllers[0].node_id
         return metadata_log_directory(self._context.gateway.host, node_id)
+
+    def _buttons(self) -> list[QPushButton]:
+        registry, more, menu = self._context.registry, QPushButton(tr("More") + " ▾"), QMenu(self)
+        menu.setToolTipsVisible(True)
+        menu.addActions([registry["records.import"], registry["records.generate"]])
+        more.clicked.connect(lambda: menu.popup(more.mapToGlobal(more.rect().bottomLeft())))
+        titles = {"records.write": tr("Write…"), "records.export": tr("Export…")}
+        return [*(ActionButton(registry[name], text=text) for name, text in titles.items()), more]
 
     def _field(self, name: str, hint: str) -> QLineEdit:
         field = QLineEdit()

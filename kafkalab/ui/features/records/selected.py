@@ -50,7 +50,7 @@ class SelectedRecord(QObject):
         if self._pane is None:
             registry, more = self._context.registry, QPushButton(tr("More") + " ▾")
             more.clicked.connect(lambda: self._open_menu(more))
-            self._pane = RecordDetail(*([ActionButton(registry[RESEND])] if RESEND in registry else []), more)
+            self._pane = RecordDetail(ActionButton(registry[RESEND]), more)
             self._adopt(self._pane)
         return self._pane
 
@@ -66,7 +66,7 @@ class SelectedRecord(QObject):
 
     def fill_menu(self, menu: QMenu) -> None:
         registry = self._context.registry
-        menu.addActions([registry[name] for name in (RESEND, "records.export") if name in registry])
+        menu.addActions([registry[RESEND], registry["records.export"]])
         menu.addAction(tr("Open in a window"), self.open_window)
         menu.addSeparator()
         menu.addAction(tr("Show only records with this key"), partial(self._with_detail, self._filter_by_key))
