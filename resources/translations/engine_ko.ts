@@ -4,6 +4,38 @@
   <context>
     <name>kafkalab/engine/cluster/commands.py</name>
     <message>
+      <source>Create topic {name}</source>
+      <translation>{name} 토픽 생성</translation>
+    </message>
+    <message>
+      <source>Empty fields mean the broker's defaults.</source>
+      <translation>비워 둔 항목에는 브로커의 기본값을 사용합니다.</translation>
+    </message>
+    <message>
+      <source>Change settings of topic {name}</source>
+      <translation>{name} 토픽 설정 변경</translation>
+    </message>
+    <message>
+      <source>Takes effect while the topic is in use.</source>
+      <translation>토픽을 사용하는 중에도 적용됩니다.</translation>
+    </message>
+    <message>
+      <source>Delete topic {name}</source>
+      <translation>{name} 토픽 삭제</translation>
+    </message>
+    <message>
+      <source>Also deletes its records and the offsets that groups committed.</source>
+      <translation>레코드와 그룹이 커밋한 오프셋도 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>Makes the first replica the leader, if it is in sync; unclean: any live replica.</source>
+      <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다. 언클린 선출은 살아 있는 아무 복제본이나 선택합니다.</translation>
+    </message>
+    <message>
+      <source>New replicas copy the log, then the old ones are removed.</source>
+      <translation>새 복제본이 로그를 복사한 뒤 이전 복제본이 제거됩니다.</translation>
+    </message>
+    <message>
       <source>Kill {node_id}</source>
       <translation>{node_id} 강제 종료</translation>
     </message>
@@ -54,6 +86,22 @@
     <message>
       <source>Kafka spreads the replicas of new topics over racks. A running broker is restarted.</source>
       <translation>Kafka는 새 토픽의 복제본을 여러 랙(rack)에 분산합니다. 실행 중인 브로커는 재시작됩니다.</translation>
+    </message>
+    <message>
+      <source>Add a broker</source>
+      <translation>브로커 추가</translation>
+    </message>
+    <message>
+      <source>It starts empty, as in Kafka, and gets replicas of new topics and those that are moved to it.</source>
+      <translation>Kafka에서처럼 빈 상태로 시작하며, 새 토픽의 복제본과 옮겨 온 복제본을 받습니다.</translation>
+    </message>
+    <message>
+      <source>Remove {node_id}</source>
+      <translation>{node_id} 제거</translation>
+    </message>
+    <message>
+      <source>Moves its replicas to other brokers, then stops and unregisters it, and deletes its files.</source>
+      <translation>복제본을 다른 브로커로 옮긴 뒤 중지하고, 등록을 해제하고, 파일을 삭제합니다.</translation>
     </message>
     <message>
       <source>Makes writes fail.</source>
@@ -108,44 +156,12 @@
       <translation>로그를 따라잡으면 투표자가 됩니다. 정적 쿼럼은 동적 쿼럼으로 바뀝니다(KIP-853).</translation>
     </message>
     <message>
-      <source>Remove {node_id}</source>
-      <translation>{node_id} 제거</translation>
-    </message>
-    <message>
       <source>Removes it from the voters and stops it for good.</source>
       <translation>투표자에서 제거하고 영구히 중지합니다.</translation>
     </message>
     <message>
-      <source>Create topic {name}</source>
-      <translation>{name} 토픽 생성</translation>
-    </message>
-    <message>
-      <source>Empty fields mean the broker's defaults.</source>
-      <translation>비워 둔 항목에는 브로커의 기본값을 사용합니다.</translation>
-    </message>
-    <message>
-      <source>Change settings of topic {name}</source>
-      <translation>{name} 토픽 설정 변경</translation>
-    </message>
-    <message>
-      <source>Takes effect while the topic is in use.</source>
-      <translation>토픽을 사용하는 중에도 적용됩니다.</translation>
-    </message>
-    <message>
-      <source>Delete topic {name}</source>
-      <translation>{name} 토픽 삭제</translation>
-    </message>
-    <message>
-      <source>Also deletes its records and the offsets that groups committed.</source>
-      <translation>레코드와 그룹이 커밋한 오프셋도 삭제합니다.</translation>
-    </message>
-    <message>
-      <source>Makes the first replica the leader, if it is in sync; unclean: any live replica.</source>
-      <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다. 언클린 선출은 살아 있는 아무 복제본이나 선택합니다.</translation>
-    </message>
-    <message>
-      <source>New replicas copy the log, then the old ones are removed.</source>
-      <translation>새 복제본이 로그를 복사한 뒤 이전 복제본이 제거됩니다.</translation>
+      <source>KafkaLab is only a client of this cluster. Nodes, links and disks can be changed in its own clusters.</source>
+      <translation>KafkaLab은 이 클러스터의 클라이언트일 뿐입니다. 노드, 링크, 디스크는 자체 클러스터에서만 변경할 수 있습니다.</translation>
     </message>
   </context>
   <context>
@@ -629,6 +645,106 @@
     <message>
       <source>Move {topic}-{partition} to {brokers}</source>
       <translation>{topic}-{partition}을(를) {brokers}(으)로 이동</translation>
+    </message>
+    <message>
+      <source>Resume</source>
+      <translation>재개</translation>
+    </message>
+    <message>
+      <source>Power loss</source>
+      <translation>전원 차단</translation>
+    </message>
+    <message>
+      <source>Set rack</source>
+      <translation>랙(rack) 지정</translation>
+    </message>
+    <message>
+      <source>Fill disk</source>
+      <translation>디스크 채우기</translation>
+    </message>
+    <message>
+      <source>Break disk</source>
+      <translation>디스크 고장 내기</translation>
+    </message>
+    <message>
+      <source>Heal the disk</source>
+      <translation>디스크 복구</translation>
+    </message>
+    <message>
+      <source>Cut</source>
+      <translation>차단</translation>
+    </message>
+    <message>
+      <source>Delay</source>
+      <translation>지연</translation>
+    </message>
+    <message>
+      <source>Lose</source>
+      <translation>유실</translation>
+    </message>
+    <message>
+      <source>Slow</source>
+      <translation>속도 제한</translation>
+    </message>
+    <message>
+      <source>Jump clock</source>
+      <translation>시계 변경</translation>
+    </message>
+    <message>
+      <source>Change settings of topic</source>
+      <translation>토픽 설정 변경</translation>
+    </message>
+    <message>
+      <source>Elect leaders</source>
+      <translation>리더 선출</translation>
+    </message>
+    <message>
+      <source>Reassign</source>
+      <translation>재할당</translation>
+    </message>
+    <message>
+      <source>Add partitions</source>
+      <translation>파티션 추가</translation>
+    </message>
+    <message>
+      <source>Delete records</source>
+      <translation>레코드 삭제</translation>
+    </message>
+    <message>
+      <source>Empty topic</source>
+      <translation>토픽 비우기</translation>
+    </message>
+    <message>
+      <source>Move replicas</source>
+      <translation>복제본 이동</translation>
+    </message>
+    <message>
+      <source>Propose a plan</source>
+      <translation>계획 제안</translation>
+    </message>
+    <message>
+      <source>Throttle moves</source>
+      <translation>이동 속도 제한</translation>
+    </message>
+    <message>
+      <source>Cancel moves</source>
+      <translation>이동 취소</translation>
+    </message>
+    <message>
+      <source>Reset offsets</source>
+      <translation>오프셋 재설정</translation>
+    </message>
+    <message>
+      <source>Set offsets</source>
+      <translation>오프셋 지정</translation>
+    </message>
+    <message>
+      <source>Remove members</source>
+      <translation>멤버 제거</translation>
+    </message>
+    <message>
+      <source>Delete group</source>
+      <translation>그룹 삭제</translation>
     </message>
   </context>
 </TS>

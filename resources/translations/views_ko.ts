@@ -885,6 +885,10 @@
       <source>Controllers, brokers and clients appear here when they start.</source>
       <translation>컨트롤러, 브로커, 클라이언트가 시작되면 여기에 표시됩니다.</translation>
     </message>
+    <message>
+      <source>Brokers do not tell a client about other clients.</source>
+      <translation>브로커는 다른 클라이언트의 정보를 알려 주지 않습니다.</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/scene/controller_hexagons.py</name>

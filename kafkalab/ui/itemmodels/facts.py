@@ -48,8 +48,8 @@ REPLICAS: Final[tuple[Column[ReplicaRow], ...]] = (
     Column(translatable("Log end offset"), lambda one: str(one.replica.log_end_offset)),
     Column(translatable("High watermark"), lambda one: str(one.partition.high_watermark)),
     Column(translatable("Lag"), lambda one: str(one.replica.lag)),
-    Column(translatable("Size bytes"), lambda one: str(one.replica.size_bytes)),
-    Column(translatable("Segments"), lambda one: str(one.replica.segments)),
+    Column(translatable("Size bytes"), lambda one: str(one.replica.size_bytes) if one.replica.size_bytes >= 0 else ""),
+    Column(translatable("Segments"), lambda one: str(one.replica.segments) if one.replica.segments >= 0 else ""),
 )
 
 GROUP_PARTITIONS: Final[tuple[Column[GroupPartition], ...]] = (

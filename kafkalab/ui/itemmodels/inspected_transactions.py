@@ -8,7 +8,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Transaction
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.formats import format_ago, format_clock, format_count, format_offset, format_span
+from kafkalab.ui.theme.formats import UNKNOWN, format_ago, format_clock, format_count, format_offset, format_span
 
 
 def inspect_transaction(model: ClusterModel, transaction: Transaction, now_ms: float) -> Inspection:
@@ -19,7 +19,12 @@ def inspect_transaction(model: ClusterModel, transaction: Transaction, now_ms: f
     is_away = coordinator is None or coordinator.is_down
     shown.facts = [
         Fact(tr("state"), transaction.state),
-        Fact(tr("since"), f"{format_clock(transaction.changed_ms)} · {format_ago(now_ms - transaction.changed_ms)}"),
+        Fact(
+            tr("since"),
+            f"{format_clock(transaction.changed_ms)} · {format_ago(now_ms - transaction.changed_ms)}"
+            if transaction.changed_ms >= 0
+            else UNKNOWN,
+        ),
     ]
     if transaction.is_open:
         shown.facts.append(Fact(tr("open for"), format_span(now_ms - transaction.started_ms)))

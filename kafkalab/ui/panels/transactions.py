@@ -20,7 +20,7 @@ from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.panels.table_selection import TableSelection
 from kafkalab.ui.plots.state_diagram import StateDiagram
-from kafkalab.ui.theme.formats import format_clock, format_count, format_span
+from kafkalab.ui.theme.formats import UNKNOWN, format_clock, format_count, format_span
 from kafkalab.ui.theme.tokens import DARK, Theme
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState
 
@@ -73,7 +73,10 @@ COLUMNS: Final[tuple[Column[TransactionRow], ...]] = (
         lambda row: row.transaction.coordinator_id,
     ),
     Column(
-        translatable("Last change"), lambda row: format_clock(row.transaction.changed_ms), lambda row: row.transaction.changed_ms, mono=True
+        translatable("Last change"),
+        lambda row: format_clock(row.transaction.changed_ms) if row.transaction.changed_ms >= 0 else UNKNOWN,
+        lambda row: row.transaction.changed_ms,
+        mono=True,
     ),
 )
 WIDTHS: Final = (190, 104, 76, 80, 124, 90, 56, 96, 90, 110)

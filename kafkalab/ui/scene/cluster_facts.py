@@ -6,7 +6,7 @@ from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.elections import raft_state
 from kafkalab.ui.model.states import NODE_SIGNS, REPLICA_SIGNS
-from kafkalab.ui.theme.formats import format_count, format_offset
+from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_offset
 
 
 def cluster_summary(model: ClusterModel) -> str:
@@ -65,7 +65,7 @@ def _replica_rows(model: ClusterModel) -> list[list[str]]:
             tr("{topic}-{partition} on broker {id}").format(topic=topic.name, partition=partition.partition, id=node_id),
             REPLICA_SIGNS[replica.role].word,
             tr("log end {log_end_offset}").format(log_end_offset=format_offset(replica.log_end_offset)),
-            tr("behind by {count}").format(count=format_count(replica.lag)),
+            tr("behind by {count}").format(count=format_count(replica.lag) if replica.log_end_offset >= 0 else UNKNOWN),
         ]
         for topic in model.sorted_topics
         for partition in topic.sorted_partitions

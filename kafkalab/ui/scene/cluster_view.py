@@ -224,7 +224,11 @@ class ClusterView(PaintedView):
         if places.more_clients:
             self.regions.add(draw_more_clients(painter, places, self.theme))
         if not places.clients and self.model.brokers and places.client_zone.height() >= 40:
-            self.regions.add(draw_no_clients(painter, places.client_zone, self.theme))
+            if self.model.attachment is None:
+                self.regions.add(draw_no_clients(painter, places.client_zone, self.theme))
+            else:
+                words = tr("Brokers do not tell a client about other clients.")
+                draw_text(painter, places.client_zone, words, ui_font(), self.theme.muted, CENTRE)
 
     def refresh_picture(self, picture: QPixmap) -> None:
         """Redraw the parts that are out of date: wires, client cards, high watermarks, lags of replicas."""

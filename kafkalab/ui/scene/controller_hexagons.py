@@ -99,7 +99,7 @@ def _role_words(model: ClusterModel, member: QuorumMember) -> tuple[str, Tone]:
     state = raft_state(member.state)
     if member.epoch < model.quorum.epoch:
         return tr("▲ {state} in epoch {epoch}").format(state=state, epoch=member.epoch), Tone.WARN
-    if model.quorum.leader_id < 0:
+    if model.quorum.leader_id < 0 and model.attachment is None:
         return tr("{state}, epoch {epoch}").format(state=state, epoch=member.epoch), Tone.WARN
     lag = model.quorum.lag_of(member.node_id)
     return (

@@ -9,7 +9,7 @@ from kafkalab.ui.model.entities import Partition, Topic
 from kafkalab.ui.model.faults import describe_offset, party_name
 from kafkalab.ui.model.progress import logs_words
 from kafkalab.ui.model.states import NODE_SIGNS, REPLICA_SIGNS, ReplicaRole
-from kafkalab.ui.theme.formats import format_byte_rate, format_bytes, format_count, format_offset
+from kafkalab.ui.theme.formats import UNKNOWN, format_byte_rate, format_bytes, format_count, format_offset
 
 
 def controller_tip(model: ClusterModel, node_id: int) -> str:
@@ -55,11 +55,11 @@ def broker_tip(model: ClusterModel, node_id: int) -> str:
             count=format_count(node.leads),
             total=format_count(node.in_sync),
         ),
-        tr("in {produced} · out {fetched}").format(
-            produced=format_byte_rate(node.produced.rate), fetched=format_byte_rate(node.fetched.rate)
-        ),
-        *_fault_lines(model, node_id),
     ]
+    if model.attachment is None:
+        produced, fetched = format_byte_rate(node.produced.rate), format_byte_rate(node.fetched.rate)
+        lines.append(tr("in {produced} · out {fetched}").format(produced=produced, fetched=fetched))
+    lines += _fault_lines(model, node_id)
     return "\n".join(line for line in lines if line)
 
 
@@ -116,7 +116,7 @@ def partition_tip(partition: Partition) -> str:
             tr("{glyph} broker {id} {role}").format(glyph=sign.glyph, id=node_id, role=role),
             f"LEO {format_offset(replica.log_end_offset)}",
             tr("high watermark {high_watermark}").format(high_watermark=format_offset(replica.high_watermark)),
-            tr("lag {count}").format(count=format_count(replica.lag)),
+            tr("lag {count}").format(count=format_count(replica.lag) if replica.log_end_offset >= 0 else UNKNOWN),
             format_bytes(replica.size_bytes),
         ]
         lines.append(" · ".join(parts))

@@ -42,7 +42,9 @@ def _scaled(value: float, units: tuple[str, ...]) -> tuple[str, str]:
 
 
 def format_bytes(value: float) -> str:
-    """128400000 → ``128 MB`` (decimal units)."""
+    """128400000 → ``128 MB`` (decimal units), or a dash if the size is unknown (below 0)."""
+    if value < 0:
+        return UNKNOWN
     number, unit = _scaled(value, _SIZE_UNITS)
     return f"{number} {unit}"
 
