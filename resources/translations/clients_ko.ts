@@ -28,7 +28,7 @@
     </message>
     <message>
       <source>Example</source>
-      <translation>예제</translation>
+      <translation>예시</translation>
     </message>
     <message>
       <source>Addresses appear here when the cluster is running.</source>
@@ -135,7 +135,7 @@
     <name>kafkalab/ui/features/clients/errors.py</name>
     <message>
       <source>Time</source>
-      <translation>시간</translation>
+      <translation>시각</translation>
     </message>
     <message>
       <source>Program</source>
@@ -298,7 +298,7 @@
     </message>
     <message>
       <source>Time</source>
-      <translation>시간</translation>
+      <translation>시각</translation>
     </message>
     <message>
       <source>Broker</source>
@@ -647,8 +647,8 @@
       <translation>최대 {time} 속도 제한</translation>
     </message>
     <message>
-      <source>round trip {time} · retries: {count}</source>
-      <translation>왕복 {time} · 재시도 {count}회</translation>
+      <source>round trip {time}</source>
+      <translation>왕복 {time}</translation>
     </message>
     <message>
       <source>Requests in flight</source>
@@ -1161,6 +1161,10 @@
     <message>
       <source>the leader is broker {leader}, in epoch {leader_epoch}</source>
       <translation>리더는 브로커 {leader}, 에포크 {leader_epoch}</translation>
+    </message>
+    <message>
+      <source>broker {own_leader} is the elected leader, but is not serving the partition at this moment</source>
+      <translation>브로커 {own_leader}이(가) 선출된 리더이지만 지금은 파티션을 처리하지 않음</translation>
     </message>
     <message>
       <source>the partition has no leader; its replicas are {replicas}</source>

@@ -67,7 +67,7 @@ def _of_partition(services: BrokerServices, name: str, index: int) -> Numbers:
     if registered is not None:
         numbers |= {"leader_epoch": registered.leader_epoch, "replicas": registered.replicas}
         if registered.leader >= 0:
-            numbers["leader"] = registered.leader
+            numbers["own_leader" if registered.leader == services.node_id else "leader"] = registered.leader
     hosted = services.replica_manager.partition((name, index))
     if hosted is None:
         return numbers

@@ -27,6 +27,7 @@ _NO_COORDINATOR_TOPIC: Final = translatable("{coordinator_topic} does not exist 
 _FOLLOWS_METADATA: Final = translatable("This is usual after a change of leader. Clients ask for metadata and try again.")
 _LEADER: Final = Rule(
     translatable("the leader is broker {leader}, in epoch {leader_epoch}"),
+    translatable("broker {own_leader} is the elected leader, but is not serving the partition at this moment"),
     translatable("the partition has no leader; its replicas are {replicas}"),
     advice=_FOLLOWS_METADATA,
 )

@@ -41,7 +41,6 @@ class ProgramReport:
     buffered_bytes: int = 0  # of their values
     buffer_max_bytes: int = 0
     in_flight: int = 0  # requests without a response, over all brokers
-    retries: int = 0
     round_trip_ms: float = 0.0  # average of the last interval with requests
     throttle_ms: int = 0  # the longest that a broker has imposed since the last report
     batches: int = 0  # sent since the last report

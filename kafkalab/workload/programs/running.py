@@ -9,9 +9,10 @@ import json
 import threading
 import time
 from abc import ABC, abstractmethod
-from collections import Counter, deque
+from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from heapq import heappush, heappushpop
 from typing import Any, Final
 
 from confluent_kafka import KafkaError, Message
@@ -48,7 +49,8 @@ class RunningProgram(ABC):
         }
         self._done: Counter[int] = Counter()  # by partition
         self._failed = 0
-        self._recent: deque[RecentRecord] = deque(maxlen=RECENT_RECORDS_MAX)
+        self._recent: list[RecentRecord] = []
+        """A heap of those with the highest numbers. Deliveries come batch by batch, so the last ones may all be of one partition."""
         self._error = ""
         self._error_at_ms = 0.0
         self._last = ProgramReport()
@@ -67,7 +69,8 @@ class RunningProgram(ABC):
     def _count(self, number: int, message: Message) -> None:
         partition = message.partition() or 0
         self._done[partition] += 1
-        self._recent.append(RecentRecord(number, partition, (message.key() or b"")[:KEY_SHOWN_BYTES_MAX].decode(errors="replace")))
+        keep = heappush if len(self._recent) < RECENT_RECORDS_MAX else heappushpop
+        keep(self._recent, RecentRecord(number, partition, (message.key() or b"")[:KEY_SHOWN_BYTES_MAX].decode(errors="replace")))
 
     def _take_error(self, error: KafkaError) -> None:
         self._error, self._error_at_ms = f"{error.name().lstrip('_')}: {error.str()}", time.time() * 1000
@@ -85,7 +88,6 @@ class RunningProgram(ABC):
         report = replace(
             self._counts(),
             in_flight=sum(one["waitresp_cnt"] for one in brokers),
-            retries=sum(one["txretries"] for one in brokers),
             round_trip_ms=sum(one["rtt"]["sum"] for one in brokers) / answered / 1000 if answered else self._last.round_trip_ms,
             throttle_ms=max((one["throttle"]["max"] for one in brokers), default=0),
         )
@@ -94,4 +96,4 @@ class RunningProgram(ABC):
 
     def _send_final_counts(self) -> None:
         partitions = tuple(PartitionReport(one.partition, one.leader, self._done[one.partition]) for one in self._last.partitions)
-        self._send(replace(self._counts(), partitions=partitions, retries=self._last.retries, buffer_max_bytes=self._last.buffer_max_bytes))
+        self._send(replace(self._counts(), partitions=partitions, buffer_max_bytes=self._last.buffer_max_bytes))

@@ -52,6 +52,8 @@ def test_a_producer_is_added_crashed_changed_and_removed(live: LiveWindow) -> No
     dialog_of(live, "programs.edit", {"linger.ms": "0", "partition": "2"}).start_button.click()
     live.wait(lambda: "(A, B" in view.lanes.accessibleDescription())
     assert view.lanes.accessibleDescription().startswith("fresh-0: 0; fresh-1: 0; fresh-2: ")
+    live.lab.alter_topic("fresh", {"max.message.bytes": 100})
+    live.wait(lambda: view.note.text().endswith("max.message.bytes is 100"))
     program = programs.selected
     live.trigger("programs.remove")
     live.wait(lambda: program.state is ProgramState.STOPPED)

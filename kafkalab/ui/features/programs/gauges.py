@@ -57,7 +57,7 @@ def gauges_of(program: ProgramStatus) -> list[Gauge]:
     if throttle_ms := max((one.throttle_ms for one in history), default=0):
         timing = tr("throttled by up to {time}").format(time=format_ms(throttle_ms))
     else:
-        timing = tr("round trip {time} · retries: {count}").format(time=format_ms(report.round_trip_ms), count=format_count(report.retries))
+        timing = tr("round trip {time}").format(time=format_ms(report.round_trip_ms))
     return [buffer, middle, Gauge(tr("Requests in flight"), format_count(report.in_flight), timing, [one.in_flight for one in history])]
 
 

@@ -145,7 +145,7 @@ class ProgramsView(StageView):
     def _show_selected(self, program: ProgramStatus | None) -> None:
         self._inside.setVisible(program is not None)
         if program is not None:
-            note, tone = note_on(program, self._context.cluster.now_ms)
+            note, tone = note_on(program, self._context.cluster)
             self._title.set_text(program.spec.name)
             self.note.setText(note)
             set_role(self.note, tone.value)

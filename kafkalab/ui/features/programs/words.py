@@ -7,10 +7,13 @@ from typing import Final
 
 from kafkalab.ui.bridge.programs import PRESETS, ProgramReport, ProgramState, ProgramStatus
 from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.ui.model.client_entries import newest_error
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.error_rules import error_words
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import format_bytes, format_clock_second
 
-ERROR_SHOWN_MS: Final = 30_000.0
+ERROR_SHOWN_MS: Final = 10_000.0
 _STATES: Final = {
     ProgramState.STOPPED: ("○", translatable("stopped"), Tone.MUTED),
     ProgramState.STARTING: ("○", translatable("starting"), Tone.ACCENT),
@@ -43,14 +46,18 @@ def batch_words(history: Sequence[ProgramReport]) -> str:
     )
 
 
-def note_on(program: ProgramStatus, now_ms: float) -> tuple[str, Tone]:
+def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
     """What has happened to a program; else the lesson of its example, if it is unchanged."""
     report = program.report
     if program.state is ProgramState.CRASHED:
         return _crash_words(program), Tone.ERROR
     if program.failure:
         return tr_message(program.failure), Tone.ERROR
-    if report.error and (not program.is_alive or now_ms - report.error_at_ms < ERROR_SHOWN_MS):
+    # The broker knows the numbers, and also the errors that the library hides by retrying.
+    given = newest_error(one.level for one in cluster.connections.values() if one.level.client_id == program.spec.name)
+    if given is not None and cluster.now_ms - given.last_ms < ERROR_SHOWN_MS:
+        return f"{format_clock_second(given.last_ms)} {error_words(given)}", Tone.WARN
+    if report.error and (not program.is_alive or cluster.now_ms - report.error_at_ms < ERROR_SHOWN_MS):
         return f"{format_clock_second(report.error_at_ms)} {report.error}", Tone.WARN
     return next((tr(preset.lesson) for preset in PRESETS.values() if program.spec in preset.programs), ""), Tone.MUTED
 
