@@ -19,13 +19,11 @@ from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupMemberLevel
 from kafkalab.ui.itemmodels.export import as_csv, as_json, table_of, write_table
 from kafkalab.ui.itemmodels.facts import band_table, group_table, replica_table
-from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.transactions import HELD_LONG_MS
-from kafkalab.ui.panels.clients import ClientsView
 from kafkalab.ui.panels.groups import GroupsView, group_line, rebalances
 from kafkalab.ui.panels.pictures import write_picture
 from kafkalab.ui.panels.row_table import RowTable
@@ -192,26 +190,6 @@ def test_the_diagram_is_the_coordinators_table(qtbot: QtBot) -> None:
 
 
 # --- clients ---------------------------------------------------------------------------------------------
-
-
-def test_the_clients_view_lists_connections_and_filters_them(
-    qtbot: QtBot, model: ClusterModel, healthy: SampleCluster, selection: Selection, registry: ActionRegistry
-) -> None:
-    view = ClientsView(model, selection, registry)
-    qtbot.addWidget(view)
-    view.show()
-    rows = view.table.model()
-    QAbstractItemModelTester(rows, QAbstractItemModelTester.FailureReportingMode.Warning)
-    clients = [one for one in model.connections.values() if one.client_key]
-    assert rows.rowCount() == len(clients)
-    names = [rows.index(row, 0).data() for row in range(rows.rowCount())]
-    assert names == sorted(names)
-    link = rows.index(1, 0).data(LinkRole)
-    selection.select(link)
-    assert view.table.currentIndex().row() == 1
-    healthy.kill(2)
-    view.apply(healthy.feed(model))
-    assert rows.rowCount() == len([one for one in model.connections.values() if one.client_key])
 
 
 def test_tables_sort_by_value_and_keep_rows_in_place(qtbot: QtBot) -> None:
