@@ -120,6 +120,7 @@ class MainWindow(QMainWindow):
         self._apply_motion()
         self.set_show_internal(self.settings.flag("internal_topics", False))
         self.layouts.restore_last()
+        self.explorer.tree.setFocus()
         self.selection.select(Link.cluster())
         self.refresh()
 
@@ -370,7 +371,8 @@ class MainWindow(QMainWindow):
             self._is_closing = True
             self.context.closing.emit()
             self.save_settings()
-            self._closing_overlay.begin()
+            if self.cluster.attachment is None:
+                self._closing_overlay.begin()
             self.closing.emit()
 
     def finish_closing(self) -> None:

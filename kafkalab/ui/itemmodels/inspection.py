@@ -18,7 +18,7 @@ from kafkalab.ui.model.faults import party_name
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import HEALTH_SIGNS, NodeState, Tone
-from kafkalab.ui.theme.formats import and_list, format_count
+from kafkalab.ui.theme.formats import UNKNOWN, and_list, format_count
 
 
 def inspect(model: ClusterModel, link: Link | None, now_ms: float) -> Inspection | None:
@@ -60,7 +60,8 @@ def _cluster(model: ClusterModel) -> Inspection:
     brokers = model.brokers
     internal = [one for one in model.topics.values() if one.internal]
     sign = HEALTH_SIGNS[model.health.level]
-    shown = Inspection(tr("cluster"), f"{sign.glyph} {sign.word}", sign.tone)
+    word = model.health.text.partition(" · ")[0] if model.attachment else sign.word
+    shown = Inspection(tr("cluster"), f"{sign.glyph} {word}", sign.tone)
     shown.facts = [
         Fact(
             tr("brokers"),
@@ -72,13 +73,19 @@ def _cluster(model: ClusterModel) -> Inspection:
             tr("under-replicated"), format_count(model.health.under_replicated), Tone.WARN if model.health.under_replicated else Tone.TEXT
         ),
         Fact(tr("leaderless"), format_count(model.health.leaderless), model.no_leader.tone if model.health.leaderless else Tone.TEXT),
-        Fact(tr("acks=all waits on"), format_count(model.health.waiting), Tone.WARN if model.health.waiting else Tone.TEXT),
+        Fact(
+            tr("acks=all waits on"),
+            UNKNOWN if model.attachment else format_count(model.health.waiting),
+            Tone.WARN if model.health.waiting else Tone.TEXT,
+        ),
         Fact(tr("groups"), format_count(len(model.groups))),
-        Fact(tr("clients"), model.client_words),
+        Fact(tr("clients"), UNKNOWN if model.attachment else model.client_words),
         Fact(
             tr("controller"),
             tr("{id} ♛ epoch {epoch}").format(id=model.quorum.leader_id, epoch=model.quorum.epoch)
             if model.quorum.leader_id >= 0
+            else UNKNOWN
+            if model.attachment
             else tr("none"),
             link=Link.quorum(),
         ),

@@ -8,7 +8,7 @@ from PySide6.QtCore import QModelIndex, QPoint, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QColor, QPainter, QPolygon
 from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QLineEdit, QStyleOptionViewItem, QTreeView, QVBoxLayout, QWidget
 
-from kafkalab.ui.itemmodels.explorer import GROUPS, TOPICS, ExplorerModel
+from kafkalab.ui.itemmodels.explorer import CLIENTS, TOPICS, ExplorerModel
 from kafkalab.ui.itemmodels.roles import Index, LinkRole
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
@@ -99,8 +99,9 @@ class ExplorerPanel(QWidget):
         self._tree.activated.connect(self._activate)
         self._tree.clicked.connect(self._clicked)
         self._tree.setProperty("role", "panel")
-        for section in range(GROUPS + 2):
+        for section in range(CLIENTS + 1):
             self._tree.setExpanded(self._model.section_index(section), True)
+        self._tree.setRowHidden(CLIENTS, QModelIndex(), cluster.attachment is not None)
         self.setMinimumWidth(WIDTH_MIN)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)

@@ -32,6 +32,9 @@ class Help(QObject):
         self._context = context
         self._places = places
         context.help_requested.connect(self.show_manual)
+        self._is_selection_newer = False
+        context.selection.changed.connect(self._selection_changed)
+        context.stage.view_changed.connect(self._view_changed)
         add = context.registry.add
         add("help.here", tr("Help on the selection"), lambda: self.show_manual(self.page_here()), menu="Help", shortcut="F1")
         add("help.manual", tr("Manual"), lambda: self.show_manual("index.md"), menu="Help")
@@ -56,12 +59,18 @@ class Help(QObject):
         context = self._context
         view, link, focus = context.stage.current_view, context.selection.link, context.window.focusWidget()
         is_in_dock = focus is not None and not context.stage.isAncestorOf(focus)
-        if link is not None and link.kind is not LinkKind.CLUSTER and (is_in_dock or view.key == CLUSTER):
+        if link is not None and link.kind is not LinkKind.CLUSTER and self._is_selection_newer and (is_in_dock or view.key == CLUSTER):
             if link.kind in (LinkKind.NODE, LinkKind.LINK, LinkKind.QUORUM):
                 return "faults.md"
             view = context.stage.views[view_of(link)]
         pages = [view.current.help_page, view.help_page, *(page.help_page for page in view.pages.values())]
         return next(filter(None, pages), "window.md")
+
+    def _selection_changed(self) -> None:
+        self._is_selection_newer = True
+
+    def _view_changed(self) -> None:
+        self._is_selection_newer = False
 
     def show_manual(self, page: str) -> None:
         """Open the manual beside the window."""

@@ -448,7 +448,7 @@ class InspectorPanel(QWidget):
         self._empty.show()
 
     def _show_actions(self, wanted: list[tuple[str, str]]) -> None:
-        offered = [(name, text) for name, text in wanted if name in self._registry]
+        offered = [(name, text) for name, text in wanted if name in self._registry and not self._registry.restriction(name)]
         if offered == self._actions:
             return
         self._actions = offered
@@ -457,8 +457,14 @@ class InspectorPanel(QWidget):
             if widget is not None:
                 widget.hide()
                 widget.deleteLater()
+        previous: QWidget = self._scroll
         for name, text in offered:
-            self._buttons.addWidget(ActionButton(self._registry[name], text=text or None))
+            button = ActionButton(self._registry[name], text=text or None)
+            self._buttons.addWidget(button)
+            # A layout shows new widgets only later, and would squeeze the facts for one frame.
+            button.show()
+            self.setTabOrder(previous, button)
+            previous = button
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
         if self._shown is None:

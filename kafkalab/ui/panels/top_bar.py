@@ -16,7 +16,7 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import HEALTH_SIGNS
 from kafkalab.ui.plots.sparkline import Sparkline
 from kafkalab.ui.theme.fonts import symbol_font, ui_font
-from kafkalab.ui.theme.formats import format_byte_rate
+from kafkalab.ui.theme.formats import UNKNOWN, format_byte_rate
 from kafkalab.ui.theme.tokens import DARK, FIELD_HEIGHT, Theme
 from kafkalab.ui.widgets.basic import PRESS_KEYS, ElidedLabel, LinkLabel, announce, label
 from kafkalab.ui.widgets.copy_box import CopyBox
@@ -176,6 +176,7 @@ class TopBar(QWidget):
         self._open.setToolTip(tr(OPEN_TIP))
         self._open.hide()
         self._is_open = False
+        self._added: list[QWidget] = []
         self._in = _Rate(tr("in", "traffic"), tr("Record bytes from producers"))
         self._out = _Rate(tr("out", "traffic"), tr("Record bytes to consumers"))
         self._controller = _ControllerLabel("")
@@ -210,12 +211,13 @@ class TopBar(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide what does not fit: first the warning and the curves, then the controller, then the rates."""
         super().resizeEvent(event)
-        width = self.width()
+        width = self.width() - sum(widget.sizeHint().width() for widget in self._added)
+        is_own = self._cluster.attachment is None
         for rate in (self._in, self._out):
             rate.curve.setVisible(width >= CURVES_FROM)
-            rate.setVisible(width >= RATES_FROM)
-        self._connect.setVisible(width >= RATES_FROM)
-        self._open.setVisible(self._is_open and width >= OPEN_FROM)
+            rate.setVisible(is_own and width >= RATES_FROM)
+        self._connect.setVisible(is_own and width >= RATES_FROM)
+        self._open.setVisible(self._is_open and self.width() >= OPEN_FROM)
         for shown in (self._controller, self._controller_name):
             shown.setVisible(width >= CONTROLLER_FROM)
 
@@ -230,6 +232,7 @@ class TopBar(QWidget):
 
     def add_widget(self, widget: QWidget) -> None:
         """Put a widget at the left end."""
+        self._added.append(widget)
         self._row.insertWidget(0, widget)
 
     def set_theme(self, theme: Theme) -> None:
@@ -257,7 +260,13 @@ class TopBar(QWidget):
         self._in.show_rate(cluster.produce_rate, list(cluster.produce_history.values))
         self._out.show_rate(cluster.fetch_rate, list(cluster.fetch_history.values))
         leader = cluster.quorum.leader_id
-        text = tr("{id} ♛ epoch {epoch}").format(id=leader, epoch=cluster.quorum.epoch) if leader >= 0 else tr("none")
+        text = (
+            tr("{id} ♛ epoch {epoch}").format(id=leader, epoch=cluster.quorum.epoch)
+            if leader >= 0
+            else UNKNOWN
+            if cluster.attachment
+            else tr("none")
+        )
         if text != self._controller.text():
             self._controller.setText(text)
             self._controller.setToolTip(tr("Active controller: {controller}").format(controller=text))

@@ -100,6 +100,8 @@ def test_the_meter_gives_the_percentile_of_frames_with_work(monkeypatch: pytest.
 class RecordingHost(NotingHost):
     """Also records the calling thread; can be slow, and can fail with any error."""
 
+    bootstrap_servers = "127.0.0.1:9092"
+
     def __init__(self, failure: Exception | None = None) -> None:
         super().__init__()
         self.threads: list[threading.Thread] = []

@@ -11,7 +11,8 @@ from kafkalab.engine.common.endpoints import ListenerReach
 class NotingHost(ForwardedCommands):
     """A fake cluster that records each command with its arguments, except timeouts."""
 
-    bootstrap_servers = "127.0.0.1:9092"
+    # Views connect to this address, and must not reach a Kafka that happens to run on this machine.
+    bootstrap_servers = ""
     reach = (ListenerReach("PLAINTEXT", "localhost", "127.0.0.1:9092", is_wide=False, serves_this_machine=True),)
 
     def __init__(self) -> None:
