@@ -77,7 +77,7 @@ class Workload:
         rate_per_s: float = RATE_PER_S,
         acks: str = "all",
     ) -> None:
-        self._bootstrap_servers = bootstrap_servers
+        self.bootstrap_servers = bootstrap_servers
         self._topic = topic
         self._partitions = partitions
         self._group_id = group_id
@@ -282,7 +282,7 @@ class Workload:
             run.last_error = str(error)
 
         return {
-            "bootstrap.servers": self._bootstrap_servers,
+            "bootstrap.servers": self.bootstrap_servers,
             "error_cb": failed,
             # At level 6 each client prints the instance id that it got for its metrics.
             "log_level": 5,
