@@ -18,7 +18,6 @@ from kafkalab.ui.theme.formats import (
     format_bytes,
     format_clock,
     format_count,
-    format_lag_time,
     format_ms,
     format_offset,
 )
@@ -45,7 +44,7 @@ def inspect_group(group: Group, now_ms: float) -> Inspection:
             Tone.WARN if group.is_orphaned else Tone.TEXT,
             link=Link.node(group.coordinator_id) if group.coordinator_id >= 0 else None,
         ),
-        Fact(tr("lag"), f"{format_count(group.lag)} · {format_lag_time(group.lag_ms)}"),
+        Fact(tr("lag"), f"{format_count(group.lag)} · {group.lag_time_words}"),
     ]
     if group.is_rebalancing and not group.is_orphaned:
         facts.append(Fact(tr("rebalancing for"), format_ms(now_ms - group.rebalance_began_ms), Tone.WARN))

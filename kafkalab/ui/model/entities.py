@@ -33,7 +33,7 @@ from kafkalab.ui.model.states import (
     Sign,
     Tone,
 )
-from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.theme.formats import format_lag_time, format_offset
 
 
 @dataclass(slots=True)
@@ -434,6 +434,7 @@ class Group:
     partitions: dict[TopicPartition, GroupPartition] = field(default_factory=dict)  # committed or assigned
     lag: int = 0
     lag_ms: float = 0.0  # of the partition furthest behind
+    is_lag_ms_lower_bound: bool = False  # the records were written before the window watched
     rebalance_began_ms: float = -1.0  # of the rebalance under way, -1: none
     is_orphaned: bool = False  # its coordinator is away and no other has taken over; the other fields are as last reported
     last_rebalance_ms: float = -1.0  # how long the last one took, -1: none seen
@@ -456,6 +457,11 @@ class Group:
             return tr("generation {generation}").format(generation=format_offset(self.generation))
         words = tr("epoch {epoch}") if self.assignment_epoch == self.generation else tr("epoch {epoch}, assignment of epoch {assigned}")
         return words.format(epoch=format_offset(self.generation), assigned=format_offset(self.assignment_epoch))
+
+    @property
+    def lag_time_words(self) -> str:
+        """Its lag in time."""
+        return ("≥ " if self.is_lag_ms_lower_bound else "") + format_lag_time(self.lag_ms)
 
     @property
     def unassigned_word(self) -> str:
