@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QMainWindow, QMenu, QVBox
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.fault_undo import FaultUndo
 from kafkalab.ui.bridge.frame_meter import FrameMeter
+from kafkalab.ui.bridge.preloading import preload_next
 from kafkalab.ui.dialogs.palette import CommandPalette
 from kafkalab.ui.features.installing import install_features
 from kafkalab.ui.language import tr
@@ -109,6 +110,7 @@ class MainWindow(QMainWindow):
         self._tick = QTimer(self)
         self._tick.setInterval(TICK_MS)
         self._tick.timeout.connect(self._each_second)
+        self._tick.timeout.connect(preload_next)
         self._tick.start()
 
         self.selection.changed.connect(self._selection_changed)

@@ -1,0 +1,19 @@
+"""Imports, after the start, the modules that would delay the first opening of a view by most of a second.
+
+One is imported at a time, in the Qt thread. In another thread an import could meet that of a view, and one of the two would
+see a half-initialised package.
+"""
+
+from __future__ import annotations
+
+import importlib
+import sys
+from typing import Final
+
+_SLOW_MODULES: Final = ("numpy", "kafkalab.ui.plots.lag", "kafkalab.engine.client.client", "kafkalab.engine.coordinator.group")
+
+
+def preload_next() -> None:
+    """Import the first module that is still missing, if any."""
+    if name := next((name for name in _SLOW_MODULES if name not in sys.modules), ""):
+        importlib.import_module(name)

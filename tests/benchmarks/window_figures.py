@@ -1,0 +1,220 @@
+"""The window's figures, each measured on the real program over its real cluster.
+
+python -m tests.benchmarks.window_figures scale        1,000 topics, 3,000 partitions of 3 replicas, 500 writing clients
+python -m tests.benchmarks.window_figures start        from the start of the process to the first painted frame
+python -m tests.benchmarks.window_figures throughput   a producer's MB/s with the window, and with ``kafkalab serve``
+
+A view's frames are the beats of a 60 Hz timer that the Qt thread serves while it keeps that view up to date. On a busy machine
+only the processor times say something.
+"""
+
+from __future__ import annotations
+
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from itertools import pairwise
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from kafkalab.app import DesktopApp
+    from kafkalab.ui.main_window import MainWindow
+
+os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
+# Without Hypothesis, as for users: kio imports it where it is installed.
+os.environ["PYTHONPATH"] = str(Path(__file__).parents[1] / "support" / "not_for_children")
+sys.path.insert(0, os.environ["PYTHONPATH"])
+
+TOPICS, CLIENTS, GROUPS = 1_000, 500, 50
+ROUND_S = 2.0
+"""Each client writes one record in this time."""
+WATCH_S = 1.5
+SETTLE_S = 4.0
+"""The window imports modules for this long after its start."""
+BEAT_MS = 16
+RUNS = 3
+
+Steps = Iterator[None]
+"""A measurement in the Qt thread, which yields until the next beat."""
+
+
+@contextmanager
+def child(*arguments: str) -> Iterator[str]:
+    """Run this module in another process, and give its first line."""
+    with subprocess.Popen([sys.executable, "-m", __spec__.name, *arguments], stdout=subprocess.PIPE, text=True) as process:
+        assert process.stdout is not None
+        try:
+            yield process.stdout.readline().strip()
+        finally:
+            process.terminate()
+
+
+def run_program(course: Callable[[DesktopApp], Steps]) -> None:
+    """Start as ``kafkalab app`` does, with the sample traffic off."""
+    from kafkalab.cli import _modules_that_stay
+    from kafkalab.engine.cluster.options import ClusterOptions
+    from kafkalab.engine.cluster.remote_host import start_host_process
+
+    process = start_host_process()
+    with _modules_that_stay():
+        from PySide6.QtCore import Qt, QTimer
+
+        from kafkalab.app import run
+
+    def begin(program: DesktopApp) -> None:
+        def beat() -> None:
+            try:
+                next(steps)
+            except StopIteration:
+                timer.stop()
+            except Exception:
+                program.window.close()
+                raise
+
+        program.window.resize(1440, 900)
+        steps, timer = course(program), QTimer(program.window)
+        timer.setTimerType(Qt.TimerType.PreciseTimer)
+        timer.timeout.connect(beat)
+        timer.start(BEAT_MS)
+        beat()
+
+    with tempfile.TemporaryDirectory(prefix="kafkalab-figures-") as folder:
+        settings = Path(folder) / "window.ini"
+        settings.write_text("[General]\ntraffic=false\n", encoding="utf-8")
+        run(ClusterOptions(data_dir=Path(folder) / "data", port=0), settings_file=settings, on_shown=begin, process=process)
+
+
+def until(condition: Callable[[], object], timeout_s: float = 300) -> Steps:
+    deadline = time.monotonic() + timeout_s
+    while not condition():
+        assert time.monotonic() < deadline, "timed out"
+        yield
+
+
+def until_ready(program: DesktopApp) -> Steps:
+    yield from until(lambda: not program.gateway.under_way and program.gateway.bootstrap_servers())
+
+
+# --- scale -----------------------------------------------------------------------------------------
+
+
+def crowd(bootstrap: str) -> None:
+    """Create the topics and groups, and let each client write to a topic of its own."""
+    from confluent_kafka import ConsumerGroupTopicPartitions
+    from confluent_kafka import TopicPartition as Committed
+    from confluent_kafka.admin import AdminClient, NewTopic
+
+    from kafkalab.engine.client.client import KafkaClient
+    from kafkalab.engine.common.ids import TopicPartition
+    from kafkalab.engine.protocol.apis import ApiKey
+    from kafkalab.engine.record.batch import Record, build_batch
+
+    print(flush=True)
+    admin, names = AdminClient({"bootstrap.servers": bootstrap, "log_level": 0}), [f"topic-{number}" for number in range(TOPICS)]
+    for first in range(0, TOPICS, 50):
+        for created in admin.create_topics([NewTopic(name, 3, 3) for name in names[first : first + 50]]).values():
+            # A broker repeats a request that a busy controller answers late.
+            assert (error := created.exception()) is None or "TOPIC_ALREADY_EXISTS" in str(error), error
+    for number in range(GROUPS):
+        offsets = ConsumerGroupTopicPartitions(f"group-{number}", [Committed(names[number], 0, 0)])
+        admin.alter_consumer_group_offsets([offsets])[offsets.group_id].result()
+    clients = [KafkaClient(bootstrap, f"service-{number}", timeout_s=120, request_timeout_s=60) for number in range(CLIENTS)]
+    while True:
+        for client, name in zip(clients, names, strict=False):
+            batch = build_batch([Record(0, int(time.time() * 1000), b"key", b'{"amount": 1}')])
+            data = [{"name": name, "partition_data": [{"index": 0, "records": batch}]}]
+            body = {"transactional_id": None, "acks": 0, "timeout_ms": 30_000, "topic_data": data}
+            client.send(client.leader(TopicPartition(name, 0)), ApiKey.PRODUCE, body)
+            time.sleep(ROUND_S / CLIENTS)
+
+
+def visit_views(window: MainWindow) -> Steps:
+    """Open each tab for the first time and watch it."""
+    print(f"{'':28}{'opens, ms':>10}{'processor':>10}{'frames/s':>10}{'longest, ms':>13}{'of a core, %':>14}")
+    tabs = [(key, tab) for key, view in window.stage.views.items() for tab in view.pages if tab != "overview"]
+    for key, tab in [*tabs[1:], tabs[0]]:
+        began, used = time.perf_counter(), time.thread_time()
+        window.stage.show_view(key, tab)
+        window.stage.repaint()
+        opened = f"{(time.perf_counter() - began) * 1000:10.0f}{(time.thread_time() - used) * 1000:10.0f}"
+        beats, used = [time.perf_counter()], time.thread_time()
+        while beats[-1] - beats[0] < WATCH_S:
+            yield
+            beats.append(time.perf_counter())
+        seconds, longest = beats[-1] - beats[0], max(later - beat for beat, later in pairwise(beats))
+        share = 100 * (time.thread_time() - used) / seconds
+        print(f"{key + ' / ' + tab:28}{opened}{(len(beats) - 1) / seconds:10.0f}{longest * 1000:13.0f}{share:14.0f}", flush=True)
+
+
+def scale(program: DesktopApp) -> Steps:
+    yield from until_ready(program)
+    cluster = program.cluster
+    with child("crowd", program.gateway.bootstrap_servers()):
+        yield from until(lambda: sum(client.kind == "producer" for client in cluster.clients.values()) >= CLIENTS)
+        print(f"{len(cluster.topics)} topics, {cluster.partition_count} partitions, {cluster.client_count} clients: {cluster.health.text}")
+        yield from visit_views(program.window)
+    program.host.kill_all()
+    program.window.close()
+
+
+# --- start and throughput --------------------------------------------------------------------------
+
+
+def tell_paint(program: DesktopApp) -> Steps:
+    frames: list[float] = []
+    program.window.cluster_view.painted.connect(frames.append)
+    yield from until(lambda: frames)
+    print(time.process_time(), flush=True)
+
+
+def tell_address(program: DesktopApp) -> Steps:
+    yield from until_ready(program)
+    settled = time.monotonic() + SETTLE_S
+    yield from until(lambda: time.monotonic() > settled)
+    print(program.gateway.bootstrap_servers(), flush=True)
+
+
+def start() -> None:
+    for _ in range(RUNS):
+        began = time.perf_counter()
+        with child("tell-paint") as used_s:
+            print(f"painted after {time.perf_counter() - began:.2f} s, {float(used_s):.2f} s of processor time")
+
+
+def throughput() -> None:
+    from tests.benchmarks.bench import Ours, load
+
+    def rate(bootstrap: str) -> float:
+        load("create", bootstrap, "bench", "3", "3")
+        load("batch", bootstrap, "bench", "50000", "1000", "all")
+        return float(load("batch", bootstrap, "bench", "300000", "1000", "all")["mb_per_second"])
+
+    shares = []
+    for _ in range(RUNS):
+        with Ours(brokers=3, config={}) as served:
+            alone = rate(served.bootstrap)
+        with child("tell-address") as bootstrap:
+            shown = rate(bootstrap)
+        shares.append(100 * shown / alone)
+        print(f"serve {alone:.0f} MB/s, with the window {shown:.0f} MB/s")
+    print(f"median: {statistics.median(shares):.0f} %")
+
+
+if __name__ == "__main__":
+    parts: dict[str, Callable[..., None]] = {
+        "scale": lambda: run_program(scale),
+        "start": start,
+        "throughput": throughput,
+        "crowd": crowd,
+        "tell-paint": lambda: run_program(tell_paint),
+        "tell-address": lambda: run_program(tell_address),
+    }
+    if sys.argv[1:2] == [] or sys.argv[1] not in parts:
+        sys.exit(__doc__)
+    parts[sys.argv[1]](*sys.argv[2:])
