@@ -25,7 +25,7 @@ class FakeBroker:
         self.asked: list[ApiKey] = []
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.address: tuple[str, int] = self._listener.getsockname()
-        self._connections: list[socket.socket] = []
+        self.connections: list[socket.socket] = []
         self._threads = [threading.Thread(target=self._accept, name="kafkalab-fake-broker", daemon=True)]
 
     def __enter__(self) -> Self:
@@ -34,7 +34,7 @@ class FakeBroker:
 
     def __exit__(self, *exc: object) -> None:
         # A thread that waits in accept or recv is woken by a shutdown, not by a close.
-        for each in (self._listener, *self._connections):
+        for each in (self._listener, *self.connections):
             try:
                 each.shutdown(socket.SHUT_RDWR)
             except OSError:
@@ -49,7 +49,7 @@ class FakeBroker:
                 connection, _ = self._listener.accept()
             except OSError:
                 return
-            self._connections.append(connection)
+            self.connections.append(connection)
             thread = threading.Thread(target=self._serve, args=(connection,), name="kafkalab-fake-broker", daemon=True)
             self._threads.append(thread)
             thread.start()

@@ -60,7 +60,7 @@ def topic_values(client: KafkaClient, topics: Collection[str], names: Sequence[s
     return {one.resource_name: {config.name: config.value or "" for config in one.configs} for one in results if not one.error_code}
 
 
-def alter_request(resource_type: int, changes: Mapping[str, Changes], *, validate_only: bool = False) -> Body:
+def alter_request(resource_type: int, changes: Mapping[str, Changes]) -> Body:
     """The body of IncrementalAlterConfigs for changes by the name of the resource."""
     resources = [
         {
@@ -72,12 +72,12 @@ def alter_request(resource_type: int, changes: Mapping[str, Changes], *, validat
         }
         for name, own in changes.items()
     ]
-    return {"resources": resources, "validate_only": validate_only}
+    return {"resources": resources}
 
 
-def alter_topics(client: KafkaClient, changes: Mapping[str, Changes], *, validate_only: bool = False) -> None:
-    """Change settings of topics, or only have the cluster check the changes. One attempt."""
-    _alter(client, None, alter_request(TOPIC_RESOURCE, changes, validate_only=validate_only))
+def alter_topics(client: KafkaClient, changes: Mapping[str, Changes]) -> None:
+    """Change settings of topics. One attempt."""
+    _alter(client, None, alter_request(TOPIC_RESOURCE, changes))
 
 
 def alter_broker(client: KafkaClient, broker: int, changes: Changes) -> None:

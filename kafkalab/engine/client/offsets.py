@@ -17,7 +17,9 @@ from kafkalab.engine.record.batch import iter_records
 LATEST: Final = -1
 EARLIEST: Final = -2
 MAX_TIMESTAMP: Final = -3
-"""The record with the highest timestamp (KIP-734); needs version 7, Kafka 3.0."""
+"""The record with the highest timestamp (KIP-734)."""
+MAX_TIMESTAMP_FROM: Final = 7
+"""The first version that knows it (Kafka 3.0)."""
 
 
 class ListedOffset(NamedTuple):

@@ -9,6 +9,7 @@ from PySide6.QtCore import QObject
 
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.ui.itemmodels.tables import Column, TableModel
+from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.entities import Replica
 from kafkalab.ui.model.retention import Fate, closing_words, fates
 from kafkalab.ui.theme.formats import format_ago, format_bytes, format_date, format_offset
@@ -30,11 +31,11 @@ class SegmentRow:
         return self.facts.end_offset - self.facts.base_offset
 
 
-ACTIVE: Final = "active"
-COMPACTED: Final = "compacted"
-PARTLY_COMPACTED: Final = "partly compacted"
-DIRTY: Final = "to be compacted"
-CLOSED: Final = "closed"
+ACTIVE: Final = translatable("active")
+COMPACTED: Final = translatable("compacted")
+PARTLY_COMPACTED: Final = translatable("partly compacted")
+DIRTY: Final = translatable("to be compacted")
+CLOSED: Final = translatable("closed")
 
 
 def segment_state(facts: SegmentFacts, first_dirty_offset: int) -> str:
@@ -86,25 +87,33 @@ def _age(row: SegmentRow) -> str:
 
 
 SEGMENT_COLUMNS: Final = (
-    Column[SegmentRow]("Base offset", lambda row: format_offset(row.facts.base_offset), lambda row: row.facts.base_offset, mono=True),
-    Column[SegmentRow]("Size", lambda row: format_bytes(row.facts.size_bytes), lambda row: row.facts.size_bytes, mono=True),
-    Column[SegmentRow]("Age", _age, lambda row: row.age_ms, mono=True, tip="Of its newest record"),
-    Column[SegmentRow]("State", lambda row: row.state, detail=lambda row: row.state_detail),
     Column[SegmentRow](
-        "Deleted",
+        translatable("Base offset"), lambda row: format_offset(row.facts.base_offset), lambda row: row.facts.base_offset, mono=True
+    ),
+    Column[SegmentRow](translatable("Size"), lambda row: format_bytes(row.facts.size_bytes), lambda row: row.facts.size_bytes, mono=True),
+    Column[SegmentRow](translatable("Age"), _age, lambda row: row.age_ms, mono=True, tip=translatable("Of its newest record")),
+    Column[SegmentRow](translatable("State"), lambda row: tr(row.state), detail=lambda row: row.state_detail),
+    Column[SegmentRow](
+        translatable("Deleted"),
         lambda row: str(row.fate),
         lambda row: row.fate.due_ms,
-        tip="When retention deletes the segment and by which setting, or why it is kept",
+        tip=translatable("When retention deletes the segment and by which setting, or why it is kept"),
         detail=lambda row: row.fate.reason(),
     ),
     Column[SegmentRow](
-        "Offsets",
+        translatable("Offsets"),
         lambda row: format_offset(row.offsets),
         lambda row: row.offsets,
         mono=True,
-        tip="How many offsets the segment covers; after compaction it holds fewer records",
+        tip=translatable("How many offsets the segment covers; after compaction it holds fewer records"),
     ),
-    Column[SegmentRow]("Newest record", _newest, lambda row: row.facts.max_timestamp, mono=True, tip="Retention by time counts from here"),
+    Column[SegmentRow](
+        translatable("Newest record"),
+        _newest,
+        lambda row: row.facts.max_timestamp,
+        mono=True,
+        tip=translatable("Retention by time counts from here"),
+    ),
 )
 
 

@@ -191,8 +191,9 @@ class Groups:
                 place.lag, place.lag_ms = _lag(place, watermarks, now_ms)
                 if place.lag and (known := self.record_times.get((group.group_id, tp))) and self.is_before_samples(tp, place.committed):
                     place.lag_ms = max(place.lag_ms, now_ms - known[1]) if known[1] >= 0 else place.lag_ms
-                place.lag_history.add(now_ms, place.lag)
-                place.lag_ms_history.add(now_ms, place.lag_ms)
+                if watermarks is not None:
+                    place.lag_history.add(now_ms, place.lag)
+                    place.lag_ms_history.add(now_ms, place.lag_ms)
                 lag += place.lag
                 lag_ms = max(lag_ms, place.lag_ms)
             if group.partitions:

@@ -10,13 +10,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from math import inf
-from typing import Final
 
 from kafkalab.engine.telemetry.levels import RetentionFacts, SegmentFacts
+from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import format_bytes, format_date, format_span
-
-NEXT_CHECK: Final = "at the next check"
-CHECKS_TIP: Final = "Brokers check every log.retention.check.interval.ms."
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,16 +31,11 @@ class Fate:
 
 
 def _kept(setting: str, why: str) -> Fate:
-    return Fate("kept", setting, inf, partial(str, why))
+    return Fate(tr("kept"), setting, inf, partial(str, why))
 
 
-EMPTY: Final = _kept("empty", "The next record is appended here.")
-COMPACTED: Final = _kept("cleanup.policy=compact", "Compaction keeps the latest record of each key, however old it is.")
-NOT_COMMITTED: Final = _kept("not committed", "Records above the high watermark are never deleted: a replica in the ISR may lack them.")
-FOR_EVER: Final = _kept("retention.ms=-1", "retention.ms=-1 and retention.bytes=-1: nothing is deleted by age or size.")
-BEFORE_LOG_START: Final = Fate(
-    NEXT_CHECK, "log start offset", 0, partial(str, f"All its records are before the log start offset. {CHECKS_TIP}")
-)
+def _due(setting: str, why: Callable[[], str]) -> Fate:
+    return Fate(tr("at the next check"), setting, 0, lambda: why() + " " + tr("Brokers check every log.retention.check.interval.ms."))
 
 
 def fates(
@@ -67,11 +59,11 @@ def fates(
         newest_ms = max(newest_ms, segment.max_timestamp)
         is_last = number + 1 == len(segments)
         if is_last and not segment.size_bytes:
-            fate = EMPTY
+            fate = _kept(tr("empty"), tr("The next record is appended here."))
         elif not is_last and segment.end_offset <= log_start_offset:
-            fate = BEFORE_LOG_START
+            fate = _due(tr("log start offset"), lambda: tr("All its records are before the log start offset."))
         elif not retention.deletes:
-            fate = COMPACTED
+            fate = _kept("cleanup.policy=compact", tr("Compaction keeps the latest record of each key, however old it is."))
         else:
             # The last segment is still growing and has no newer ones, so only a limit of 0 applies to it.
             by_size = _by_size(retention, newer_bytes, bytes_per_second) if not is_last or not retention.retention_bytes else None
@@ -79,7 +71,9 @@ def fates(
             fate = _first_of(by_size, by_age)
         if fate.due_ms == 0:
             if 0 <= high_watermark < segment.end_offset:
-                fate = NOT_COMMITTED
+                fate = _kept(
+                    tr("not committed"), tr("Records above the high watermark are never deleted: a replica in the ISR may lack them.")
+                )
             else:
                 # It is deleted, and does not hold up newer segments.
                 newest_ms = -1
@@ -93,14 +87,14 @@ def _by_size(retention: RetentionFacts, newer_bytes: int, bytes_per_second: floa
         return None
     missing = limit - newer_bytes
     if missing <= 0:
-        return Fate(NEXT_CHECK, "retention.bytes", 0, lambda: f"{_size_words(limit)} {CHECKS_TIP}")
+        return _due("retention.bytes", lambda: _size_words(limit))
     # Without writes the size limit may never be reached: then the age decides.
     due_ms = missing / bytes_per_second * 1000 if bytes_per_second > 0 else inf
-    return Fate(f"after {format_bytes(missing)} more", "retention.bytes", due_ms, lambda: _size_words(limit))
+    return Fate(tr("after {size} more").format(size=format_bytes(missing)), "retention.bytes", due_ms, lambda: _size_words(limit))
 
 
 def _size_words(limit: int) -> str:
-    return f"retention.bytes={limit}: deleted when newer segments hold {format_bytes(limit)}."
+    return tr("retention.bytes={limit}: deleted when newer segments hold {size}.").format(limit=limit, size=format_bytes(limit))
 
 
 def _by_age(retention: RetentionFacts, newest_ms: int, now_ms: float) -> Fate | None:
@@ -110,47 +104,52 @@ def _by_age(retention: RetentionFacts, newest_ms: int, now_ms: float) -> Fate | 
     # It must be older than the limit, not exactly as old.
     left_ms = newest_ms + limit + 1 - now_ms
     if left_ms <= 0:
-        return Fate(NEXT_CHECK, "retention.ms", 0, lambda: f"{_age_words(limit, newest_ms)} {CHECKS_TIP}")
-    return Fate(f"in {plain_span(left_ms)}", "retention.ms", left_ms, lambda: _age_words(limit, newest_ms))
+        return _due("retention.ms", lambda: _age_words(limit, newest_ms))
+    return Fate(tr("in {span}").format(span=plain_span(left_ms)), "retention.ms", left_ms, lambda: _age_words(limit, newest_ms))
 
 
 def _age_words(limit: int, newest_ms: int) -> str:
-    return f"retention.ms={limit}: deleted {plain_span(limit)} after its newest record ({format_date(newest_ms)})."
+    return tr("retention.ms={limit}: deleted {span} after its newest record ({time}).").format(
+        limit=limit, span=plain_span(limit), time=format_date(newest_ms)
+    )
 
 
 def _first_of(by_size: Fate | None, by_age: Fate | None) -> Fate:
     """The earlier one decides; the other is added to the reason."""
     if by_size is None or by_age is None:
-        return by_size or by_age or FOR_EVER
+        return (
+            by_size or by_age or _kept("retention.ms=-1", tr("retention.ms=-1 and retention.bytes=-1: nothing is deleted by age or size."))
+        )
     first, other = (by_size, by_age) if by_size.due_ms < by_age.due_ms else (by_age, by_size)
-    return replace(first, reason=lambda: f"{first.reason()}\nOr {other}: {other.reason()}")
+    return replace(first, reason=lambda: first.reason() + "\n" + tr("Or {fate}: {why}").format(fate=other, why=other.reason()))
 
 
 def policy_words(retention: RetentionFacts) -> str:
     """How long a log's records are kept: ``kept for 7 d (retention.ms)``."""
     if not retention.deletes:
-        return "kept by key (cleanup.policy=compact)"
-    limits = []
-    if retention.retention_ms >= 0:
-        limits.append(f"for {plain_span(retention.retention_ms)} (retention.ms)")
-    if retention.retention_bytes >= 0:
-        limits.append(f"up to {format_bytes(retention.retention_bytes)} (retention.bytes)")
-    return f"kept {' and '.join(limits)}" if limits else "kept forever (retention.ms=-1)"
+        return tr("kept by key (cleanup.policy=compact)")
+    if retention.retention_bytes < 0:
+        words = tr("kept forever (retention.ms=-1)") if retention.retention_ms < 0 else tr("kept for {span} (retention.ms)")
+    elif retention.retention_ms < 0:
+        words = tr("kept up to {size} (retention.bytes)")
+    else:
+        words = tr("kept for {span} (retention.ms) and up to {size} (retention.bytes)")
+    return words.format(span=plain_span(retention.retention_ms), size=format_bytes(retention.retention_bytes))
 
 
 def closing_words(retention: RetentionFacts) -> str:
     """When the active segment is rolled; empty if that was not reported."""
     if retention.segment_bytes < 0:
         return ""
-    return (
-        f"Receives new records. Rolled at {format_bytes(retention.segment_bytes)} (segment.bytes) "
-        f"or {plain_span(retention.segment_ms)} after its first record (segment.ms)."
+    return tr("Receives new records. Rolled at {size} (segment.bytes) or {span} after its first record (segment.ms).").format(
+        size=format_bytes(retention.segment_bytes), span=plain_span(retention.segment_ms)
     )
 
 
 def plain_span(span_ms: float) -> str:
     """A span without units that are zero: ``7 d``, not ``7 d 0 h``."""
-    words = format_span(span_ms) if span_ms >= 1_000 else f"{span_ms:.0f} ms"
-    for nothing in (" 0 h", " 00 min", " 00 s"):
-        words = words.removesuffix(nothing)
-    return words
+    units = ((86_400_000, 3_600_000, tr("{count} d")), (3_600_000, 60_000, tr("{count} h")), (60_000, 1_000, tr("{count} min")))
+    for unit_ms, next_unit_ms, words in units:
+        if span_ms >= unit_ms:
+            return words.format(count=int(span_ms // unit_ms)) if span_ms % unit_ms < next_unit_ms else format_span(span_ms)
+    return format_span(span_ms) if span_ms >= 1_000 else f"{span_ms:.0f} ms"

@@ -14,12 +14,12 @@ from PySide6.QtWidgets import (
     QHBoxLayout,
     QScrollArea,
     QStackedLayout,
-    QTableView,
     QVBoxLayout,
     QWidget,
 )
 
 from kafkalab.ui.itemmodels.tables import Column, TableModel
+from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group
@@ -38,7 +38,6 @@ from kafkalab.ui.theme.formats import (
     format_count,
     format_lag_time,
     format_ms,
-    plural,
 )
 from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.actions import ActionRegistry
@@ -51,12 +50,13 @@ REBALANCES_SHOWN_MAX: Final = 50
 ROWS_SEARCHED_MAX: Final = 5_000
 
 CHANGES: Final[tuple[Column[TimelineRow], ...]] = (
-    Column("Time", lambda row: format_clock(row.at_ms), mono=True, tone=lambda _: Tone.MUTED),
-    Column("Change", lambda row: row.headline.removeprefix(f"{row.link.name} "), tone=lambda row: row.tone),
-    Column("Why", lambda row: row.detail, tone=lambda _: Tone.MUTED),
+    Column(translatable("Time"), lambda row: format_clock(row.at_ms), mono=True, tone=lambda _: Tone.MUTED),
+    Column(translatable("Change"), lambda row: row.headline.removeprefix(f"{row.link.name} "), tone=lambda row: row.tone),
+    Column(translatable("Why"), lambda row: row.detail, tone=lambda _: Tone.MUTED),
 )
 
 BESIDE_FROM: Final = 700
+HISTORY_WIDTH_MIN: Final = 340
 
 
 class GroupsView(StageView):
@@ -74,11 +74,11 @@ class GroupsView(StageView):
         self._diagrams: dict[str, StateDiagram] = {}
         """By the type of the group."""
 
-        self._chooser = Chooser("Group")
+        self._chooser = Chooser(tr("Group"))
         self._chooser.currentIndexChanged.connect(self._chosen)
         self._facts = ElidedLabel("", "muted", fit_facts)
         head = QHBoxLayout()
-        head.setContentsMargins(DOCK_PADDING, 12, DOCK_PADDING, 0)
+        head.setContentsMargins(DOCK_PADDING, 5, DOCK_PADDING, 0)
         head.setSpacing(10)
         head.addWidget(self._chooser)
         head.addWidget(self._facts, 1)
@@ -90,21 +90,21 @@ class GroupsView(StageView):
         self._matrix.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self._matrix.customContextMenuRequested.connect(self._menu)
         matrix_scroll = QScrollArea()
-        matrix_scroll.setAccessibleName("Members by partitions")
+        matrix_scroll.setAccessibleName(tr("Members by partitions"))
         matrix_scroll.setWidget(self._matrix)
         matrix_scroll.setFrameShape(QFrame.Shape.NoFrame)
         matrix_scroll.setProperty("role", "stage")
         self._matrix.setProperty("role", "stage")
         self._matrix_scroll = matrix_scroll
 
-        self._records = segment_button("Records")
-        self._seconds = segment_button("Seconds")
+        self._records = segment_button(tr("Records"))
+        self._seconds = segment_button(tr("Seconds"))
         self._records.setChecked(True)
         units = QButtonGroup(self)
         units.addButton(self._records)
         units.addButton(self._seconds)
         self._records.toggled.connect(self._unit_changed)
-        self._lag_title = ElidedLabel("Lag, last two minutes", "strong")
+        self._lag_title = ElidedLabel(tr("Lag, last two minutes"), "strong")
         lag_head = QHBoxLayout()
         lag_head.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 2)
         lag_head.addWidget(self._lag_title, 1)
@@ -114,9 +114,7 @@ class GroupsView(StageView):
         self._lag_place.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
 
         self._changes: TableModel[TimelineRow] = TableModel(CHANGES, lambda row: row.number, lambda row: row.link, self)
-        self._history = RowTable(self._changes, "Rebalances of this group", widths=(106, 230))
-        self._history.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self._history.setSelectionMode(QTableView.SelectionMode.NoSelection)
+        self._history = RowTable(self._changes, tr("Rebalances of this group"), widths=(106, 230))
         self._history.horizontalHeader().setStretchLastSection(True)
         self._history.setMinimumHeight(4 * ROW_HEIGHT)
 
@@ -128,17 +126,17 @@ class GroupsView(StageView):
         column.addLayout(self._diagram_place)
         members = QVBoxLayout()
         members.setSpacing(2)
-        members.addWidget(_heading("Members by partitions"))
+        members.addWidget(_heading(tr("Members by partitions")))
         members.addWidget(matrix_scroll)
         members.addStretch(1)
         changes = QVBoxLayout()
         changes.setSpacing(2)
-        changes.addWidget(_heading("Rebalances"))
+        changes.addWidget(_heading(tr("Rebalances")))
         changes.addWidget(self._history, 1)
         self._beside = beside = QHBoxLayout()
         beside.setSpacing(12)
-        beside.addLayout(members, 5)
-        beside.addLayout(changes, 6)
+        beside.addLayout(members)
+        beside.addLayout(changes)
         column.addLayout(beside)
         column.addLayout(lag_head)
         column.addLayout(self._lag_place, 1)
@@ -146,14 +144,16 @@ class GroupsView(StageView):
         page.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         # Scrolls what does not fit, so that the view never squeezes the docks.
         self._page = QScrollArea()
-        self._page.setAccessibleName("Group")
+        self._page.setAccessibleName(tr("Group"))
         self._page.setWidget(page)
         self._page.setWidgetResizable(True)
         self._page.setFrameShape(QFrame.Shape.NoFrame)
         self._page.setProperty("role", "stage")
         self._empty = EmptyState(
-            "Consumer groups appear here with their state, assignment and lag. "
-            "There are none yet: connect a consumer, or start the sample traffic.",
+            tr(
+                "Consumer groups appear here with their state, assignment and lag. "
+                "There are none yet: connect a consumer, or start the sample traffic."
+            ),
             registry["traffic.start"],
         )
         self._stack = QStackedLayout(self)
@@ -189,9 +189,15 @@ class GroupsView(StageView):
         return self._changes
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """In a narrow view, put the rebalances below the members instead of beside them."""
         super().resizeEvent(event)
-        narrow = self.width() < BESIDE_FROM
+        self._arrange()
+
+    def _arrange(self) -> None:
+        """Put the rebalances below the members where they would cut the matrix off."""
+        needed = self._matrix.width() + DOCK_PADDING
+        narrow = self.width() < max(BESIDE_FROM, needed + HISTORY_WIDTH_MIN)
+        self._beside.setStretch(0, 0 if narrow else needed)
+        self._beside.setStretch(1, max(1, self.width() - needed))
         self._beside.setDirection(QBoxLayout.Direction.TopToBottom if narrow else QBoxLayout.Direction.LeftToRight)
 
     def set_theme(self, theme: Theme) -> None:
@@ -221,7 +227,10 @@ class GroupsView(StageView):
         self._matrix.set_group(group, {topic.name: topic.colour for topic in self._cluster.topics.values()})
         bar = self._matrix_scroll.horizontalScrollBar().sizeHint().height()
         self._matrix_scroll.setFixedHeight(min(self._matrix.height(), 200) + bar)
-        self._lag_title.set_text(f"Lag, last two minutes · now {format_count(group.lag)} records · {format_lag_time(group.lag_ms)}")
+        self._arrange()
+        self._lag_title.set_text(
+            tr("Lag, last two minutes · now {lag} records · {span}").format(lag=format_count(group.lag), span=format_lag_time(group.lag_ms))
+        )
         if self._lag is not None:
             self._lag.set_group(group, self._cluster.now_ms)
         self._changes.set_rows(rebalances(self._cluster.timeline, group.link))
@@ -295,22 +304,23 @@ def rebalances(timeline: Sequence[TimelineRow], link: Link) -> list[TimelineRow]
 
 def group_line(group: Group, now_ms: float) -> str:
     """A group's facts in one line."""
+    coordinator = tr("coordinator: broker {id}, down") if group.is_orphaned else tr("coordinator: broker {id}")
     idle = sum(not member.assignment for member in group.members)
     parts = [
         spaced(group.standing),
-        plural(len(group.members), "member") + (f" ({idle} {group.unassigned_word})" if idle else ""),
+        trn("{n} member", "{n} members", len(group.members)) + (f" ({idle} {group.unassigned_word})" if idle else ""),
         group.epoch_words,
-        f"consumer protocol, {group.protocol}"
+        tr("consumer protocol, {assignor}").format(assignor=group.protocol)
         if group.is_consumer_type
         else " ".join(filter(None, (group.protocol_type, group.protocol))) or UNKNOWN,
-        f"coordinator: broker {group.coordinator_id}{', down' if group.is_orphaned else ''}" if group.coordinator_id >= 0 else "",
+        coordinator.format(id=group.coordinator_id) if group.coordinator_id >= 0 else "",
     ]
     if group.is_rebalancing and not group.is_orphaned:
-        parts.append(f"rebalancing for {format_ms(now_ms - group.rebalance_began_ms)}")
+        parts.append(tr("rebalancing for {span}").format(span=format_ms(now_ms - group.rebalance_began_ms)))
     elif group.last_rebalance_ms >= 0:
-        parts.append(f"last rebalance took {format_ms(group.last_rebalance_ms)}")
+        parts.append(tr("last rebalance took {span}").format(span=format_ms(group.last_rebalance_ms)))
     if group.cause:
-        parts.append(group.cause)
+        parts.append(tr_message(group.cause))
     return " · ".join(filter(None, parts))
 
 

@@ -12,13 +12,14 @@ from PySide6.QtWidgets import QSizePolicy, QTableView, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.segments import SegmentRow, segment_rows, segment_table
 from kafkalab.ui.itemmodels.tables import SortedTable
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.retention import policy_words
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.plots.segment_lane import SegmentLane
-from kafkalab.ui.theme.formats import format_bytes, format_offset, plural
+from kafkalab.ui.theme.formats import format_bytes, format_offset
 from kafkalab.ui.theme.tokens import Theme
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, label
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel
 
 WIDTHS: Final = (112, 76, 96, 110, 200, 76, 206)
 HEIGHT_MIN: Final = 120
@@ -35,13 +36,13 @@ class SegmentsPanel(QWidget):
         self._lane = SegmentLane()
         self._rows = segment_table(self)
         self._sorted = SortedTable(self._rows, self)
-        self._table = RowTable(self._sorted, "Segments of the leader", widths=WIDTHS)
+        self._table = RowTable(self._sorted, tr("Segments of the leader"), widths=WIDTHS)
         self._table.setSortingEnabled(True)
         self._table.horizontalHeader().setStretchLastSection(True)
         self._table.sortByColumn(0, Qt.SortOrder.DescendingOrder)
         self._title.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 6)
-        self._legend = legend = label(
-            "width: offsets · height: bytes per offset · outlined: active · pale: compacted · hatched: before the log start", "small"
+        self._legend = legend = ElidedLabel(
+            tr("width: offsets · height: bytes per offset · outlined: active · pale: compacted · hatched: before the log start"), "small"
         )
         legend.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 4)
         column_layout = QVBoxLayout(self)
@@ -107,17 +108,21 @@ def _described_replica(partition: Partition | None) -> Replica | None:
 def segments_line(partition: Partition | None, replica: Replica | None, rows: Sequence[SegmentRow]) -> str:
     """The panel's title: partition, number and size of its segments, retention, and how far it was compacted."""
     if partition is None or replica is None:
-        return "Segments"
-    parts = [f"Segments of {partition.topic_partition}", f"broker {replica.node_id}", plural(replica.segments, "segment")]
+        return tr("Segments")
+    parts = [
+        tr("Segments of {partition}").format(partition=partition.topic_partition),
+        tr("broker {id}").format(id=replica.node_id),
+        trn("{n} segment", "{n} segments", replica.segments),
+    ]
     if replica.segments > len(replica.segment_list) > 0:
-        parts[-1] += f", the newest {len(replica.segment_list)} shown"
+        parts[-1] += ", " + tr("the newest {count} shown").format(count=len(replica.segment_list))
     parts.append(format_bytes(replica.size_bytes))
     kept = policy_words(replica.retention)
     if rows and replica.segments == len(rows) and rows[-1].fate.due_ms < inf:
-        kept += f", the oldest will be deleted {rows[-1].fate.words}"
+        kept += ", " + tr("the oldest will be deleted {when}").format(when=rows[-1].fate.words)
     parts.append(kept)
     if replica.first_dirty_offset >= 0:
-        parts.append(f"compacted up to {format_offset(replica.first_dirty_offset)}")
+        parts.append(tr("compacted up to {offset}").format(offset=format_offset(replica.first_dirty_offset)))
     if replica.log_start_offset > 0:
-        parts.append(f"log start {format_offset(replica.log_start_offset)}")
+        parts.append(tr("log start {offset}").format(offset=format_offset(replica.log_start_offset)))
     return " · ".join(parts)

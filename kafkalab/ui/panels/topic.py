@@ -8,6 +8,8 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QScrollArea, QSplitter, QStackedLayout, QVBoxLayout, QWidget
 
+from kafkalab.ui.itemmodels.inspected_partitions import topic_size
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Topic
@@ -17,12 +19,14 @@ from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.plots.replica_bars import ReplicaBars, Scale
 from kafkalab.ui.theme.eliding import fit_facts
-from kafkalab.ui.theme.formats import format_byte_rate, format_bytes, format_count, format_rate, plural
+from kafkalab.ui.theme.formats import format_byte_rate, format_offset, format_rate
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
-from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, ElidedLabel, EmptyState, label, segment_button
+from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, ElidedLabel, EmptyState, segment_button
 
 FACTS_FROM: Final = 760
+BOTH_FROM: Final = 440
+"""The height from which bars and segments are shown together."""
 
 
 class TopicView(StageView):
@@ -36,25 +40,28 @@ class TopicView(StageView):
         self._selection = selection
         self._name = ""
 
-        self._chooser = Chooser("Topic")
+        self._chooser = Chooser(tr("Topic"))
         self._chooser.currentIndexChanged.connect(self._chosen)
         self._facts = ElidedLabel("", "muted", fit_facts)
-        self._tail = segment_button("Tail", "Records behind the leader's log end")
-        self._whole = segment_button("Whole log", "Offsets from the beginning of the log")
+        self._tail = segment_button(tr("Tail"), tr("Records behind the leader's log end"))
+        self._whole = segment_button(tr("Whole log"), tr("Offsets from the beginning of the log"))
+        self._only_segments = segment_button(tr("Segments"))
+        self._only_segments.toggled.connect(self._arrange)
         self._tail.setChecked(True)
         scales = QButtonGroup(self)
         scales.addButton(self._tail)
         scales.addButton(self._whole)
+        scales.addButton(self._only_segments)
         head = QHBoxLayout()
-        head.setContentsMargins(DOCK_PADDING, 12, DOCK_PADDING, 4)
+        head.setContentsMargins(DOCK_PADDING, 5, DOCK_PADDING, 4)
         head.setSpacing(8)
         head.addWidget(self._chooser)
         head.addWidget(self._facts, 1)
         head.addWidget(self._tail)
         head.addWidget(self._whole)
+        head.addWidget(self._only_segments)
         head.addSpacing(8)
-        head.addWidget(ActionButton(registry["topic.create"]))
-        head.addWidget(ActionButton(registry["topic.delete"], text="Delete…"))
+        head.addWidget(ActionButton(registry["topic.delete"], text=tr("Delete…")))
 
         self._bars = ReplicaBars()
         self._bars.selected.connect(selection.select)
@@ -62,15 +69,19 @@ class TopicView(StageView):
         self._bars.customContextMenuRequested.connect(self._menu)
         self._tail.toggled.connect(lambda on: self._bars.set_scale(Scale.TAIL if on else Scale.WHOLE))
         scroll = QScrollArea()
-        scroll.setAccessibleName("Partitions")
+        scroll.setAccessibleName(tr("Partitions"))
         scroll.setWidget(self._bars)
         scroll.setWidgetResizable(True)
         scroll.setFrameShape(QFrame.Shape.NoFrame)
         scroll.setProperty("role", "stage")
         self._bars.setProperty("role", "stage")
-        legend = label(
-            "filled: leader · outlined: follower · dashed: offline · line across: high watermark · E: eligible to lead "
-            "· + −: being added or removed",
+        legend = ElidedLabel(
+            tr(
+                "filled: leader · outlined: follower · dashed: offline · line across: high watermark · E: eligible to lead "
+                "· + −: being added or removed"
+            )
+            + " · "
+            + tr("T: held back by a transaction"),
             "small",
         )
         legend.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, 8)
@@ -80,7 +91,7 @@ class TopicView(StageView):
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(0)
         column.addLayout(head)
-        bars = QWidget()
+        self._bars_pane = bars = QWidget()
         bars_column = QVBoxLayout(bars)
         bars_column.setContentsMargins(0, 0, 0, 0)
         bars_column.setSpacing(0)
@@ -97,7 +108,7 @@ class TopicView(StageView):
         page.setProperty("role", "stage")
         page.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self._page = page
-        self._empty = EmptyState("Partitions appear here with their leader, in-sync replicas and offsets.", registry["topic.create"])
+        self._empty = EmptyState(tr("Partitions appear here with their leader, in-sync replicas and offsets."), registry["topic.create"])
         self._stack = QStackedLayout(self)
         self._stack.addWidget(self._page)
         self._stack.addWidget(self._empty)
@@ -122,7 +133,15 @@ class TopicView(StageView):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide the figures when the view is narrow: the inspector has them too."""
         self._facts.setVisible(self.width() >= FACTS_FROM)
+        self._arrange()
         super().resizeEvent(event)
+
+    def _arrange(self) -> None:
+        # Kafka's protocol has no request that lists segments.
+        has_segments, is_alone = self._cluster.attachment is None, self._only_segments.isChecked()
+        self._only_segments.setVisible(has_segments)
+        self._bars_pane.setVisible(not is_alone)
+        self._segments.setVisible(has_segments and (is_alone or self.height() >= BOTH_FROM))
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
@@ -177,14 +196,13 @@ class TopicView(StageView):
 def topic_line(topic: Topic) -> str:
     """A topic's figures in one line."""
     partitions = topic.sorted_partitions
-    size = sum(one.leader_replica.size_bytes for one in partitions if one.leader_replica is not None)
     return " · ".join(
         (
-            f"{plural(len(partitions), 'partition')} × {plural(topic.replication_factor, 'replica')}",
-            f"min.insync.replicas {topic.min_insync_replicas}",
-            format_bytes(size),
-            format_rate(sum(one.records.rate for one in partitions), "records"),
+            trn("{n} partition", "{n} partitions", len(partitions)) + " × " + trn("{n} replica", "{n} replicas", topic.replication_factor),
+            f"min.insync.replicas {format_offset(topic.min_insync_replicas)}",
+            topic_size(topic),
+            format_rate(sum(one.records.rate for one in partitions), tr("records")),
             format_byte_rate(sum(one.appended.rate for one in partitions)),
-            f"{format_count(sum(max(0, one.log_end_offset - one.log_start_offset) for one in partitions))} records",
+            trn("{n} record", "{n} records", sum(max(0, one.log_end_offset - one.log_start_offset) for one in partitions)),
         )
     )

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.theme.eliding import fit_name
@@ -65,7 +66,7 @@ class AssignmentMatrix(QWidget):
         self._link: Link | None = None
         self.setMouseTracking(True)
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
-        self.setAccessibleName("Members by partitions")
+        self.setAccessibleName(tr("Members by partitions"))
 
     def set_theme(self, theme: Theme) -> None:
         """Draw in these colours."""
@@ -96,10 +97,10 @@ class AssignmentMatrix(QWidget):
     def describe_member(self, member: GroupMemberLevel) -> str:
         """One row in words."""
         name = member.instance_id or member.client_id or member.member_id
-        owned = _listed(member.assignment) if member.assignment else f"{self._unassigned}, no partition assigned"
+        owned = _listed(member.assignment) if member.assignment else tr("{state}, no partition assigned").format(state=self._unassigned)
         given_up, awaited = moves_of(member)
-        moves = [f"; gives up {_listed(given_up)}"] * bool(given_up) + [f"; waits for {_listed(awaited)}"] * bool(awaited)
-        return f"{name}: {owned}{''.join(moves)}"
+        moves = ((tr("gives up {partitions}"), given_up), (tr("waits for {partitions}"), awaited))
+        return "; ".join([f"{name}: {owned}", *(words.format(partitions=_listed(moved)) for words, moved in moves if moved)])
 
     def unowned(self) -> list[TopicPartition]:
         """Partitions that are assigned to no member."""
@@ -200,5 +201,7 @@ class AssignmentMatrix(QWidget):
         lag, lag_ms = self._lags.get(tp, (0, 0.0))
         owner = self._owner.get(tp)
         heirs = [one.member_id for one in self._members if tp in moves_of(one)[1]]
-        heir = f", then to {heirs[0]}" if heirs else ""
-        return f"{tp}: {f'assigned to {owner}' if owner else 'not assigned'}{heir}, lag {format_count(lag)} · {format_lag_time(lag_ms)}"
+        parts = [tr("assigned to {member}").format(member=owner) if owner else tr("not assigned")]
+        parts += [tr("then to {member}").format(member=heir) for heir in heirs[:1]]
+        parts.append(tr("lag {lag}").format(lag=format_count(lag)))
+        return f"{tp}: {', '.join(parts)} · {format_lag_time(lag_ms)}"

@@ -11,6 +11,7 @@ from PySide6.QtGui import QColor
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.formats import format_clock_second
@@ -53,7 +54,7 @@ class LagPlot(QWidget):
         self._plot.setFrameStyle(0)
         self._plot.showGrid(x=False, y=True, alpha=0.15)
         self._legend = self._plot.addLegend(offset=(8, 4), colCount=4)
-        self._plot.setAccessibleName("Lag over the last two minutes")
+        self._plot.setAccessibleName(tr("Lag over the last two minutes"))
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.addWidget(self._plot)

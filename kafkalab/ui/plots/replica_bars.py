@@ -15,6 +15,7 @@ from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QHelpEvent, QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Partition, Replica, Topic
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole, Tone
@@ -81,7 +82,7 @@ class ReplicaBars(QWidget):
         self._link: Link | None = None
         self.setMouseTracking(True)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
-        self.setAccessibleName("Log ends and high watermark of each replica")
+        self.setAccessibleName(tr("Log ends and high watermark of each replica"))
 
     def set_theme(self, theme: Theme) -> None:
         """Draw in these colours."""
@@ -160,7 +161,7 @@ class ReplicaBars(QWidget):
             painter.drawLine(QPointF(round(x) + 0.5, AXIS_HEIGHT - 6), QPointF(round(x) + 0.5, self.height() - MARGIN))
             if self._scale is Scale.TAIL:
                 behind = self._span * (steps - step) // steps
-                text = "log end" if behind == 0 else f"−{format_count(behind)}"
+                text = tr("log end") if behind == 0 else f"−{format_count(behind)}"
             else:
                 text = format_count(self._axis(self._partitions[0])[1] * step // steps) if self._partitions else ""
             painter.setPen(QColor(theme.muted))
@@ -180,7 +181,9 @@ class ReplicaBars(QWidget):
         painter.drawText(QRectF(MARGIN, top, NAME_WIDTH - MARGIN, 18), int(Qt.AlignmentFlag.AlignVCenter), name)
         painter.setFont(ui_font(11))
         painter.setPen(QColor(theme.error if leader < 0 else theme.muted))
-        words = "✕ no leader" if leader < 0 else f"★ broker {leader} · epoch {partition.leader_epoch}"
+        words = (
+            "✕ " + tr("no leader") if leader < 0 else tr("★ broker {id} · epoch {epoch}").format(id=leader, epoch=partition.leader_epoch)
+        )
         painter.drawText(QRectF(MARGIN, top + 18, NAME_WIDTH - MARGIN, 16), int(Qt.AlignmentFlag.AlignVCenter), words)
         for at, (words, tone) in enumerate(_anomalies(partition)):
             painter.setPen(QColor(theme.tone(tone)))
@@ -251,7 +254,7 @@ class ReplicaBars(QWidget):
             painter.drawText(bar.adjusted(0, 0, -6, 0), Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight, text)
         else:
             painter.setPen(QColor(theme.muted))
-            area = QRectF(min(bar.right() + 6, right - width), y, width, BAR_HEIGHT)
+            area = QRectF(bar.right() + 6 if bar.right() + 6 + width <= right else bar.left() - width, y, width, BAR_HEIGHT)
             painter.drawText(area, Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft, text)
 
     def _paint_tag(self, painter: QPainter, tag: str, x: float, y: float) -> None:
@@ -276,7 +279,9 @@ class ReplicaBars(QWidget):
         painter.drawText(area.translated(0, 17), int(Qt.AlignmentFlag.AlignVCenter), format_rate(partition.records.rate, "records"))
         if held is not None:
             painter.setPen(QColor(theme.muted))
-            words = f"{format_count(held.segments)} seg · {format_bytes(held.size_bytes)}"
+            words = format_bytes(held.size_bytes) if held.size_bytes >= 0 else ""
+            if held.segments >= 0:
+                words = tr("{count} seg · {size}").format(count=format_count(held.segments), size=words)
             painter.drawText(area.translated(0, 34), int(Qt.AlignmentFlag.AlignVCenter), words)
 
     # --- pointing -----------------------------------------------------------------------------------
@@ -315,14 +320,14 @@ def _anomalies(partition: Partition) -> list[tuple[str, Tone]]:
     if partition.is_under_replicated:
         lines.append((f"▲ ISR: {_ids(partition.isr)}", Tone.WARN))
     if partition.silent:
-        lines.append((f"✕ in ISR, no answer: {_ids(partition.silent)}", Tone.WARN))
+        lines.append((tr("✕ in ISR, no answer: {ids}").format(ids=_ids(partition.silent)), Tone.WARN))
     if partition.elr:
-        lines.append((f"E eligible: {_ids(partition.elr)}", Tone.WARN))
+        lines.append((tr("E eligible: {ids}").format(ids=_ids(partition.elr)), Tone.WARN))
     if partition.last_known_elr:
-        lines.append((f"L last leader: {_ids(partition.last_known_elr)}", Tone.WARN))
+        lines.append((tr("L last leader: {ids}").format(ids=_ids(partition.last_known_elr)), Tone.WARN))
     if partition.is_moving:
         moves = [f"{sign}{node_id}" for sign, ids in (("+", partition.adding), ("−", partition.removing)) for node_id in ids]
-        lines.append((f"moving: {' '.join(moves)}", Tone.ACCENT))
+        lines.append((tr("moving: {ids}").format(ids=" ".join(moves)), Tone.ACCENT))
     return lines
 
 
@@ -334,8 +339,11 @@ def describe_partition(partition: Partition) -> str:
     """The row of a partition in words."""
     leader = partition.serving_leader
     ends = ", ".join(
-        f"broker {one.node_id} {REPLICA_SIGNS[one.role].word} at {format_offset(one.log_end_offset)}" for one in partition.replicas.values()
+        tr("broker {id} {role} at {offset}").format(
+            id=one.node_id, role=REPLICA_SIGNS[one.role].word, offset=format_offset(one.log_end_offset)
+        )
+        for one in partition.replicas.values()
     )
-    led = f"led by broker {leader}" if leader >= 0 else "no leader"
+    led = tr("led by broker {id}").format(id=leader) if leader >= 0 else tr("no leader")
     anomalies = "".join(f", {words}" for words, _ in _anomalies(partition))
-    return f"{partition.topic_partition}: {led}{anomalies}, high watermark {format_offset(partition.high_watermark)}; {ends}"
+    return f"{partition.topic_partition}: {led}{anomalies}, {tr('high watermark')} {format_offset(partition.high_watermark)}; {ends}"

@@ -13,10 +13,11 @@ from PySide6.QtGui import QBrush, QColor, QHelpEvent, QPainter, QPaintEvent, QPe
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from kafkalab.engine.telemetry.levels import SegmentFacts
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole
 from kafkalab.ui.theme.fonts import mono_font, symbol_font
-from kafkalab.ui.theme.formats import format_bytes, format_offset, plural
+from kafkalab.ui.theme.formats import format_bytes, format_offset
 from kafkalab.ui.theme.tokens import DARK, Theme, topic_colour
 
 LANE_HEIGHT: Final = 26
@@ -40,7 +41,7 @@ class SegmentLane(QWidget):
         self.setMouseTracking(True)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.setFixedHeight(AXIS_HEIGHT + LANE_HEIGHT)
-        self.setAccessibleName("Segments of each replica")
+        self.setAccessibleName(tr("Segments of each replica"))
 
     def set_theme(self, theme: Theme) -> None:
         """Draw in these colours."""
@@ -178,16 +179,23 @@ def _density(facts: SegmentFacts) -> float:
 
 def describe_segment(replica: Replica, facts: SegmentFacts) -> str:
     """A segment in words."""
-    active = "the active segment, " if facts.is_active else ""
-    return (
-        f"broker {replica.node_id}: {active}offsets {format_offset(facts.base_offset)} to {format_offset(facts.end_offset)}, "
-        f"{format_bytes(facts.size_bytes)}"
+    words = tr("broker {id}: offsets {first} to {end}, {size}")
+    if facts.is_active:
+        words = tr("broker {id}: the active segment, offsets {first} to {end}, {size}")
+    return words.format(
+        id=replica.node_id, first=format_offset(facts.base_offset), end=format_offset(facts.end_offset), size=format_bytes(facts.size_bytes)
     )
 
 
 def describe_segments(partition: Partition) -> str:
     """The lanes in words."""
     return "; ".join(
-        f"broker {replica.node_id}: {plural(replica.segments, 'segment')}, {format_bytes(replica.size_bytes)}"
+        trn(
+            "broker {id}: {n} segment, {size}",
+            "broker {id}: {n} segments, {size}",
+            replica.segments,
+            id=replica.node_id,
+            size=format_bytes(replica.size_bytes),
+        )
         for replica in partition.replicas.values()
     )

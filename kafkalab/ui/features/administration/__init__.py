@@ -1,0 +1,1 @@
+"""What the features for topics and groups share."""

@@ -1,0 +1,63 @@
+"""The command lines of Apache Kafka's tools that do what the window does."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import sys
+from collections.abc import Collection, Sequence
+from datetime import UTC, datetime, timedelta
+
+from kafkalab.engine.client.resets import Target
+
+
+def command_line(words: Sequence[str], bootstrap: str, platform: str = sys.platform) -> str:
+    """A tool with its arguments, quoted for the platform's shell. The address comes last, where a narrow box cuts the line."""
+    return " ".join(_quoted(word, platform) for word in (*words, "--bootstrap-server", bootstrap.partition(",")[0]))
+
+
+def _quoted(word: str, platform: str) -> str:
+    if platform != "win32":
+        return shlex.quote(word)
+    # Batch files also split arguments at commas and equals signs.
+    return word if re.fullmatch(r"[\w.:\\/-]+", word) else '"' + word.replace('"', '""') + '"'
+
+
+def alter_setting(topic: str, name: str, value: str | None) -> list[str]:
+    """Set a topic's setting, or with None remove it."""
+    change = ["--delete-config", name] if value is None else ["--add-config", f"{name}=[{value}]" if "," in value else f"{name}={value}"]
+    return ["kafka-configs", "--alter", "--topic", topic, *change]
+
+
+def add_partitions(topic: str, total: int) -> list[str]:
+    """Add partitions. The tool takes the name as a regular expression."""
+    return ["kafka-topics", "--alter", "--topic", topic.replace(".", "[.]"), "--partitions", str(total)]
+
+
+def delete_group(group: str) -> list[str]:
+    """Delete a group."""
+    return ["kafka-consumer-groups", "--delete", "--group", group]
+
+
+def reset_offsets(group: str, target: Target, topic: str | None, numbers: Collection[int] = (), *, ago_ms: int = 0) -> list[str]:
+    """Reset offsets. ``ago_ms`` is given for a time that was typed relative to the present."""
+    if target.kind != "time":
+        number = str(target.number)
+        place = {"offset": ["--to-offset", number], "shift": ["--shift-by", number]}.get(target.kind, [f"--to-{target.kind}"])
+    elif ago_ms > 0:
+        parts = ((ago_ms // 3_600_000, "H"), (ago_ms // 60_000 % 60, "M"), (ago_ms % 60_000 / 1000, "S"))
+        place = ["--by-duration", "PT" + "".join(f"{amount:g}{unit}" for amount, unit in parts if amount)]
+    else:
+        moment = datetime(1970, 1, 1, tzinfo=UTC) + timedelta(milliseconds=target.number)
+        place = ["--to-datetime", moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")]
+    scope = ["--all-topics"] if topic is None else ["--topic", f"{topic}:{','.join(map(str, numbers))}" if numbers else topic]
+    return _reset(group, *scope, *place)
+
+
+def reset_from_file(group: str, path: str) -> list[str]:
+    """Reset offsets to those in a CSV file."""
+    return _reset(group, "--from-file", path)
+
+
+def _reset(group: str, *words: str) -> list[str]:
+    return ["kafka-consumer-groups", "--group", group, "--reset-offsets", *words, "--execute"]

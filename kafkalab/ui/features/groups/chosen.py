@@ -1,0 +1,24 @@
+"""The group that the Groups view is about."""
+
+from __future__ import annotations
+
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.panels.context import WindowContext
+
+
+class ChosenGroup:
+    """The group that was selected last, or else the first by name."""
+
+    def __init__(self, context: WindowContext) -> None:
+        self._cluster = context.cluster
+        self._group_id = ""
+        context.selection.changed.connect(self._follow)
+
+    def __call__(self) -> Group | None:
+        groups = self._cluster.groups
+        return groups.get(self._group_id) or groups.get(min(groups, default=""))
+
+    def _follow(self, link: Link | None) -> None:
+        if link is not None and link.kind is LinkKind.GROUP:
+            self._group_id = link.name

@@ -1,0 +1,67 @@
+"""The dialogs that remove members, delete a group, and export its offsets."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from kafkalab.ui.bridge.calls import Call, call
+from kafkalab.ui.dialogs.saving import ask_path
+from kafkalab.ui.features.administration import tool_lines
+from kafkalab.ui.features.administration.change_dialog import ChangeDialog, ConfirmDialog
+from kafkalab.ui.features.groups.lanes import member_names, partition_words
+from kafkalab.ui.features.groups.offset_files import write_offsets
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.widgets.basic import Chooser
+
+
+class RemoveMembersDialog(ChangeDialog):
+    """Asks for one member, or all."""
+
+    def __init__(self, context: WindowContext, group: Group) -> None:
+        note = tr("The group rebalances without waiting for the session timeout. A consumer that still runs joins again.")
+        super().__init__(context, tr("Remove members of {group}").format(group=group.group_id), tr("Remove"), note)
+        self._group = group
+        self.member = Chooser(tr("Member"))
+        names = member_names({one.member_id: one.instance_id or one.client_id for one in group.members})
+        for one in group.members:
+            self.member.addItem(f"{names[one.member_id]} · {one.client_host}", one.member_id)
+        self.member.addItem(tr("All members"), None)
+        self.member.currentIndexChanged.connect(self.check)
+        self.form.addRow(tr("Member"), self.member)
+
+    def change(self) -> Call:
+        return call("remove_members", self._group.group_id, self.member.currentData())
+
+    def check(self) -> None:
+        freed = [tp for one in self._group.members if self.member.currentData() in (None, one.member_id) for tp in one.assignment]
+        self.effect.setText(tr("This frees {partitions}.").format(partitions=partition_words(freed)) if freed else "")
+        super().check()
+
+
+def ask_to_delete(context: WindowContext, group: Group) -> None:
+    """Open the dialog that deletes a group."""
+    name = group.group_id
+    offsets = {str(tp): (place.committed, place.metadata) for tp, place in group.partitions.items() if place.committed >= 0}
+    note = tr("Its consumers then begin where auto.offset.reset says. No records are deleted, and Undo restores the offsets.")
+    undo = call("set_offsets", name, offsets) if offsets else None
+    dialog = ConfirmDialog(context, call("delete_group", name), tr("Delete group"), note, tool=tool_lines.delete_group(name), undo=undo)
+    dialog.effect.setText(
+        trn("Deletes {group} with {n} committed offset.", "Deletes {group} with {n} committed offsets.", len(offsets), group=name)
+    )
+    dialog.open()
+
+
+def ask_to_export(context: WindowContext, group: Group) -> None:
+    """Ask for a file, and write the group's offsets to it."""
+
+    def write(path: Path) -> None:
+        offsets = {tp: place.committed for tp, place in group.partitions.items() if place.committed >= 0}
+        context.jobs.start(
+            lambda _: write_offsets(path, offsets),
+            on_result=lambda _: context.tell(tr("Saved to {path}").format(path=path)),
+            on_error=lambda error: context.tell(tr("{path} cannot be written: {reason}").format(path=path, reason=error), error=True),
+        )
+
+    ask_path(context.window, "offsets.csv", "CSV (*.csv)", write)

@@ -1,0 +1,148 @@
+"""What the steps of a rebalance mean: who held what, who waited for whom, and which partitions had no owner."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from itertools import groupby
+from math import inf
+from typing import Literal, NamedTuple, TypeVar
+
+from kafkalab.engine.telemetry.rebalances import MemberStep
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.rebalances import Rebalance
+from kafkalab.ui.theme.formats import join_names
+
+T = TypeVar("T")
+Partition = tuple[str, int]
+
+
+class Span(NamedTuple):
+    """A stretch of a lane. An infinite end lies outside of what was recorded."""
+
+    member: str
+    """Empty for partitions without an owner."""
+    kind: Literal["holds", "waits", "silent", "unowned"]
+    start_ms: float
+    end_ms: float
+    words: str
+    partitions: tuple[Partition, ...] = ()
+
+
+def partition_words(partitions: Iterable[Partition]) -> str:
+    """``orders 0–3, 7 · payments 1``."""
+    topics = []
+    for topic, own in groupby(sorted(partitions), key=lambda one: one[0]):
+        runs = ([number for _, (_, number) in run] for _, run in groupby(enumerate(own), key=lambda pair: pair[1][1] - pair[0]))
+        topics.append(f"{topic} " + ", ".join(f"{run[0]}–{run[-1]}" if len(run) > 2 else ", ".join(map(str, run)) for run in runs))
+    return " · ".join(topics)
+
+
+def member_names(names: Mapping[str, str]) -> dict[str, str]:
+    """Names by member id; members with the same name get the end of their id."""
+    counts = Counter(names.values())
+    return {member_id: name if name and counts[name] == 1 else f"{name} …{member_id[-6:]}".strip() for member_id, name in names.items()}
+
+
+def _names_in(rebalance: Rebalance) -> dict[str, str]:
+    steps = (*rebalance.before.values(), *(step for _, step in rebalance.steps))
+    # The first step of a member counts: its last one may have no name.
+    return member_names({step.member_id: step.name for step in reversed(steps)})
+
+
+def cause_of(rebalance: Rebalance) -> str:
+    """The coordinator's reason, with members named as their lanes are."""
+    cause = rebalance.cause
+    for member_id, name in _names_in(rebalance).items():
+        cause = cause.replace(member_id, name)
+    return tr_message(cause)
+
+
+def spans_of(rebalance: Rebalance) -> list[Span]:
+    """The spans of each member by name, then those of the partitions without an owner."""
+    return _Analysis(rebalance).spans()
+
+
+class _Analysis:
+    def __init__(self, rebalance: Rebalance) -> None:
+        self._rebalance = rebalance
+        self._steps: defaultdict[str, list[tuple[float, MemberStep]]] = defaultdict(list)
+        for at_ms, step in (*((-inf, step) for step in rebalance.before.values()), *rebalance.steps):
+            self._steps[step.member_id].append((at_ms, step))
+        self._names = _names_in(rebalance)
+        self._arrivals = [(at_ms, step.member_id) for at_ms, step in rebalance.steps if step.phase != "active"]
+        self._owners: defaultdict[Partition, list[tuple[float, float, str]]] = defaultdict(list)
+        for member_id in self._steps:
+            for start_ms, end_ms, owned in self._stretches(member_id, lambda step: tuple(sorted(step.owned))):
+                for partition in owned:
+                    self._owners[partition].append((start_ms, end_ms, member_id))
+
+    def spans(self) -> list[Span]:
+        members = sorted(self._steps, key=self._names.__getitem__)
+        spans = [span for member_id in members for span in (*self._holds(member_id), *self._joins(member_id), *self._handovers(member_id))]
+        return [span for span in (*spans, *self._gaps()) if span.start_ms < span.end_ms]
+
+    def _stretches(self, member_id: str, value_of: Callable[[MemberStep], T]) -> Iterator[tuple[float, float, T]]:
+        """From when to when something about a member stayed the same."""
+        runs = [(next(run)[0], value) for value, run in groupby(self._steps[member_id], key=lambda one: value_of(one[1]))]
+        for (start_ms, value), end_ms in zip(runs, [*(at_ms for at_ms, _ in runs[1:]), inf], strict=True):
+            yield start_ms, end_ms, value
+
+    def _silences(self, member_id: str) -> list[tuple[float, float]]:
+        return [(at_ms - step.silent_ms, at_ms) for at_ms, step in self._steps[member_id] if step.silent_ms]
+
+    def _alive_until(self, member_id: str, end_ms: float) -> float:
+        """The member's last heartbeat, if this time lies in the silence after it."""
+        return next((since_ms for since_ms, until_ms in self._silences(member_id) if since_ms < end_ms <= until_ms), end_ms)
+
+    def _holds(self, member_id: str) -> Iterator[Span]:
+        name = self._names[member_id]
+        for start_ms, end_ms, owned in self._stretches(member_id, lambda step: tuple(sorted(step.owned))):
+            if owned:
+                yield Span(name, "holds", start_ms, self._alive_until(member_id, end_ms), partition_words(owned), owned)
+        last, ended_ms = self._steps[member_id][-1][1], self._rebalance.ended_ms
+        if ended_ms is not None and last.phase == "active" and not last.owned:
+            yield Span(name, "holds", ended_ms, inf, tr("no partitions"))
+        for since_ms, until_ms in self._silences(member_id):
+            yield Span(name, "silent", since_ms, until_ms, tr("no heartbeat, but still a member"))
+
+    def _joins(self, member_id: str) -> Iterator[Span]:
+        """The classic protocol: a member waits until the last one has joined or is gone, then for the leader's assignment."""
+        name = self._names[member_id]
+        for start_ms, end_ms, is_joining in self._stretches(member_id, lambda step: step.phase == "joining"):
+            if not is_joining:
+                continue
+            if not self._rebalance.before:
+                yield Span(name, "waits", start_ms, end_ms, tr("waits for the first assignment (group.initial.rebalance.delay.ms)"))
+            elif end_ms == inf and (late := [one for one, steps in self._steps.items() if steps[-1][1].phase == "active"]):
+                yield Span(name, "waits", start_ms, end_ms, self._waits_for(late))
+            else:
+                others = (one for one in reversed(self._arrivals) if start_ms <= one[0] <= end_ms and one[1] != member_id)
+                last_ms, last = next(others, (start_ms, member_id))
+                yield Span(name, "waits", start_ms, last_ms, self._waits_for([last]))
+                yield Span(name, "waits", last_ms, end_ms, tr("waits for the assignment"))
+
+    def _handovers(self, member_id: str) -> Iterator[Span]:
+        """KIP-848: a member waits until the owners give up what it shall own, and gets that with its next heartbeat."""
+        name = self._names[member_id]
+        for start_ms, end_ms, awaited in self._stretches(member_id, lambda step: tuple(sorted(set(step.target or ()) - set(step.owned)))):
+            if not awaited:
+                continue
+            held = [one for partition in awaited for one in self._owners.get(partition, ()) if one[0] < end_ms and one[1] > start_ms]
+            free_ms = min(end_ms, max((until_ms for _, until_ms, _ in held), default=start_ms))
+            yield Span(name, "waits", start_ms, free_ms, self._waits_for({owner for _, _, owner in held}), awaited)
+            yield Span(name, "waits", free_ms, end_ms, tr("waits for its next heartbeat"), awaited)
+
+    def _waits_for(self, members: Iterable[str]) -> str:
+        return tr("waits for {members}").format(members=join_names(sorted(self._names[one] for one in members)))
+
+    def _gaps(self) -> Iterator[Span]:
+        gaps: defaultdict[tuple[float, float], list[Partition]] = defaultdict(list)
+        for partition, owners in sorted(self._owners.items()):
+            since_ms = -inf if min(owners)[0] == -inf else self._rebalance.began_ms
+            for start_ms, end_ms, owner in sorted(owners):
+                gaps[since_ms, start_ms].append(partition)
+                since_ms = max(since_ms, start_ms, self._alive_until(owner, end_ms))
+            gaps[since_ms, inf].append(partition)
+        for (start_ms, end_ms), partitions in sorted(gaps.items()):
+            yield Span("", "unowned", start_ms, end_ms, partition_words(partitions), tuple(partitions))

@@ -1,0 +1,263 @@
+"""A group's committed offsets, and their reset with a preview."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import QModelIndex
+from PySide6.QtWidgets import QMenu, QPushButton
+
+from kafkalab.engine.client.resets import OffsetChange
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.records.times import format_time
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.bridge.command_gateway import CommandResult
+from kafkalab.ui.features.administration.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column
+from kafkalab.ui.features.administration.query import Query
+from kafkalab.ui.features.groups.chosen import ChosenGroup
+from kafkalab.ui.features.groups.reset_form import Reset, ResetForm
+from kafkalab.ui.features.groups.rows import signed
+from kafkalab.ui.features.records.focus import show_records
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.ui.model.attachment import why_read_only
+from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.widgets.basic import set_role
+
+ASK_INTERVAL_S: Final = 2.0
+
+
+class OffsetRow(NamedTuple):
+    """One partition; -1 stands for no offset."""
+
+    partition: TopicPartition
+    committed: int
+    new: int
+    log: range
+
+    @property
+    def shift(self) -> int:
+        """Negative if records are read again."""
+        return self.new - self.committed if min(self.new, self.committed) >= 0 else 0
+
+    @property
+    def lag(self) -> int:
+        """After the reset, if one is previewed."""
+        offset = self.new if self.new >= 0 else self.committed
+        return max(0, self.log.stop - offset) if min(offset, self.log.stop) >= 0 else -1
+
+
+_COLUMNS: Final[tuple[Column[OffsetRow], ...]] = (
+    Column(translatable("Partition"), lambda row: str(row.partition), name=True),
+    Column(translatable("Committed"), lambda row: format_offset(row.committed), lambda row: row.committed, mono=True),
+    Column(
+        translatable("Reset to"),
+        lambda row: f"→ {format_offset(row.new)}" if row.new >= 0 else "",
+        lambda row: row.new,
+        mono=True,
+        tone=lambda _: Tone.ACCENT,
+    ),
+    Column(translatable("Shift"), lambda row: signed(row.shift) if row.shift else "", lambda row: row.shift, mono=True),
+    Column(
+        translatable("Lag"),
+        lambda row: format_offset(row.lag),
+        lambda row: row.lag,
+        mono=True,
+        tip=translatable("In a preview: after the reset"),
+    ),
+    Column(
+        translatable("Log start"), lambda row: format_offset(row.log.start), lambda row: row.log.start, mono=True, tone=lambda _: Tone.MUTED
+    ),
+    Column(
+        translatable("High watermark"),
+        lambda row: format_offset(row.log.stop),
+        lambda row: row.log.stop,
+        mono=True,
+        tone=lambda _: Tone.MUTED,
+    ),
+)
+
+
+class OffsetsTab(StageView):
+    """Kafka resets only a group without members, so a reset can wait until the last one has left."""
+
+    PARTS = (Part.GROUPS, Part.RATES)
+
+    def __init__(self, context: WindowContext, chosen: ChosenGroup) -> None:
+        super().__init__()
+        self._context, self._chosen = context, chosen
+        self._group_id = ""
+        self._reset: Reset | None = None
+        self._changes: Sequence[OffsetChange] = ()
+        self._problem = self._done = ""
+        self._waiting: dict[str, Reset] = {}
+        self._is_resetting = False
+        self._preview = Query(context, self, lambda reason: self._previewed((), reason))
+        self._final = Query(context, self, self._failed)
+
+        self.form = ResetForm()
+        self.setFocusProxy(self.form.field)
+        self.status = StatusLine()
+        self.button = QPushButton()
+        self.table = PlainTable(context, tr("Offsets"), _COLUMNS, lambda row: row.partition, (170, 110, 120, 100, 100, 100))
+        self.tool_line = ToolLine(context)
+        column = stage_column(self)
+        column.addWidget(self.form)
+        column.addLayout(padded_row(self.button, self.status, grows=self.status))
+        column.addWidget(self.table, 1)
+        column.addLayout(padded_row(self.tool_line))
+        self.form.changed.connect(self._read_form)
+        self.form.field.returnPressed.connect(self.button.click)
+        self.button.clicked.connect(self._press)
+        self.table.menu_opening.connect(self._offer_entries)
+        context.selection.changed.connect(self._refresh_when_seen)
+        context.undo.replayed.connect(self._read_form)
+
+    def apply(self, changes: ChangeSet) -> None:
+        """A reset that waits is also carried out while the tab is hidden."""
+        self._start_waiting()
+        super().apply(changes)
+
+    def refresh(self) -> None:
+        """Follow the selected group, and keep the preview fresh."""
+        super().refresh()
+        group = self._chosen()
+        self.form.offer(
+            sorted(group.partitions) if group else (),
+            sorted(name for name, one in self._context.cluster.topics.items() if not one.internal),
+        )
+        if (group_id := group.group_id if group else "") != self._group_id:
+            self._group_id = group_id
+            self.form.scope.setCurrentIndex(0)
+            self._read_form()
+        self._show()
+
+    def _read_form(self) -> None:
+        self._preview.cancel()
+        self._reset, self._changes, self._problem, self._done = None, (), "", ""
+        try:
+            if self._group_id:
+                self._reset = self._waiting.get(self._group_id) or self.form.reset(self._group_id, int(self._context.cluster.now_ms))
+        except ValueError as e:
+            self._problem = tr_message(str(e))
+        set_role(self.form.field, "invalid" if self._problem else "")
+        self._show()
+
+    def _previewed(self, changes: Sequence[OffsetChange], problem: str = "") -> None:
+        self._changes, self._problem = changes, problem
+        self._show()
+
+    def _show(self) -> None:
+        if self._reset is not None and self._preview.is_due(ASK_INTERVAL_S):
+            self._preview.ask(self._reset.plan, self._previewed)
+        group = self._context.cluster.groups.get(self._group_id)
+        members, is_waiting = len(group.members) if group else 0, self._group_id in self._waiting
+        locked = why_read_only(self._context.cluster.attachment)
+        rows = [OffsetRow(one.partition, one.old.offset if one.old else -1, one.new, one.log) for one in self._changes]
+        self.table.source.set_rows(rows or (self._present_rows(group) if group else []))
+        self.tool_line.show_tool(self._reset.tool if self._reset else ())
+        self.form.setEnabled(not is_waiting)
+        self.button.setText(tr("Stop waiting") if is_waiting else tr("Reset once it is empty") if members else tr("Reset offsets"))
+        self.button.setEnabled(is_waiting or (bool(rows) and not locked and not self._is_resetting))
+        self.button.setToolTip(locked or tr("Kafka resets only a group without members."))
+        if self._problem:
+            self.status.say(self._problem, "error")
+        elif is_waiting:
+            self.status.say(
+                trn(
+                    "Waiting for {n} member to leave. Stop the consumers.", "Waiting for {n} members to leave. Stop the consumers.", members
+                ),
+                "warn",
+            )
+        elif self._reset is not None:
+            when = [format_time(self._reset.target.number)[:-4]] if self._reset.target.kind == "time" else []
+            self.status.say(" · ".join([self._group_id, *when, *_effects(self._changes)]) if rows else tr("Asking the cluster…"), "")
+        elif self._done:
+            self.status.say(self._done, "ok")
+        else:
+            self.status.say(
+                tr("Say where {group} shall read on; a preview comes first.").format(group=self._group_id)
+                if group
+                else tr("Select a group first.")
+            )
+
+    def _present_rows(self, group: Group) -> list[OffsetRow]:
+        return [
+            OffsetRow(tp, place.committed, -1, range(partition.log_start_offset, partition.high_watermark))
+            for tp, place in sorted(group.partitions.items())
+            if (partition := self._context.cluster.partition(*tp)) is not None
+        ]
+
+    def _offer_entries(self, menu: QMenu, index: QModelIndex) -> None:
+        context, row = self._context, self.table.shown.rows[index.row()]
+        menu.addAction(
+            tr("Show records from here"),
+            partial(show_records, context, row.partition.topic, row.partition.partition, max(row.log.start, row.log.stop - row.lag)),
+        )
+        group = context.cluster.groups.get(self._group_id)
+        if group and not group.members and (place := group.partitions.get(row.partition)) and not why_read_only(context.cluster.attachment):
+            asked, undo = (
+                call("set_offsets", group.group_id, {str(row.partition): one}) for one in (None, (place.committed, place.metadata))
+            )
+            menu.addAction(tr("Delete this offset"), lambda: context.undo.do(asked, undo))
+
+    # --- carrying out ----------------------------------------------------------------------------
+
+    def _press(self) -> None:
+        if self._waiting.pop(self._group_id, None) is not None:
+            self._read_form()
+        elif self._reset is not None:
+            self._waiting[self._group_id] = self._reset
+            self._start_waiting()
+            self._show()
+
+    def _start_waiting(self) -> None:
+        for group_id, reset in list(self._waiting.items()):
+            if (group := self._context.cluster.groups.get(group_id)) is None:
+                del self._waiting[group_id]
+            elif not group.members and not self._is_resetting:
+                del self._waiting[group_id]
+                self._is_resetting = True
+                # Planned anew: members commit as they leave, and Undo needs the offsets that are really replaced.
+                self._final.ask(reset.plan, partial(self._commit, reset))
+
+    def _commit(self, reset: Reset, changes: Sequence[OffsetChange]) -> None:
+        def finished(result: CommandResult) -> None:
+            self._is_resetting = False
+            done = " · ".join([tr("{group} was reset").format(group=reset.group), *_effects(changes)])
+            if not result.ok:
+                self._context.tell_failure(result)
+                return
+            if reset == self._reset:
+                self.form.clear()
+                self._read_form()
+                self._done = done
+                self._show()
+            if self._done != done or not self.isVisible():
+                self._context.tell(done)
+
+        new = {str(one.partition): one.new for one in changes}
+        old = {str(one.partition): None if one.old is None else tuple(one.old) for one in changes}
+        self._context.undo.do(call("set_offsets", reset.group, new), call("set_offsets", reset.group, old), finished)
+
+    def _failed(self, reason: str) -> None:
+        self._is_resetting = False
+        self._context.tell(tr("The offsets were not reset: {reason}").format(reason=reason), error=True)
+
+
+def _effects(changes: Sequence[OffsetChange]) -> list[str]:
+    words = []
+    if again := -sum(min(0, one.shift) for one in changes):
+        words.append(trn("{n} record is read again", "{n} records are read again", again))
+    if skipped := sum(max(0, one.shift) for one in changes):
+        words.append("▲ " + trn("{n} record is skipped", "{n} records are skipped", skipped))
+    if limited := sum(one.new != one.wanted for one in changes):
+        words.append(trn("{n} offset is limited to its log", "{n} offsets are limited to their logs", limited))
+    return words

@@ -1,0 +1,101 @@
+"""The rebalances of a group, one at a time."""
+
+from __future__ import annotations
+
+from math import isfinite
+
+from PySide6.QtCore import QAbstractItemModel
+from PySide6.QtWidgets import QFrame, QPushButton, QScrollArea
+
+from kafkalab.ui.features.administration.parts import padded_row, stage_column
+from kafkalab.ui.features.groups.chosen import ChosenGroup
+from kafkalab.ui.features.groups.lanes import Span, cause_of, spans_of
+from kafkalab.ui.features.groups.lanes_plot import LanesPlot, lane_name, span_words
+from kafkalab.ui.itemmodels.facts import text_table
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.rebalances import Rebalance
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.theme.formats import format_ago, format_clock
+from kafkalab.ui.widgets.basic import ElidedLabel
+
+
+class RebalancesTab(StageView):
+    """Shows the latest rebalance, unless the user has gone back to an earlier one."""
+
+    PARTS = (Part.GROUPS, Part.RATES)
+
+    def __init__(self, context: WindowContext, chosen: ChosenGroup) -> None:
+        super().__init__()
+        self._cluster, self._chosen = context.cluster, chosen
+        self._pinned: Rebalance | None = None
+        self._drawn: object = None
+        self.spans: list[Span] = []
+        self.title, self.cause = ElidedLabel("", "muted"), ElidedLabel("", "strong")
+        self.earlier, self.later = QPushButton(tr("Earlier")), QPushButton(tr("Later"))
+        self.earlier.clicked.connect(lambda: self._go(-1))
+        self.later.clicked.connect(lambda: self._go(1))
+        self.plot = LanesPlot(context)
+        scroll = QScrollArea()
+        scroll.setAccessibleName(tr("Rebalances"))
+        scroll.setFrameShape(QFrame.Shape.NoFrame)
+        scroll.setWidgetResizable(True)
+        scroll.setWidget(self.plot)
+        column = stage_column(self)
+        column.addLayout(padded_row(self.title, self.earlier, self.later, grows=self.title))
+        column.addLayout(padded_row(self.cause))
+        column.addWidget(scroll, 1)
+        context.selection.changed.connect(self._refresh_when_seen)
+
+    def refresh(self) -> None:
+        """Show the rebalance as far as it has come."""
+        super().refresh()
+        group, (history, place) = self._chosen(), self._history()
+        self.earlier.setEnabled(place > 0)
+        self.later.setEnabled(place < len(history) - 1)
+        if group is None or not history:
+            self.spans, self._drawn = [], None
+            self.plot.show_spans([], 0)
+            self.cause.set_text("")
+            self.title.set_text(
+                tr("Rebalances appear here when a consumer joins or leaves while the window is open.")
+                if self._cluster.attachment is None
+                else tr("An attached cluster does not tell clients the steps of a rebalance.")
+            )
+            return
+        shown = history[place]
+        if self._drawn != (drawn := (shown, len(shown.steps), shown.ended_ms, shown.cause)):
+            self.spans, self._drawn = spans_of(shown), drawn
+            self.plot.show_spans(self.spans, shown.began_ms)
+            self.cause.set_text(tr("Cause: {cause}").format(cause=cause_of(shown)))
+        self.plot.show_until(self._cluster.now_ms if shown.ended_ms is None else shown.ended_ms)
+        self.title.set_text(f"{group.group_id} · {place + 1} / {len(history)} · {self._facts(group, shown)}")
+
+    def facts_table(self) -> QAbstractItemModel:
+        """The lanes as a table, for export."""
+        rows = [
+            (lane_name(span), *(format_clock(at_ms) if isfinite(at_ms) else "" for at_ms in (span.start_ms, span.end_ms)), span_words(span))
+            for span in self.spans
+        ]
+        return text_table((tr("Member"), tr("Since"), tr("Until"), tr("State")), rows)
+
+    def _facts(self, group: Group, shown: Rebalance) -> str:
+        change = tr("epoch {old} → {new}") if group.is_consumer_type else tr("generation {old} → {new}")
+        if shown.ended_ms is None:
+            return tr("under way")
+        when = tr("its end was not seen") if shown.is_cut_short else format_ago(self._cluster.now_ms - shown.ended_ms)
+        return f"{change.format(old=shown.old_generation, new=shown.generation)} · {when}"
+
+    def _history(self) -> tuple[list[Rebalance], int]:
+        """The group's rebalances, and the place of the one to show."""
+        group = self._chosen()
+        log = None if group is None else self._cluster.group_tracker.rebalance_logs.get(group.group_id)
+        history = [] if log is None else list(log.rebalances)
+        return history, history.index(self._pinned) if self._pinned in history else len(history) - 1
+
+    def _go(self, steps: int) -> None:
+        history, place = self._history()
+        self._pinned = history[place + steps] if 0 <= place + steps < len(history) - 1 else None
+        self.refresh()

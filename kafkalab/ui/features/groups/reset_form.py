@@ -1,0 +1,136 @@
+"""The fields that say where a group is reset to."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QButtonGroup, QFileDialog, QPushButton, QWidget
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.resets import OffsetChange, Target, plan_reset
+from kafkalab.records.times import parse_time
+from kafkalab.ui.features.administration import tool_lines
+from kafkalab.ui.features.administration.amounts import parse_integer
+from kafkalab.ui.features.administration.parts import padded_row, text_field
+from kafkalab.ui.features.groups.offset_files import read_offsets
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.widgets.basic import Chooser, segment_button
+
+_KINDS: Final = {
+    "earliest": (translatable("Earliest"), ""),
+    "latest": (translatable("Latest"), ""),
+    "time": (translatable("At a time"), translatable("2 h ago, or 13:50")),
+    "offset": (translatable("Offset"), "1500"),
+    "shift": (translatable("Shift"), "-100"),
+    "each": (translatable("From file"), "offsets.csv"),
+}
+"""The button and the example for each kind of target."""
+_YEAR_9999_MS: Final = 253_370_764_800_000
+
+
+class Reset(NamedTuple):
+    """A reset as the user has asked for it."""
+
+    group: str
+    target: Target
+    topic: str | None = None
+    numbers: tuple[int, ...] = ()
+    ago_ms: int = 0
+    path: Path | None = None
+
+    def plan(self, client: KafkaClient) -> list[OffsetChange]:
+        """What it would change now."""
+        target = self.target if self.path is None else Target("each", offsets=read_offsets(self.path, self.group))
+        return plan_reset(client, self.group, target, self.topic, self.numbers)
+
+    @property
+    def tool(self) -> list[str]:
+        """The same with Kafka's tool."""
+        if self.path is not None:
+            return tool_lines.reset_from_file(self.group, str(self.path))
+        return tool_lines.reset_offsets(self.group, self.target, self.topic, self.numbers, ago_ms=self.ago_ms)
+
+
+class ResetForm(QWidget):
+    """A kind of target, its value, and the partitions. Each kind keeps what was typed for it."""
+
+    changed = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._kind = "time"
+        self._typed: dict[str, str] = {}
+        self._scopes: dict[str, tuple[str | None, tuple[int, ...]]] = {}
+        self.kinds = {kind: segment_button(tr(title)) for kind, (title, _) in _KINDS.items()}
+        self.field = text_field(tr("Reset to"))
+        self.field.setMinimumWidth(110)
+        self.scope = Chooser(tr("Partitions"))
+        self.scope.setFixedWidth(150)
+        self._browse = QPushButton(tr("Choose…"))
+        exclusive = QButtonGroup(self)
+        for button in self.kinds.values():
+            exclusive.addButton(button)
+        exclusive.buttonToggled.connect(self._show_kind)
+        exclusive.buttonClicked.connect(lambda _: self.field.setFocus() if self.underMouse() else None)
+        row = padded_row(*self.kinds.values(), self.field, self._browse, self.scope)
+        row.addStretch(1)
+        self.setLayout(row)
+        self.field.textChanged.connect(self.changed)
+        self.scope.currentIndexChanged.connect(self.changed)
+        self._browse.clicked.connect(self._choose_file)
+        self.clear()
+
+    def clear(self) -> None:
+        """Go back to an empty time, which asks for no reset."""
+        self.kinds["time"].setChecked(True)
+        self.field.clear()
+
+    def offer(self, partitions: Sequence[tuple[str, int]], other_topics: Sequence[str]) -> None:
+        """Offer the group's topics, its single partitions, and the topics that it has not read yet."""
+        scopes: dict[str, tuple[str | None, tuple[int, ...]]] = {tr("All its topics"): (None, ())}
+        scopes |= {topic: (topic, ()) for topic, _ in partitions}
+        scopes |= {f"{topic}:{number}": (topic, (number,)) for topic, number in partitions}
+        scopes |= {topic: (topic, ()) for topic in other_topics}
+        if scopes != self._scopes:
+            self._scopes, chosen = scopes, self.scope.currentText()
+            self.scope.offer(list(scopes), chosen)
+            if chosen != self.scope.currentText():
+                self.changed.emit()
+
+    def reset(self, group: str, now_ms: int) -> Reset | None:
+        """What the fields ask for; None while the value is empty. Raises ValueError with a message for the user."""
+        kind, text = self._kind, self.field.text().strip()
+        scope = self._scopes.get(self.scope.currentText(), (None, ()))
+        if kind in ("earliest", "latest"):
+            return Reset(group, Target(kind), *scope)
+        if not text:
+            return None
+        if kind == "each":
+            return Reset(group, Target(kind), path=Path(os.path.expanduser(text.strip('"'))))  # Path's raises for ~unknown
+        if kind != "time":
+            return Reset(group, Target(kind, parse_integer(text)), *scope)
+        at_ms = min(parse_time(text, now_ms), _YEAR_9999_MS)
+        is_relative = parse_time(text, now_ms + 1) == at_ms + 1
+        return Reset(group, Target(kind, at_ms), *scope, ago_ms=now_ms - at_ms if is_relative else 0)
+
+    def _show_kind(self) -> None:
+        self._typed[self._kind] = self.field.text()
+        self._kind = next(kind for kind, button in self.kinds.items() if button.isChecked())
+        example = _KINDS[self._kind][1]
+        self.field.setPlaceholderText(tr(example))
+        self.field.setEnabled(bool(example))
+        self.field.setText(self._typed.get(self._kind, ""))
+        self._browse.setVisible(self._kind == "each")
+        self.scope.setVisible(self._kind != "each")
+        self.changed.emit()
+
+    def _choose_file(self) -> None:
+        dialog = QFileDialog(self, tr("From file"), str(Path.home()), "CSV (*.csv *.txt);;* (*)")
+        dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
+        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        dialog.fileSelected.connect(self.field.setText)
+        dialog.open()

@@ -1,0 +1,78 @@
+"""The columns of the table of groups, and the trend of a lag."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.rates import TimeSeries
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_lag_time, join_names
+
+TREND_FROM_MS: Final = 18_000
+"""A third of it covers one period of auto commit, 5 s by default."""
+TREND_SAMPLES_MAX: Final = 240
+NOISE_SHARE: Final = 0.25
+
+
+def trend_per_minute(history: TimeSeries) -> int | None:
+    """How fast a lag has grown in the last minute; 0 if it is steady, None if it is too early to tell.
+
+    Lag is a sawtooth that falls at each commit, so the lowest values of the first and the last third are compared.
+    """
+    values = list(history.values)[-TREND_SAMPLES_MAX:]
+    third = len(values) // 3
+    if not third or (span_ms := history.times_ms[-1] - history.times_ms[-len(values)]) < TREND_FROM_MS:
+        return None
+    growth = min(values[-third:]) - min(values[:third])
+    return 0 if abs(growth) <= NOISE_SHARE * (max(values) - min(values)) else round(growth * 60_000 / (span_ms * 2 / 3))
+
+
+def signed(number: int) -> str:
+    """``+1 920``, ``−410`` or ``0``."""
+    return ("+" if number > 0 else "−" if number else "") + format_count(abs(number))
+
+
+def _trend(group: Group) -> str:
+    if not (trend := trend_per_minute(group.lag_history)):
+        return UNKNOWN if trend is None or not _has_lag(group) else tr("steady")
+    return ("▲ " if trend > 0 else "▼ ") + tr("{records}/min").format(records=signed(trend))
+
+
+def _trend_tone(group: Group) -> Tone:
+    trend = trend_per_minute(group.lag_history)
+    return Tone.MUTED if not trend else Tone.WARN if trend > 0 else Tone.OK
+
+
+def _has_lag(group: Group) -> bool:
+    return any(place.committed >= 0 and place.lag_history for place in group.partitions.values())
+
+
+LAG_COLUMN: Final = 5
+CURVE_COLUMN: Final = 7
+WIDTHS: Final = (120, 96, 70, 90, 76, 80, 102, 84, 114)
+COLUMNS: Final[tuple[Column[Group], ...]] = (
+    Column(translatable("Group"), lambda row: row.group_id, name=True),
+    Column(translatable("State"), lambda row: f"{row.sign.glyph} {row.sign.word}", tone=lambda row: row.sign.tone),
+    Column(translatable("Members"), lambda row: format_count(len(row.members)), lambda row: len(row.members), mono=True),
+    Column(translatable("Topics"), lambda row: join_names(sorted({tp.topic for tp in row.partitions}), 20)),
+    Column(translatable("Protocol"), lambda row: row.group_type, tone=lambda _: Tone.MUTED, detail=lambda row: row.protocol),
+    Column(
+        translatable("Lag"),
+        lambda row: format_count(row.lag) if _has_lag(row) else UNKNOWN,
+        lambda row: row.lag,
+        mono=True,
+        tip=translatable("Records from the committed offsets to the high watermarks"),
+    ),
+    Column(
+        translatable("Behind"),
+        lambda row: format_lag_time(row.lag_ms) if _has_lag(row) else UNKNOWN,
+        lambda row: row.lag_ms / 1000,
+        mono=True,
+        tip=translatable("How long the oldest record after a committed offset has waited"),
+    ),
+    Column(translatable("Last 2 min"), lambda _: ""),
+    Column(translatable("Trend"), _trend, lambda row: trend_per_minute(row.lag_history) or 0, tone=_trend_tone),
+)

@@ -1,0 +1,124 @@
+"""Adds the table of topics, the tabs for settings and replicas, and the actions that change a topic."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.features.administration.actions import add_change, focus_on_click
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.attachment import why_read_only
+from kafkalab.ui.model.entities import Partition
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.panels.stage import TOPIC
+
+
+def install(context: WindowContext) -> None:
+    """Add the feature to a window."""
+    _add_pages(context)
+    _TopicActions(context).register()
+    context.add_menu_entries([LinkKind.TOPIC], "topics.settings", "topics.add_partitions", "topics.plan", "topics.elect")
+    context.add_menu_entries(TOPIC_KINDS, "topics.delete_records", "topics.empty")
+    context.add_inspector_button([LinkKind.TOPIC], "topics.settings", tr("Settings"))
+    context.add_inspector_button([LinkKind.TOPIC], "topics.delete_records")
+    context.add_inspector_button([LinkKind.TOPIC], "topics.empty")
+
+
+def _add_pages(context: WindowContext) -> None:
+    def overview() -> QWidget:
+        from kafkalab.ui.features.topics.overview import TopicsOverview
+
+        return TopicsOverview(context)
+
+    def settings() -> QWidget:
+        from kafkalab.ui.features.topics.settings_tab import SettingsTab
+
+        return SettingsTab(context)
+
+    def replicas() -> QWidget:
+        from kafkalab.ui.features.topics.replicas_tab import ReplicasTab
+
+        return ReplicasTab(context)
+
+    context.set_overview(TOPIC, overview, help_page="topics.md")
+    context.add_tab(TOPIC, "settings", tr("Settings"), settings, order=30, help_page="topics.md#settings")
+    context.add_tab(TOPIC, "replicas", tr("Replicas"), replicas, order=40, help_page="topics.md#replicas")
+
+
+class _TopicActions:
+    """They act on the selected topic, or on the one that the Topics view shows."""
+
+    def __init__(self, context: WindowContext) -> None:
+        self._context = context
+
+    def register(self) -> None:
+        context = self._context
+        context.registry.add(
+            "topics.settings",
+            tr("Topic settings"),
+            focus_on_click(context, TOPIC, "settings"),
+            menu="Topic",
+            tip=tr("Shows and changes settings, with the segments that retention deletes next."),
+            why_not=self._why_no_topic,
+        )
+        context.registry.add(
+            "topics.elect",
+            tr("Elect preferred leaders"),
+            lambda: context.gateway.do(call("elect_leaders", context.topic)),
+            menu="Topic",
+            tip=tr("Makes the first replica of each partition of the topic its leader."),
+            why_not=lambda: why_read_only(context.cluster.attachment) or self._why_no_topic() or self._why_no_election(),
+        )
+        for name, text, command, run, why_not in (
+            ("add_partitions", tr("Add partitions…"), "add_partitions", self._add_partitions, self._why_not_changeable),
+            ("plan", tr("Propose a plan…"), "propose_plan", self._plan, self._why_no_topic),
+            ("throttle", tr("Throttle moves…"), "throttle_moves", self._throttle, self._why_no_topic),
+            ("cancel_moves", tr("Cancel moves"), "cancel_moves", self._cancel_moves, self._why_no_moves),
+            ("delete_records", tr("Delete records…"), "delete_records", self._delete_records, self._why_not_changeable),
+            ("empty", tr("Empty topic…"), "empty_topic", lambda: self._delete_records(everything=True), self._why_not_changeable),
+        ):
+            add_change(context, f"topics.{name}", text, command, run, why_not)
+
+    def _why_no_topic(self) -> str:
+        link, topics = self._context.selection.link, self._context.cluster.topics
+        is_selected = link is not None and link.kind in TOPIC_KINDS and link.name in topics
+        return "" if is_selected or (topics and self._context.stage.current == TOPIC) else tr("Select a topic first.")
+
+    def _why_not_changeable(self) -> str:
+        if not (reason := self._why_no_topic()) and self._context.cluster.topics[self._context.topic].internal:
+            return tr("Coordinators depend on the partitions and records of an internal topic.")
+        return reason
+
+    def _partitions(self) -> list[Partition]:
+        return [] if self._why_no_topic() else list(self._context.cluster.topics[self._context.topic].partitions.values())
+
+    def _why_no_election(self) -> str:
+        is_needed = any(one.replica_ids[:1] != (one.leader,) for one in self._partitions())
+        return "" if is_needed else tr("Each partition is led by its preferred leader.")
+
+    def _why_no_moves(self) -> str:
+        return "" if any(one.is_moving for one in self._partitions()) else tr("No replicas of this topic are moving.")
+
+    def _add_partitions(self) -> None:
+        from kafkalab.ui.features.topics.partition_dialogs import AddPartitionsDialog
+
+        AddPartitionsDialog(self._context, self._context.topic).open()
+
+    def _delete_records(self, *, everything: bool = False) -> None:
+        from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
+
+        DeleteRecordsDialog(self._context, self._context.topic, everything=everything).open()
+
+    def _plan(self) -> None:
+        from kafkalab.ui.features.topics.move_dialogs import PlanDialog
+
+        PlanDialog(self._context, self._context.topic).open()
+
+    def _throttle(self) -> None:
+        from kafkalab.ui.features.topics.move_dialogs import ThrottleDialog
+
+        ThrottleDialog(self._context).open()
+
+    def _cancel_moves(self) -> None:
+        self._context.gateway.do(call("cancel_moves", self._context.topic))

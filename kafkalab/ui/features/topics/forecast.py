@@ -1,0 +1,87 @@
+"""Which segments of a topic are deleted next, as it is and with other settings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from math import inf
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.levels import KEPT_FOR_EVER, RetentionFacts, SegmentFacts
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.entities import Group, Topic
+from kafkalab.ui.model.retention import Fate, fates
+from kafkalab.ui.theme.formats import format_bytes, join_names
+
+RETENTION_SETTINGS: Final = ("cleanup.policy", "retention.ms", "retention.bytes")
+
+
+class SegmentForecast(NamedTuple):
+    """A segment of a partition's leader."""
+
+    partition: TopicPartition
+    segment: SegmentFacts
+    records: int
+    present: Fate
+    changed: Fate
+
+
+def retention_of(values: Mapping[str, str], base: RetentionFacts = KEPT_FOR_EVER) -> RetentionFacts:
+    """A retention with some settings replaced."""
+    return base._replace(
+        deletes="delete" in values["cleanup.policy"] if "cleanup.policy" in values else base.deletes,
+        retention_ms=int(values.get("retention.ms") or base.retention_ms),
+        retention_bytes=int(values.get("retention.bytes") or base.retention_bytes),
+    )
+
+
+def forecast(topic: Topic, changes: Mapping[str, str], now_ms: float) -> list[SegmentForecast]:
+    """The segments that have records, in the order in which they are deleted after the changes."""
+    rows = []
+    for partition in topic.sorted_partitions:
+        if (replica := partition.leader_replica) is None:
+            continue
+        changed = retention_of(changes, replica.retention)
+        start, end, rate = replica.log_start_offset, replica.high_watermark, partition.appended.rate
+        under = {
+            kept: fates(replica.segment_list, kept, log_start_offset=start, high_watermark=end, now_ms=now_ms, bytes_per_second=rate)
+            for kept in dict.fromkeys((replica.retention, changed))
+        }
+        name = partition.topic_partition
+        for segment, present, coming in zip(replica.segment_list, under[replica.retention], under[changed], strict=True):
+            if segment.size_bytes:
+                rows.append(SegmentForecast(name, segment, max(0, segment.end_offset - max(start, segment.base_offset)), present, coming))
+    return sorted(rows, key=lambda row: row.changed.due_ms)
+
+
+def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[Group], name: str, old: str, new: str) -> str:
+    """What changing a setting from ``old`` to ``new`` destroys; empty if nothing. ``rows`` is the forecast with the change."""
+    if name == "cleanup.policy" and "compact" in new and "compact" not in old:
+        return tr("Compaction deletes all but the latest record of each key.")
+    leaders = [partition.leader_replica for partition in topic.partitions.values()]
+    if not all(leader is not None and 0 < leader.segments <= len(leader.segment_list) for leader in leaders):
+        return tr("Records beyond the new limit are deleted at the next check.") if _is_stricter(name, old, new) else ""
+    lost = [row for row in rows if row.changed.due_ms == 0 < row.present.due_ms]
+    if not lost:
+        return ""
+    words = trn(
+        "Deletes {n} record ({size}) at the next check.",
+        "Deletes {n} records ({size}) at the next check.",
+        sum(row.records for row in lost),
+        size=format_bytes(sum(row.segment.size_bytes for row in lost)),
+    )
+    return f"{words} {unread_words(groups, {row.partition: row.segment.end_offset for row in lost})}".strip()
+
+
+def unread_words(groups: Iterable[Group], before: Mapping[TopicPartition, int]) -> str:
+    """Which groups have not read all records before these offsets; empty if none."""
+    behind = [
+        group.group_id for group in groups if any(tp in before and place.committed < before[tp] for tp, place in group.partitions.items())
+    ]
+    return tr("Not yet read by {groups}.").format(groups=join_names(sorted(behind))) if behind else ""
+
+
+def _is_stricter(name: str, old: str, new: str) -> bool:
+    if name == "cleanup.policy":
+        return "delete" in new and "delete" not in old
+    return name in RETENTION_SETTINGS and 0 <= int(new) < (inf if int(old) < 0 else int(old))

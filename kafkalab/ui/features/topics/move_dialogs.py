@@ -1,0 +1,181 @@
+"""The dialogs that preview, start and throttle moves of replicas."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from typing import Final, NamedTuple
+
+from PySide6.QtWidgets import QLineEdit
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.placement import Plan
+from kafkalab.engine.client.reassignments import propose_plan
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.bridge.calls import Call, call
+from kafkalab.ui.features.administration.amounts import parse_integer, parse_size
+from kafkalab.ui.features.administration.change_dialog import ChangeDialog
+from kafkalab.ui.features.administration.parts import PlainTable, text_field
+from kafkalab.ui.features.administration.query import Query
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.retention import plain_span
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.formats import format_byte_rate, format_bytes
+from kafkalab.ui.widgets.basic import Chooser
+
+
+class PlannedMove(NamedTuple):
+    """One partition of a plan."""
+
+    partition: TopicPartition
+    old: tuple[int, ...]
+    new: tuple[int, ...]
+    size_bytes: int
+    bytes_per_second: float
+    min_insync_replicas: int
+
+    @property
+    def adding(self) -> set[int]:
+        """The brokers that copy the log."""
+        return set(self.new) - set(self.old)
+
+    @property
+    def copied_bytes(self) -> int:
+        """What all new replicas copy together."""
+        return self.size_bytes * len(self.adding)
+
+
+_MOVES: Final[tuple[Column[PlannedMove], ...]] = (
+    Column(translatable("Partition"), lambda row: str(row.partition), name=True),
+    Column(translatable("Brokers"), lambda row: " → ".join(", ".join(map(str, ids)) for ids in (row.old, row.new)), mono=True),
+    Column(translatable("To copy"), lambda row: format_bytes(row.copied_bytes), lambda row: row.copied_bytes, mono=True),
+)
+
+
+def _throttle_field(dialog: ChangeDialog) -> QLineEdit:
+    field = text_field(tr("Throttle"), tr("none, or such as 10 MB/s"))
+    field.textChanged.connect(dialog.check)
+    dialog.form.addRow(tr("Throttle"), field)
+    return field
+
+
+def _rate(field: QLineEdit) -> int | None:
+    if (text := field.text().strip().removesuffix("/s")) in ("", "none"):
+        return None
+    if (rate := parse_size(text)) < 1:
+        raise ValueError(tr("A throttle must be at least 1 byte per second."))
+    return rate
+
+
+class MoveDialog(ChangeDialog):
+    """Shows a plan, and starts it with a throttle."""
+
+    def __init__(self, context: WindowContext, plan: Plan) -> None:
+        note = tr(
+            "New replicas copy the log, then the old ones are removed. The throttle holds for each broker, and is removed at the end."
+        )
+        super().__init__(context, tr("Move replicas"), tr("Move"), note)
+        self._failure = ""
+        self.throttle = _throttle_field(self)
+        self.preview = PlainTable(context, tr("Preview"), _MOVES, lambda row: row.partition, (220, 220))
+        self.add_preview(self.preview)
+        self._show(plan)
+
+    def _show(self, plan: Plan, failure: str = "") -> None:
+        cluster, rows = self._context.cluster, []
+        for name, new in plan.items():
+            if (one := cluster.partition(*name)) is not None:
+                size = max([0, *(replica.size_bytes for replica in one.replicas.values())])
+                rows.append(
+                    PlannedMove(name, one.replica_ids, tuple(new), size, one.appended.rate, cluster.topics[name.topic].min_insync_replicas)
+                )
+        self._failure = failure
+        self.preview.source.set_rows(rows)
+        self.check()
+
+    def change(self) -> Call:
+        if not self.preview.source.rows:
+            raise ValueError(self._failure)
+        return self._move({row.partition: row.new for row in self.preview.source.rows})
+
+    def undo(self) -> Call:
+        return self._move({row.partition: row.old for row in self.preview.source.rows})
+
+    def _move(self, plan: Plan) -> Call:
+        return call("move_replicas", {str(name): list(ids) for name, ids in plan.items()}, throttle=_rate(self.throttle), background=True)
+
+    def check(self) -> None:
+        self.effect.setText(" " if self.fault() else "\n".join(self._effects()))
+        super().check()
+
+    def _effects(self) -> list[str]:
+        rows = self.preview.source.rows
+        copied, written = Counter[int](), Counter[int]()
+        for row in rows:
+            copied.update(dict.fromkeys(row.adding, row.size_bytes))
+            written.update(dict.fromkeys(row.adding, round(row.bytes_per_second)))
+        lines = [
+            trn(
+                "{n} partition changes; {size} to copy.",
+                "{n} partitions change; {size} to copy.",
+                len(rows),
+                size=format_bytes(copied.total()),
+            )
+        ]
+        if (rate := _rate(self.throttle)) is not None and copied:
+            if (fastest := max(written.values())) >= rate:
+                lines.append(
+                    "▲ " + tr("Producers write {rate}: with this throttle the move never ends.").format(rate=format_byte_rate(fastest))
+                )
+            else:
+                seconds = max(size / (rate - written[broker]) for broker, size in copied.items())
+                lines.append(tr("That takes about {span}.").format(span=plain_span(max(1, seconds) * 1000)))
+        if any(len(row.new) < min(len(row.old), row.min_insync_replicas) for row in rows):
+            lines.append("▲ " + tr("Fewer replicas remain than min.insync.replicas."))
+        return lines
+
+
+class PlanDialog(MoveDialog):
+    """Proposes the plan for a topic or for all, on some brokers, with another replication factor if one is given."""
+
+    def __init__(self, context: WindowContext, topic: str) -> None:
+        super().__init__(context, {})
+        self._query = Query(context, self, lambda reason: self._show({}, reason))
+        self.scope = Chooser(tr("Topic"))
+        self.scope.addItem(topic, topic)
+        self.scope.addItem(tr("All topics"), None)
+        self.scope.currentIndexChanged.connect(self._ask)
+        self.brokers = text_field(tr("Brokers"), tr("all in service, or such as 1, 3"))
+        self.factor = text_field(tr("Replication factor"), tr("unchanged"))
+        self.brokers.textChanged.connect(self._ask)
+        self.factor.textChanged.connect(self._ask)
+        for row, field in enumerate((self.scope, self.brokers, self.factor)):
+            self.form.insertRow(row, field.accessibleName(), field)
+        self._ask()
+
+    def _ask(self) -> None:
+        topic, brokers, factor = self.scope.currentData(), re.findall(r"[^\s,;]+", self.brokers.text()), self.factor.text().strip()
+
+        def propose(client: KafkaClient) -> Plan:
+            return propose_plan(client, topic, [parse_integer(one) for one in brokers] or None, parse_integer(factor) if factor else None)
+
+        self._show({})
+        self._query.ask(propose, self._proposed)
+
+    def _proposed(self, plan: Plan) -> None:
+        self._show(plan)
+        if not plan:
+            self.effect.setText("✓ " + tr("The replicas are spread evenly. Nothing has to move."))
+
+
+class ThrottleDialog(ChangeDialog):
+    """Changes the rate of the moves in progress."""
+
+    def __init__(self, context: WindowContext) -> None:
+        note = tr("The rate holds for each broker, and for all moves in progress. An empty field removes all replication throttles.")
+        super().__init__(context, tr("Throttle moves"), tr("Apply"), note)
+        self.throttle = _throttle_field(self)
+
+    def change(self) -> Call:
+        return call("throttle_moves", _rate(self.throttle))

@@ -1,0 +1,155 @@
+"""The dialogs that add partitions and delete records."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from math import gcd
+from typing import Final, NamedTuple
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.offsets import list_offsets, log_ranges, partitions_of
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.records.times import parse_time
+from kafkalab.ui.bridge.calls import Call, call
+from kafkalab.ui.features.administration import tool_lines
+from kafkalab.ui.features.administration.amounts import is_integer, parse_integer
+from kafkalab.ui.features.administration.change_dialog import ChangeDialog
+from kafkalab.ui.features.administration.parts import PlainTable, text_field
+from kafkalab.ui.features.administration.query import Query
+from kafkalab.ui.features.topics.forecast import unread_words
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.widgets.basic import Chooser
+
+ASK_AGAIN_S: Final = 2.0
+
+
+class AddPartitionsDialog(ChangeDialog):
+    """Asks for the new number of partitions."""
+
+    def __init__(self, context: WindowContext, topic: str) -> None:
+        note = tr("Records stay where they are, so the order of a key that changes partition is lost. Partitions cannot be removed.")
+        super().__init__(context, tr("Add partitions to {topic}").format(topic=topic), tr("Add partitions"), note)
+        self._topic, self._count = topic, len(context.cluster.topics[topic].partitions)
+        self.total = text_field(tr("Partitions in all"))
+        self.total.setText(str(self._count + 1))
+        self.total.textChanged.connect(self.check)
+        self.form.addRow(tr("Partitions in all"), self.total)
+
+    def change(self) -> Call:
+        if (total := parse_integer(self.total.text())) <= self._count:
+            raise ValueError(
+                tr("{topic} has {count} partitions, and Kafka can only add more.").format(topic=self._topic, count=self._count)
+            )
+        return call("add_partitions", self._topic, total)
+
+    def tool(self) -> Sequence[str]:
+        return tool_lines.add_partitions(self._topic, parse_integer(self.total.text()))
+
+    def check(self) -> None:
+        self.effect.clear()
+        if not self.fault():
+            total = parse_integer(self.total.text())
+            # Of evenly spread hashes, gcd(m, n) / n have the same remainder by m and by a larger n.
+            percent = round(100 - 100 * gcd(self._count, total) / total)
+            text = tr("{old} → {new} partitions. About {percent} % of the keys go to another partition from now on.")
+            self.effect.setText(text.format(old=self._count, new=total, percent=percent))
+        super().check()
+
+
+class Deletion(NamedTuple):
+    """The records of a partition before ``start`` are deleted."""
+
+    partition: TopicPartition
+    log: range
+    start: int
+
+
+_DELETIONS: Final[tuple[Column[Deletion], ...]] = (
+    Column(translatable("Partition"), lambda row: str(row.partition), lambda row: row.partition.partition, name=True),
+    Column(
+        translatable("Log start"),
+        lambda row: f"{format_count(row.log.start)} → {format_count(row.start)}",
+        lambda row: row.start,
+        mono=True,
+    ),
+    Column(
+        translatable("To delete"), lambda row: format_count(row.start - row.log.start), lambda row: row.start - row.log.start, mono=True
+    ),
+    Column(translatable("Remaining"), lambda row: format_count(row.log.stop - row.start), lambda row: row.log.stop - row.start, mono=True),
+)
+
+
+class DeleteRecordsDialog(ChangeDialog):
+    """Deletes the records before an offset or a time, or with ``everything`` all."""
+
+    def __init__(self, context: WindowContext, topic: str, *, everything: bool) -> None:
+        title = tr("Empty topic {topic}") if everything else tr("Delete records of {topic}")
+        note = tr("This cannot be undone. Settings and committed offsets stay, and offsets go on counting.")
+        super().__init__(context, title.format(topic=topic), tr("Delete records"), note, confirm=topic)
+        self._topic, self._everything = topic, everything
+        self._failure = ""
+        self._query = Query(context, self, lambda reason: self._show([], reason))
+        self.before = text_field(tr("Delete before"), tr("an offset, or a time such as 2 h ago"), 300)
+        self.partition = Chooser(tr("Partition"))
+        self.partition.addItem(tr("All partitions"), None)
+        for number in sorted(context.cluster.topics[topic].partitions):
+            self.partition.addItem(f"{topic}-{number}", number)
+        if not everything:
+            if (link := context.selection.link) is not None and link.topic_partition is not None:
+                self.partition.setCurrentText(str(link.topic_partition))
+            self.form.addRow(tr("Delete before"), self.before)
+            self.form.addRow(tr("Partition"), self.partition)
+        self.preview = PlainTable(context, tr("Preview"), _DELETIONS, lambda row: row.partition, (160, 190, 100))
+        self.add_preview(self.preview)
+        self.before.textChanged.connect(self._edited)
+        self.partition.currentIndexChanged.connect(self._edited)
+        context.changed.connect(self._ask_again)
+        self._ask()
+
+    def change(self) -> Call:
+        before = {str(row.partition): row.start for row in self.preview.source.rows if row.start > row.log.start}
+        if not before:
+            raise ValueError(self._failure)
+        return call("empty_topic", self._topic) if self._everything else call("delete_records", before)
+
+    def _edited(self) -> None:
+        self._query.cancel()
+        self._show([])
+        self._ask()
+
+    def _ask_again(self) -> None:
+        if self._failure and self._query.is_due(ASK_AGAIN_S):
+            self._ask()
+
+    def _ask(self) -> None:
+        topic, number, text, everything = self._topic, self.partition.currentData(), self.before.text().strip() or "0", self._everything
+        now_ms = int(self._context.cluster.now_ms)
+        self._query.ask(lambda client: _deletions(client, topic, number, None if everything else text, now_ms), self._show)
+
+    def _show(self, rows: list[Deletion], failure: str = "") -> None:
+        self._failure = failure
+        self.preview.source.set_rows(rows)
+        count = trn("Deletes {n} record.", "Deletes {n} records.", sum(row.start - row.log.start for row in rows))
+        unread = unread_words(
+            self._context.cluster.groups.values(), {row.partition: row.start for row in rows if row.start > row.log.start}
+        )
+        self.effect.setText(f"▲ {count} {unread}".strip() if rows else " ")
+        self.check()
+
+
+def _deletions(client: KafkaClient, topic: str, number: int | None, before: str | None, now_ms: int) -> list[Deletion]:
+    """What is deleted before a typed offset or time; None is the end of each log."""
+    logs = log_ranges(client, partitions_of(client, topic) if number is None else [TopicPartition(topic, number)])
+    starts = {partition: log.stop for partition, log in logs.items()}
+    if before is not None and is_integer(before):
+        # A digit too many, or a Unix timestamp, must not delete everything.
+        if not 0 <= (offset := parse_integer(before)) <= (end := max(starts.values())):
+            raise ValueError(tr("The offset must be from 0 to {end}.").format(end=format_count(end)))
+        starts = dict.fromkeys(logs, offset)
+    elif before is not None:
+        found = list_offsets(client, dict.fromkeys(logs, parse_time(before, now_ms)))
+        starts |= {partition: one.offset for partition, one in found.items() if one.offset >= 0}
+    return [Deletion(partition, log, max(log.start, min(starts[partition], log.stop))) for partition, log in logs.items()]

@@ -1,0 +1,117 @@
+"""The figures of a topic, and the columns that show them."""
+
+from __future__ import annotations
+
+from math import inf
+from typing import Final, NamedTuple
+
+from kafkalab.engine.telemetry.levels import RetentionFacts
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.entities import Topic
+from kafkalab.ui.model.retention import plain_span
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_offset, format_rate
+
+
+class TopicRow(NamedTuple):
+    """Sums over the leaders of a topic's partitions."""
+
+    topic: Topic
+    records: int  # -1: not known
+    size_bytes: int  # -1: not known
+    records_per_second: float
+    retention: RetentionFacts | None
+    under_replicated: int
+    leaderless: int
+    idle_ms: float  # since the newest record; infinite without one
+
+
+def topic_row(topic: Topic, now_ms: float, retention: RetentionFacts | None = None, newest_ms: int = -1) -> TopicRow:
+    """A topic's row. The last two arguments stand in for the segments, which an attached cluster does not report."""
+    under_replicated = leaderless = 0
+    records, size, rate = -1, -1, 0.0
+    for partition in topic.partitions.values():
+        under_replicated += partition.is_under_replicated
+        leaderless += partition.is_leaderless
+        rate += partition.records.rate
+        replica = partition.leader_replica or next(iter(partition.replicas.values()), None)
+        if replica is None:
+            continue
+        if replica.high_watermark >= replica.log_start_offset >= 0:
+            records = max(records, 0) + replica.high_watermark - replica.log_start_offset
+        if replica.size_bytes >= 0:
+            size = max(size, 0) + replica.size_bytes
+        # The active segment may be empty.
+        for segment in replica.segment_list[-2:]:
+            retention, newest_ms = replica.retention, max(newest_ms, segment.max_timestamp)
+    idle_ms = 0.0 if rate else inf if newest_ms < 0 else max(0.0, now_ms - newest_ms)
+    return TopicRow(topic, records, size, rate, retention, under_replicated, leaderless, idle_ms)
+
+
+def _retention(row: TopicRow) -> str:
+    kept = row.retention
+    if kept is None:
+        return UNKNOWN
+    if not kept.deletes:
+        return tr("compacted")
+    limits = [show(limit) for show, limit in ((plain_span, kept.retention_ms), (format_bytes, kept.retention_bytes)) if limit >= 0]
+    return ", ".join(limits) or tr("no limit")
+
+
+def _retention_ms(row: TopicRow) -> float:
+    kept = row.retention
+    return kept.retention_ms if kept is not None and kept.deletes and kept.retention_ms >= 0 else inf
+
+
+def _ago(span_ms: float) -> str:
+    """In the largest unit only, so that it fits a narrow column."""
+    unit_ms = next((unit_ms for unit_ms in (86_400_000, 3_600_000, 60_000, 1000) if span_ms >= unit_ms), 0)
+    return tr("{span} ago").format(span=plain_span(span_ms // unit_ms * unit_ms)) if unit_ms else tr("now")
+
+
+def _health(row: TopicRow) -> str:
+    if row.leaderless:
+        return "✕ " + tr("{count} leaderless").format(count=format_count(row.leaderless))
+    return f"▲ {row.under_replicated} / {len(row.topic.partitions)}" if row.under_replicated else "0"
+
+
+WIDTHS: Final = (150, 76, 68, 92, 76, 76, 86, 112, 100)
+COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
+    Column(translatable("Topic"), lambda row: row.topic.name, name=True, colour=lambda row: row.topic.colour),
+    Column(
+        translatable("Partitions"), lambda row: format_count(len(row.topic.partitions)), lambda row: len(row.topic.partitions), mono=True
+    ),
+    Column(translatable("Replicas"), lambda row: str(row.topic.replication_factor), lambda row: row.topic.replication_factor, mono=True),
+    Column(
+        translatable("Records"),
+        lambda row: format_offset(row.records),
+        lambda row: row.records,
+        mono=True,
+        tip=translatable("Offsets from the log start to the high watermark. With compaction or transactions there are fewer records."),
+    ),
+    Column(
+        translatable("Size"),
+        lambda row: format_bytes(row.size_bytes) if row.size_bytes >= 0 else UNKNOWN,
+        lambda row: row.size_bytes,
+        mono=True,
+        tip=translatable("Of one replica of each partition"),
+    ),
+    Column(translatable("Rate"), lambda row: format_rate(row.records_per_second), lambda row: row.records_per_second, mono=True),
+    Column(translatable("Retention"), _retention, _retention_ms, mono=True),
+    Column(
+        translatable("Under-replicated"),
+        _health,
+        lambda row: max(row.under_replicated, row.leaderless),
+        mono=True,
+        tone=lambda row: Tone.ERROR if row.leaderless else Tone.WARN if row.under_replicated else Tone.MUTED,
+    ),
+    Column(
+        translatable("Last write"),
+        lambda row: _ago(row.idle_ms) if row.idle_ms < inf else UNKNOWN,
+        lambda row: row.idle_ms,
+        mono=True,
+        tone=lambda _: Tone.MUTED,
+        tip=translatable("By the timestamp of the newest record"),
+    ),
+)

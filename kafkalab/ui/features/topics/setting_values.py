@@ -1,0 +1,78 @@
+"""Values of topic settings as people read and type them: ``7 d`` for 604800000."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.common.config.definition import ConfigError, ConfigType, ListOf, OneOf, to_text
+from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS
+from kafkalab.records.times import parse_duration
+from kafkalab.ui.features.administration.amounts import is_integer, parse_integer, parse_size
+from kafkalab.ui.language import tr
+from kafkalab.ui.theme.formats import UNKNOWN, format_count
+
+_LONG_MAX: Final = str(2**63 - 1)
+_UNITS: Final = {
+    "ms": (("d", 86_400_000), ("h", 3_600_000), ("min", 60_000), ("s", 1000), ("ms", 1)),
+    "bytes": (("GiB", 2**30), ("GB", 10**9), ("MiB", 2**20), ("MB", 10**6), ("KiB", 2**10), ("kB", 1000), ("B", 1)),
+}
+
+
+def _unit(name: str) -> str:
+    return name.rpartition(".")[2]
+
+
+def _no_limit(name: str) -> str | None:
+    """The value that turns a limit off, if the setting has one."""
+    if name.removeprefix("local.") in ("retention.ms", "retention.bytes"):
+        return "-1"
+    return _LONG_MAX if name in TOPIC_CONFIGS and TOPIC_CONFIGS[name].default == _LONG_MAX else None
+
+
+def show_value(name: str, value: str | None) -> str:
+    """A value in the largest unit that gives it exactly, so that :func:`read_value` returns it unchanged."""
+    if value is None:
+        return UNKNOWN
+    if value == _no_limit(name):
+        return tr("no limit")
+    if _unit(name) not in _UNITS or not value.isdecimal() or not 0 < int(value) < 10**15:
+        return value
+    return next(f"{int(value) // size} {unit}" for unit, size in _UNITS[_unit(name)] if int(value) % size == 0)
+
+
+def exact_words(name: str, value: str) -> str:
+    """A value as Kafka gets it, with its unit."""
+    unit = {"ms": "ms", "bytes": "B"}.get(_unit(name))
+    return f"{format_count(int(value))} {unit}" if unit and value.isdecimal() else value
+
+
+def read_value(name: str, text: str) -> str:
+    """Kafka's form of a typed value. Raises ValueError with a message for the user."""
+    text = text.strip()
+    if text.lower() in ("no limit", "forever", "unlimited", tr("no limit")) and (unlimited := _no_limit(name)):
+        return unlimited
+    definition = TOPIC_CONFIGS.get(name)
+    if definition is not None and definition.type in (ConfigType.INT, ConfigType.LONG):
+        parse = parse_integer if is_integer(text) else {"ms": parse_duration, "bytes": parse_size}.get(_unit(name), parse_integer)
+        text = str(parse(text))
+    elif definition is None:
+        # A setting of another Kafka version or distribution: only its broker can check it.
+        return (
+            str(parse_duration(text) if _unit(name) == "ms" else parse_size(text))
+            if _unit(name) in _UNITS and not is_integer(text)
+            else text
+        )
+    try:
+        return to_text(definition.parse(text)) or ""
+    except ConfigError as e:
+        raise ValueError(tr("Allowed: {values}").format(values=definition.allowed)) from e
+
+
+def choices_of(name: str) -> list[str]:
+    """The values to offer while the user types."""
+    definition = TOPIC_CONFIGS.get(name)
+    if definition is not None and definition.type is ConfigType.BOOLEAN:
+        return ["true", "false"]
+    if definition is not None and isinstance(definition.valid, OneOf | ListOf):
+        return list(definition.valid.words)
+    return [tr("no limit")] if _no_limit(name) else []

@@ -1,0 +1,270 @@
+"""The settings of a topic, an editor for the selected one, and the segments that retention deletes next."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QModelIndex, QStringListModel, Qt
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QCompleter, QPushButton, QSplitter
+
+from kafkalab.engine.client.configs import Setting, describe_topic
+from kafkalab.engine.common.config.definition import ConfigSource
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.bridge.command_gateway import CommandResult
+from kafkalab.ui.features.administration import tool_lines
+from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
+from kafkalab.ui.features.administration.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column, text_field
+from kafkalab.ui.features.administration.query import Query
+from kafkalab.ui.features.topics.forecast import SegmentForecast, forecast, loss_words
+from kafkalab.ui.features.topics.setting_values import choices_of, exact_words, read_value, show_value
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.model.attachment import why_read_only
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.theme.formats import format_bytes, format_count, format_date, format_offset
+from kafkalab.ui.widgets.basic import label, set_role
+
+ASK_INTERVAL_S: Final = 5.0
+FORECAST_INTERVAL_MS: Final = 1000
+STACKED_FROM: Final = 420
+"""The height from which the two tables stand one above the other."""
+_FIRST: Final = ("retention.ms", "retention.bytes", "cleanup.policy", "min.insync.replicas", "segment.ms", "segment.bytes")
+_SOURCES: Final[dict[int, str]] = {
+    ConfigSource.TOPIC_CONFIG: translatable("this topic"),
+    ConfigSource.DYNAMIC_BROKER_CONFIG: translatable("one broker"),
+    ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG: translatable("all brokers"),
+    ConfigSource.STATIC_BROKER_CONFIG: translatable("broker's file"),
+    ConfigSource.DEFAULT_CONFIG: translatable("Kafka's default"),
+}
+_SETTINGS: Final[tuple[Column[Setting], ...]] = (
+    Column(translatable("Setting"), lambda row: row.name, name=True, detail=lambda row: row.documentation),
+    Column(translatable("Value"), lambda row: show_value(row.name, row.value), detail=lambda row: row.value or ""),
+    Column(translatable("Default"), lambda row: show_value(row.name, row.default), tone=lambda _: Tone.MUTED),
+    Column(
+        translatable("Comes from"),
+        lambda row: tr(_SOURCES.get(row.source, "")),
+        tone=lambda row: Tone.MUTED if row.own_value is None else Tone.ACCENT,
+        detail=lambda row: row.origin,
+    ),
+    Column(translatable("What it does"), lambda row: row.documentation, tone=lambda _: Tone.MUTED),
+)
+_SEGMENTS: Final[tuple[Column[SegmentForecast], ...]] = (
+    Column(
+        translatable("Segment"),
+        lambda row: f"{row.partition} @ {format_offset(row.segment.base_offset)}",
+        lambda row: row.partition.partition,
+        name=True,
+        tip=translatable("Its partition and base offset"),
+    ),
+    Column(
+        translatable("Deleted"),
+        lambda row: str(row.changed),
+        lambda row: row.changed.due_ms,
+        tone=lambda row: Tone.WARN if row.changed.due_ms == 0 else Tone.TEXT if row.changed == row.present else Tone.ACCENT,
+        detail=lambda row: row.changed.reason(),
+    ),
+    Column(translatable("Records"), lambda row: format_count(row.records), lambda row: row.records, mono=True),
+    Column(translatable("Size"), lambda row: format_bytes(row.segment.size_bytes), lambda row: row.segment.size_bytes, mono=True),
+    Column(translatable("Newest record"), lambda row: format_date(row.segment.max_timestamp), tone=lambda _: Tone.MUTED),
+    Column(
+        translatable("Without the change"), lambda row: "" if row.changed == row.present else row.present.words, tone=lambda _: Tone.MUTED
+    ),
+)
+
+
+class SettingsTab(StageView):
+    """Nothing changes before Apply. What was typed is kept for each topic and setting until then."""
+
+    PARTS = (Part.TOPICS, Part.RATES)
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        self._topic, self._name = "", _FIRST[0]
+        self._settings: dict[str, Setting] = {}
+        self._drafts: dict[tuple[str, str], str] = {}
+        self._refusal = self._load_failure = ""
+        self._is_applying = False
+        self._shown_at_ms = 0.0
+        self._query = Query(context, self, self._not_loaded)
+
+        self._title = label("", "strong")
+        self.field = text_field(tr("Value"), width=150)
+        self._choices = QStringListModel(self)
+        self.field.setCompleter(QCompleter(self._choices, self))
+        self.setFocusProxy(self.field)
+        self.validity, self.note = StatusLine(), StatusLine()
+        self.apply_button, self.default_button = QPushButton(tr("Apply")), QPushButton(tr("Use default"))
+        self.table = PlainTable(context, tr("Settings"), _SETTINGS, lambda row: row.name, (170, 76, 70, 104))
+        self.segments = PlainTable(
+            context,
+            tr("Segments, the next to be deleted first"),
+            _SEGMENTS,
+            lambda row: (row.partition, row.segment.base_offset),
+            (124, 200, 70, 76, 180),
+        )
+        self.tool_line = ToolLine(context)
+        self._split = QSplitter()
+        self._split.addWidget(self.table)
+        self._split.addWidget(self.segments)
+        self._split.setSizes([1030, 970])
+        search = self.table.make_filter_field()
+        search.setFixedWidth(140)
+        column = stage_column(self)
+        column.addLayout(
+            padded_row(self._title, self.field, self.apply_button, self.default_button, self.validity, search, grows=self.validity)
+        )
+        column.addLayout(padded_row(self.note))
+        column.addWidget(self._split, 1)
+        column.addLayout(padded_row(self.tool_line))
+        # Kafka's protocol has no request that lists segments.
+        self.segments.setVisible(context.cluster.attachment is None)
+
+        self.field.textEdited.connect(self._edited)
+        self.field.returnPressed.connect(self.apply_button.click)
+        self.apply_button.clicked.connect(lambda: self._apply(read_value(self._name, self.field.text())))
+        self.default_button.clicked.connect(lambda: self._apply(None))
+        self.table.selectionModel().currentRowChanged.connect(self._chosen)
+        self.table.clicked.connect(self._edit)
+        self.table.activated.connect(self._edit)
+        context.selection.changed.connect(self._refresh_when_seen)
+        context.gateway.finished.connect(self._reload)
+
+    def refresh(self) -> None:
+        """Follow the selected topic, and changes that other programs make."""
+        super().refresh()
+        if (topic := self._context.topic) != self._topic:
+            self._topic, self._refusal = topic, ""
+            self._query.cancel()
+            self._loaded({})
+        if topic and self._query.is_due(ASK_INTERVAL_S):
+            self._query.ask(partial(describe_topic, topic=topic), self._loaded)
+        if abs(self._context.cluster.now_ms - self._shown_at_ms) >= FORECAST_INTERVAL_MS:
+            self._show()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        is_stacked = self.height() >= STACKED_FROM or self.segments.isHidden()
+        self._split.setOrientation(Qt.Orientation.Vertical if is_stacked else Qt.Orientation.Horizontal)
+        self.table.setColumnWidth(0, 260 if is_stacked else 170)
+        for table, column in ((self.table, 4), (self.segments, 3), (self.segments, 4), (self.segments, 5)):
+            table.setColumnHidden(column, not is_stacked)
+
+    def _reload(self) -> None:
+        self._query.cancel()
+        self._refresh_when_seen()
+
+    def _loaded(self, settings: dict[str, Setting]) -> None:
+        self._settings, self._load_failure = settings, ""
+        self.table.source.set_rows(
+            sorted(settings.values(), key=lambda one: ((*_FIRST, one.name).index(one.name), one.own_value is None, one.name))
+        )
+        names = [row.name for row in self.table.shown.rows]
+        if not self.table.currentIndex().isValid() and self._name in names:
+            self.table.selectRow(names.index(self._name))
+        self._fill()
+
+    def _not_loaded(self, reason: str) -> None:
+        self._load_failure = reason
+        self._show()
+
+    def _chosen(self, index: QModelIndex) -> None:
+        if index.isValid():
+            self._name, self._refusal = self.table.shown.rows[index.row()].name, ""
+            self._choices.setStringList(choices_of(self._name))
+            self._fill()
+
+    def _edit(self) -> None:
+        self.field.setFocus()
+        self.field.selectAll()
+
+    def _edited(self, text: str) -> None:
+        self._drafts[self._topic, self._name], self._refusal = text, ""
+        self._show()
+
+    def _fill(self) -> None:
+        setting = self._settings.get(self._name)
+        text = self._drafts.get((self._topic, self._name), "" if setting is None else show_value(setting.name, setting.value or ""))
+        if text != self.field.text():
+            self.field.setText(text)
+            if self.field.hasFocus():
+                self.field.selectAll()
+        self._title.setText(self._name)
+        self.field.setAccessibleName(self._name)
+        self._show()
+
+    def _show(self) -> None:
+        """Check what is typed, and show what it would do."""
+        self._shown_at_ms = self._context.cluster.now_ms
+        setting = self._settings.get(self._name)
+        value, problem = None, ""
+        if setting is not None and (self._topic, self._name) in self._drafts:
+            try:
+                value = read_value(self._name, self.field.text())
+            except ValueError as e:
+                problem = tr_message(str(e))
+        is_change = setting is not None and value not in (None, setting.own_value)
+        rows, loss = self._forecast(value)
+        locked = why_read_only(self._context.cluster.attachment)
+        can_change = setting is not None and not (locked or setting.is_read_only or self._is_applying)
+        self.apply_button.setEnabled(can_change and is_change)
+        self.default_button.setEnabled(can_change and setting is not None and setting.own_value is not None)
+        set_role(self.field, "invalid" if problem else "")
+        if value is None:
+            self.validity.say(self._topic)
+        else:
+            self.validity.say(exact_words(self._name, value), "ok")
+        if error := problem or self._refusal or self._load_failure:
+            self.note.say(error, "error")
+        elif is_change and (warning := locked or loss):
+            self.note.say(warning, "warn")
+        else:
+            self.note.say(setting.documentation if setting else tr("Asking the cluster…") if self._topic else tr("Select a topic first."))
+        self.segments.source.set_rows(rows)
+        shown = value if value is not None or setting is None or problem else setting.value
+        self.tool_line.show_tool(() if shown is None else tool_lines.alter_setting(self._topic, self._name, shown))
+
+    def _forecast(self, value: str | None) -> tuple[list[SegmentForecast], str]:
+        """The segments with a new value of the selected setting, and what is lost by it."""
+        cluster = self._context.cluster
+        if (topic := cluster.topics.get(self._topic)) is None:
+            return [], ""
+        if value is None:
+            return forecast(topic, {}, cluster.now_ms), ""
+        rows = forecast(topic, {self._name: value}, cluster.now_ms)
+        return rows, loss_words(topic, rows, cluster.groups.values(), self._name, self._settings[self._name].value or "", value)
+
+    def _apply(self, value: str | None) -> None:
+        topic, setting = self._topic, self._settings[self._name]
+        asked, undo = (call("alter_topic", topic, {setting.name: one}) for one in (value, setting.own_value))
+        draft = self._drafts.get((topic, setting.name))
+
+        def applied() -> None:
+            if self._drafts.get((topic, setting.name)) == draft:
+                self._drafts.pop((topic, setting.name), None)
+
+        def finished(result: CommandResult) -> None:
+            self._is_applying = False
+            if result.failure is None:
+                applied()
+            elif self.isVisible() and (topic, setting.name) == (self._topic, self._name):
+                self._refusal = tr_message(result.failure.answer)
+            else:
+                self._context.tell_failure(result)
+            self._show()
+
+        if loss := self._forecast(setting.default if value is None else value)[1]:
+            note, tool = tr("Undo restores the setting, but not the records."), tool_lines.alter_setting(topic, setting.name, value)
+            dialog = ConfirmDialog(self._context, asked, tr("Apply"), note, tool=tool, undo=undo, confirm=topic)
+            dialog.effect.setText(f"▲ {loss}")
+            dialog.accepted.connect(applied)
+            dialog.open()
+        else:
+            self._is_applying, self._refusal = True, ""
+            self._context.undo.do(asked, undo, finished)
+            self._show()

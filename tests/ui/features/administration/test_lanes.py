@@ -1,0 +1,102 @@
+"""Lanes from the events of a real coordinator on a clock that the test moves."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from math import inf
+
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
+from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.ui.features.groups.lanes import cause_of, member_names, partition_words, spans_of
+from kafkalab.ui.model.rebalances import RebalanceLog
+from tests.unit.engine.coordinator.lab import Lab, assignment
+
+
+def log_of(lab: Lab) -> RebalanceLog:
+    log = RebalanceLog()
+    for event in lab.sink.events:
+        if isinstance(event, RebalanceStepped):
+            log.step(event)
+    return log
+
+
+def lanes(lab: Lab) -> list[tuple[str, float, float, str]]:
+    last = log_of(lab).rebalances[-1]
+    return [(span.member, span.start_ms - last.began_ms, span.end_ms - last.began_ms, span.words) for span in spans_of(last)]
+
+
+def test_a_classic_member_dies() -> None:
+    lab = Lab()
+    (first, second, _), generation = lab.stable_group(count=3)
+    lab.clock.advance(9000)
+    for member in (first, second):
+        lab.beat("g", generation, member)
+    lab.clock.advance(1300)
+    lab.join("g", first)
+    assert ("c0", 300, inf, "waits for c1") in lanes(lab)
+    lab.clock.advance(1400)
+    lab.join("g", second)
+    lab.clock.advance(20)
+    lab.sync("g", generation + 1, first, {first: assignment(("orders", [0, 1, 2]))})
+    assert lanes(lab) == [
+        ("c0", -inf, 300, "orders 0"),
+        ("c0", 1720, inf, "orders 0–2"),
+        ("c0", 300, 1700, "waits for c1"),
+        ("c0", 1700, 1720, "waits for the assignment"),
+        ("c1", -inf, 1700, "orders 1"),
+        ("c1", 1720, inf, "no partitions"),
+        ("c1", 1700, 1720, "waits for the assignment"),
+        ("c2", -inf, -10_000, "orders 2"),
+        ("c2", -10_000, 0, "no heartbeat, but still a member"),
+        ("", -10_000, 1720, "orders 2"),
+        ("", 300, 1720, "orders 0"),
+        ("", 1700, 1720, "orders 1"),
+    ]
+    assert "c2: no heartbeat" in cause_of(log_of(lab).rebalances[-1])
+
+
+def test_a_partition_is_handed_over_with_the_consumer_protocol() -> None:
+    lab = Lab()
+    topic_id = lab.add_topic("pair", 2).topic_id
+    epochs: dict[str, int] = {}
+
+    def beat(after_ms: int, member: str, *owned: int) -> None:
+        lab.clock.advance(after_ms)
+        body = {"group_id": "g", "member_id": member, "member_epoch": epochs.get(member, 0), "rebalance_timeout": 60_000}
+        body |= {"subscribed_topic_names": ["pair"], "topic_partitions": [{"topic_id": topic_id, "partitions": owned}] if owned else []}
+        epochs[member] = lab.call(ApiKey.CONSUMER_GROUP_HEARTBEAT, 1, body, client_id=member).member_epoch
+
+    beat(0, "a")
+    beat(5000, "b")
+    beat(700, "a", 0, 1)
+    beat(50, "a", 0)
+    beat(4000, "b")
+    assert lanes(lab) == [
+        ("a", -inf, 750, "pair 0, 1"),
+        ("a", 750, inf, "pair 0"),
+        ("b", 4750, inf, "pair 1"),
+        ("b", 0, 750, "waits for a"),
+        ("b", 750, 4750, "waits for its next heartbeat"),
+        ("", 750, 4750, "pair 1"),
+    ]
+    beat(40_000, "a", 0)
+    beat(6000, "a", 0)
+    assert lanes(lab)[-2:] == [("b", -45_000, 0, "no heartbeat, but still a member"), ("", -45_000, 1000, "pair 1")]
+
+
+def test_a_new_coordinator_cuts_a_rebalance_short() -> None:
+    lab = Lab()
+    lab.stable_group()
+    stable = lab.sink.levels[GroupKey("g")]
+    assert isinstance(stable, GroupLevel)
+    lab.join_twice()
+    log = log_of(lab)
+    log.observe(stable, 1)
+    log.observe(replace(stable, coordinator_epoch=9), 2)
+    assert (log.rebalances[-1].ended_ms, log.rebalances[-1].is_cut_short) == (2, True)
+
+
+def test_names() -> None:
+    assert partition_words([("b", 1), *(("a", number) for number in (7, 0, 1, 2))]) == "a 0–2, 7 · b 1"
+    assert list(member_names({"x-111111": "x", "x-222222": "x", "y-3": "y"}).values()) == ["x …111111", "x …222222", "y"]

@@ -1,0 +1,239 @@
+"""Topics and groups in the real window over a real cluster, by clicks and keys."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import closing
+from math import inf
+from pathlib import Path
+from typing import Any, TypeVar
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QDialog, QTableView, QTabWidget, QWidget
+
+from kafkalab import Lab
+from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
+from kafkalab.ui.features.groups.dialogs import RemoveMembersDialog
+from kafkalab.ui.features.topics.move_dialogs import MoveDialog, PlanDialog, ThrottleDialog
+from kafkalab.ui.features.topics.partition_dialogs import AddPartitionsDialog, DeleteRecordsDialog
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
+from tests.support.administration import CONFIG, HOUR_MS, consumer, hourly_topic, offsets_of
+from tests.support.live_window import LiveWindow, open_window
+
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+D = TypeVar("D", bound=QDialog)
+LEFT = Qt.MouseButton.LeftButton
+
+
+@pytest.fixture(scope="module")
+def lab() -> Iterator[Lab]:
+    with Lab(2, 1, config={**CONFIG, "log.retention.check.interval.ms": 200, "log.initial.task.delay.ms": 0}) as running:
+        hourly_topic(running, "orders")
+        yield running
+
+
+@pytest.fixture
+def live(qapp: QApplication, lab: Lab, tmp_path: Path) -> Iterator[LiveWindow]:
+    with open_window(lab, tmp_path) as shown:
+        shown.window.activateWindow()
+        shown.wait(shown.window.isActiveWindow)
+        yield shown
+
+
+def click_tab(page: QWidget) -> None:
+    tabs = next(one for one in page.window().findChildren(QTabWidget) if one.indexOf(page) >= 0)
+    QTest.mouseClick(tabs.tabBar(), LEFT, pos=tabs.tabBar().tabRect(tabs.indexOf(page)).center())
+
+
+def overview(live: LiveWindow, view: str) -> Any:
+    page: Any = live.context.page(view, OVERVIEW)
+    return page.panel
+
+
+def three_clicks(live: LiveWindow, view: str, name: str, tab: str) -> Any:
+    """On the view, on a row of its table, and on a tab; returns the tab's content."""
+    link = Link.topic(name) if view == TOPIC else Link.group(name)
+    click_tab(live.context.stage.views[view])
+    panel = overview(live, view)
+    live.wait(lambda: panel.model.place_of(link) >= 0)
+    QApplication.processEvents()
+    index = panel.model.index(panel.model.place_of(link), 0)
+    panel.table.scrollTo(index)
+    QTest.mouseClick(panel.table.viewport(), LEFT, pos=panel.table.visualRect(index).center())
+    click_tab(live.context.stage.views[view].pages[tab])
+    return live.context.page(view, tab)
+
+
+def type_in(window: QWidget, text: str = "", *, enter: bool = False) -> None:
+    """Type wherever the cursor is."""
+    QTest.keyClicks(window.focusWidget(), text)
+    if enter:
+        QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
+
+
+def dialog(live: LiveWindow, kind: type[D]) -> D:
+    (found,) = [one for one in live.window.findChildren(kind) if one.isVisible()]
+    return found
+
+
+def settle(live: LiveWindow) -> None:
+    live.wait(lambda: not live.context.gateway.under_way)
+
+
+def cells(table: QTableView, *columns: int) -> list[tuple[str, ...]]:
+    model = table.model()
+    return [tuple(model.index(row, column).data() for column in columns) for row in range(model.rowCount())]
+
+
+def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
+    hourly_topic(live.lab, "clicks")
+    live.lab.set_offsets("slow", {"clicks-0": 5})
+    tab = three_clicks(live, TOPIC, "clicks", "settings")
+    live.wait(lambda: tab.field.text() == "7 d" and len(cells(tab.segments)) == 10)
+    type_in(live.window, "3 h")
+    live.wait(lambda: "Deletes 40 records" in tab.note.whole_text() and "Not yet read by slow" in tab.note.whole_text())
+    assert cells(tab.segments, 0, 1)[0] == ("clicks-0 @ 0", "at the next check · retention.ms")
+    assert cells(tab.segments, 1)[4][0].startswith("in 2")
+    assert "retention.ms=10800000" in tab.tool_line.words()
+    type_in(live.window, enter=True)
+    confirm = dialog(live, ConfirmDialog)
+    type_in(confirm, "click", enter=True)
+    assert not live.context.gateway.under_way
+    type_in(confirm, "s", enter=True)
+    live.wait(lambda: ("clicks", "2", "1", "60", "3 h") in cells(overview(live, TOPIC).table, 0, 1, 2, 3, 6))
+    live.wait(lambda: ("retention.ms", "3 h", "7 d", "this topic") in cells(tab.table, 0, 1, 2, 3))
+    settle(live)
+    live.context.undo.undo()
+    live.wait(lambda: tab.field.text() == "7 d" and not tab.default_button.isEnabled())
+
+
+def test_a_wrong_value_is_explained_and_kept(live: LiveWindow) -> None:
+    live.lab.create_topic("other", 1, 1)
+    tab = three_clicks(live, TOPIC, "other", "settings")
+    live.wait(lambda: tab.field.text() == "7 d")
+    type_in(live.window, "soon", enter=True)
+    assert "not a duration" in tab.note.whole_text() and not tab.apply_button.isEnabled()
+    live.context.selection.select(Link.topic("orders"))
+    live.wait(lambda: tab.field.text() == "7 d")
+    live.context.selection.select(Link.topic("other"))
+    live.wait(lambda: tab.field.text() == "soon" and cells(tab.table))
+    tab.field.selectAll()
+    type_in(live.window, "30 days", enter=True)
+    live.wait(lambda: tab.field.text() == "30 d")
+
+
+def test_partitions_are_added_and_records_deleted(live: LiveWindow) -> None:
+    hourly_topic(live.lab, "carts")
+    three_clicks(live, TOPIC, "carts", "replicas")
+    table = overview(live, TOPIC).table
+    live.wait(lambda: ("carts", "2", "100") in cells(table, 0, 1, 3))
+    live.trigger("topics.delete_records")
+    deletion = dialog(live, DeleteRecordsDialog)
+    deletion.before.setText("500")
+    live.wait(lambda: "from 0 to 50" in deletion.fault())
+    deletion.before.setText("2 h ago")
+    live.wait(lambda: "Deletes 60 records" in deletion.effect.text())
+    assert deletion.fault()
+    deletion.confirmation.setText("carts")
+    deletion.submit()
+    settle(live)
+    live.trigger("topics.add_partitions")
+    adding = dialog(live, AddPartitionsDialog)
+    type_in(adding, "4", enter=True)
+    assert "50 % of the keys" in adding.effect.text()
+    settle(live)
+    live.wait(lambda: ("carts", "4", "40") in cells(table, 0, 1, 3))
+    live.trigger("topics.empty")
+    emptying = dialog(live, DeleteRecordsDialog)
+    live.wait(lambda: "Deletes 40 records" in emptying.effect.text())
+    type_in(emptying, "carts", enter=True)
+    live.wait(lambda: ("carts", "4", "0") in cells(table, 0, 1, 3))
+
+
+def test_replicas_move_by_dragging_and_by_a_plan(live: LiveWindow) -> None:
+    hourly_topic(live.lab, "stock", partitions=1, value_bytes=90_000)
+    source = live.lab.describe().leader("stock", 0)
+    tab = three_clicks(live, TOPIC, "stock", "replicas")
+    live.wait(lambda: cells(tab.grid, 0) == [("stock-0",)] and tab.grid.shown.rows[0].replica_ids)
+    partition = tab.grid.shown.rows[0]
+    QApplication.processEvents()
+    for act, broker in ((QTest.mousePress, source), (QTest.mouseRelease, 3 - source)):
+        act(tab.grid.viewport(), LEFT, pos=tab.grid.visualRect(tab.grid.shown.index(0, broker)).center())
+    type_in(dialog(live, MoveDialog), "1 kB/s", enter=True)
+    live.wait(lambda: tab.status.whole_text().endswith("of 4.50 MB copied · throttled"))
+    settle(live)
+    live.trigger("topics.throttle")
+    dialog(live, ThrottleDialog).submit()
+    live.wait(lambda: partition.replica_ids == (3 - source,))
+    settle(live)
+    live.trigger("topics.plan")
+    plan = dialog(live, PlanDialog)
+    plan.factor.setText("3")
+    live.wait(lambda: "cannot be placed on 2 brokers" in plan.fault())
+    plan.factor.setText("2")
+    live.wait(lambda: not plan.fault())
+    plan.submit()
+    live.wait(lambda: len(partition.isr) == 2)
+    live.lab.move_replicas({"stock-0": [source, 3 - source]})
+    live.wait(lambda: partition.replica_ids[0] == source)
+    live.trigger("topics.elect")
+    live.wait(lambda: partition.leader == source)
+
+
+def test_reset_a_group_by_two_hours(live: LiveWindow) -> None:
+    live.lab.set_offsets("billing", {"orders-0": (50, "note"), "orders-1": 45})
+    tab = three_clicks(live, GROUPS, "billing", "offsets")
+    type_in(live.window, "2h")
+    live.wait(lambda: cells(tab.table, 1, 2, 3) == [("50", "→ 30", "−20"), ("45", "→ 30", "−15")])
+    assert "--group billing --reset-offsets --all-topics --by-duration PT2H --execute" in tab.tool_line.words()
+    assert offsets_of(live.lab, "billing") == {"orders-0": 50, "orders-1": 45}
+    type_in(live.window, enter=True)
+    live.wait(lambda: "billing was reset · 35 records are read again" in tab.status.whole_text())
+    assert offsets_of(live.lab, "billing") == {"orders-0": 30, "orders-1": 30}
+    group = live.context.cluster.groups["billing"]
+    live.wait(lambda: group.lag == 40 and 1.5 * HOUR_MS <= group.lag_ms < 2 * HOUR_MS)
+    live.context.undo.undo()
+    live.wait(lambda: {(one.committed, one.metadata) for one in group.partitions.values()} == {(50, "note"), (45, "")})
+
+
+def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWindow, tmp_path: Path) -> None:
+    (tmp_path / "offsets.csv").write_text("orders,1,7\r\n", "utf-16")
+    with closing(consumer(live.lab, "mailer", "orders", "reader")) as reader:
+        live.wait(lambda: reader.poll(0) or reader.assignment())
+        tab = three_clicks(live, GROUPS, "mailer", "offsets")
+        tab.form.kinds["each"].click()
+        tab.form.field.setText(str(tmp_path / "offsets.csv"))
+        live.wait(lambda: tab.button.isEnabled() and tab.button.text() == "Reset once it is empty")
+        tab.button.click()
+        assert "Waiting for 1 member" in tab.status.whole_text()
+        live.trigger("groups.remove_members")
+        dialog(live, RemoveMembersDialog).submit()
+        live.wait(lambda: "was reset" in tab.status.whole_text() and cells(tab.table, 0, 1) == [("orders-1", "7")])
+        live.trigger("groups.delete")
+        dialog(live, ConfirmDialog).submit()
+        live.wait(lambda: "mailer" not in live.context.cluster.groups)
+        settle(live)
+        live.context.undo.undo()
+        settle(live)
+        assert offsets_of(live.lab, "mailer") == {"orders-1": 7}
+
+
+@pytest.mark.parametrize(("protocol", "paused"), [("range", 2), ("cooperative-sticky", 1), ("consumer", 1)])
+def test_lanes_agree_with_real_consumers(live: LiveWindow, protocol: str, paused: int) -> None:
+    with closing(consumer(live.lab, protocol, "orders", "old", protocol)) as old:
+        live.wait(lambda: not old.poll(0) and len(old.assignment()) == 2)
+        tab = three_clicks(live, GROUPS, protocol, "rebalances")
+        with closing(consumer(live.lab, protocol, "orders", "new", protocol)) as new:
+            live.wait(lambda: [one.poll(0) or len(one.assignment()) for one in (old, new)] == [1, 1])
+            held = {name: (("orders", one.assignment()[0].partition),) for name, one in (("old", old), ("new", new))}
+            live.wait(lambda: {span.member: span.partitions for span in tab.spans if span.end_ms == inf and span.kind == "holds"} == held)
+            assert tab.cause.whole_text() == "Cause: member new joined"
+            assert [span.words for span in tab.spans if span.start_ms == -inf] == ["orders 0, 1"]
+            # A gap that is shorter than a millisecond has no span.
+            assert sum(len(span.partitions) for span in tab.spans if span.kind == "unowned") <= paused
+            tab.earlier.click()
+            assert tab.cause.whole_text() == "Cause: member old joined"
