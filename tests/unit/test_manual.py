@@ -66,7 +66,7 @@ def test_tables_of_options_are_whole(command: str) -> None:
 
 
 def test_the_window_takes_the_options_of_serve_but_one() -> None:
-    assert options_of("app") == options_of("serve") - {"--orders"}
+    assert options_of("app") - {"--attach", "--read-only", "--reset-window"} == options_of("serve") - {"--orders"}
 
 
 @pytest.mark.parametrize("name", CLUSTER_COMMANDS)
