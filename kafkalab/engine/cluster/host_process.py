@@ -94,6 +94,8 @@ class HostProcess:
         host = self._host
         if host is None or not host.node_ids:
             return
+        if self._workload is not None:
+            self._workload.bootstrap_servers = host.own_bootstrap_servers
         facts = HostFacts(
             bootstrap_servers=host.bootstrap_servers,
             reach=host.reach,

@@ -46,6 +46,8 @@ class AttachedModel(ClusterModel):
         if before is not None and self.contact is not None and self.contact is not before:
             # Offsets move only with a poll: rates over any other interval would jump between zero and double.
             self._replicas.sample(self.contact.at_ms - before.at_ms)
+        for group_id in change.groups & self.groups.keys():
+            self.groups[group_id].since_ms = 0.0  # unknown
         return change
 
     def _sample(self, span_ms: float, change: ChangeSet) -> None:

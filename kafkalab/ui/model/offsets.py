@@ -22,4 +22,6 @@ def refresh_lags(partition: Partition, *, leader_is_away: bool) -> None:
             eligible.log_end_offset = max(eligible.log_end_offset, partition.high_watermark)
     end = partition.log_end_offset
     for replica in partition.replicas.values():
-        replica.lag = max(end - replica.log_end_offset, 0) if replica.log_end_offset >= 0 else max(end, 0)
+        # An own replica that has not reported is new and empty. Of an attached cluster's nothing is known, not even its segments.
+        is_unknown = replica.log_end_offset < 0 and replica.segments < 0
+        replica.lag = 0 if is_unknown else max(end - max(replica.log_end_offset, 0), 0)

@@ -8,6 +8,7 @@ partition whose leader's node went away has no leader until the controller commi
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import partial
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition
@@ -158,7 +159,9 @@ class Partitions:
         tp = partition.topic_partition
         self._count_roles(partition, -1)
         self._unhost(tp, (node_id for node_id in partition.replica_ids if node_id not in replica_ids))
-        partition.replicas = {node_id: partition.replicas.get(node_id) or Replica(node_id) for node_id in replica_ids}
+        # A broker of an attached cluster may never report its replica.
+        new = partial(Replica, log_start_offset=-1, size_bytes=-1, segments=-1) if self._nodes.are_polled else Replica
+        partition.replicas = {node_id: partition.replicas.get(node_id) or new(node_id) for node_id in replica_ids}
         partition.replica_ids = replica_ids
         for node_id in replica_ids:
             node = self._nodes.get_or_add(node_id, now_ms, change)
@@ -212,7 +215,7 @@ class Partitions:
             else:
                 gap_ms = self._lead(partition, at_ms)
                 # A leader may also get a new epoch without an election, as by a reassignment.
-                partition.elected_at_ms = at_ms if was_elected else -1.0
+                partition.elected_at_ms = at_ms if was_elected and not self._nodes.are_polled else -1.0
         for node_id, replica in partition.replicas.items():
             if node_id in isr:
                 replica.left_isr_at_ms = -1.0

@@ -45,8 +45,9 @@ def survey_groups(survey: Survey, node_id: int) -> None:
         for topic in topics:
             for one in survey.granted(ApiKey.OFFSET_FETCH, topic.partitions):
                 if one.committed_offset >= 0:
+                    epoch = getattr(one, "committed_leader_epoch", -1)  # since version 5
                     survey.levels[GroupOffsetKey(group_id, topic.name, one.partition_index)] = GroupOffsetLevel(
-                        offset=one.committed_offset, leader_epoch=one.committed_leader_epoch, metadata=one.metadata or "", commit_ms=-1
+                        offset=one.committed_offset, leader_epoch=epoch, metadata=one.metadata or "", commit_ms=-1
                     )
 
 

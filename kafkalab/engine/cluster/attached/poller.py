@@ -115,7 +115,8 @@ class Poller:
         of_controller = {} if controller is None or controller.failure else controller.levels
         topics = self._survey(None, partial(survey_topics, metadata=metadata, moves=of_controller))
         if topics.failure:
-            return 0.0  # That broker has just failed. The next poll asks another one, or finds that none answers.
+            # That broker has just failed. The client asks another one now, or finds that none answers.
+            survey_topics(topics, metadata, of_controller)
         levels = topics.levels | {key: level for key, level in of_controller.items() if isinstance(key, QuorumKey)}
         brokers = {node_id: survey for node_id, survey in self._latest.items() if node_id is not None}
         # A group's new coordinator wins over the last report of one that no longer answers.
@@ -166,7 +167,11 @@ class Poller:
     def _lose(self, cause: str) -> None:
         if not self._client.is_cancelled():
             at_ms = time.time() * 1000
-            self._hub.take_in([ContactLost(at_ms=at_ms, node_id=-1, cause=cause), *self._sightings.lose_all(at_ms)], {}, 0)
+            events = [ContactLost(at_ms=at_ms, node_id=-1, cause=cause), *self._sightings.lose_all(at_ms)]
+            # The figures stay, but no controller may look active.
+            self._report(
+                events, {key: level for key, level in self._levels.items() if not isinstance(key, QuorumKey)}, at_ms, is_first=False
+            )
 
 
 def _survey_broker(survey: Survey, node_id: int, metadata: ClusterMetadata) -> None:

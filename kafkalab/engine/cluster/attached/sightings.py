@@ -58,7 +58,10 @@ class Sightings:
 
     def lose_all(self, at_ms: float) -> list[Event]:
         """The cluster does not answer."""
-        return self._change_to({node_id: replace(node, presence="unreached", cause="") for node_id, node in self._nodes.items()}, at_ms)
+        lost = {
+            node_id: replace(node, presence="unreached", cause="") for node_id, node in self._nodes.items() if node.presence != "fenced"
+        }
+        return self._change_to(self._nodes | lost, at_ms)
 
     def _change_to(self, nodes: dict[int, NodeSighted], at_ms: float) -> list[Event]:
         before, self._nodes = self._nodes, nodes

@@ -14,9 +14,10 @@ from pytestqt.qtbot import QtBot
 from kafkalab import Lab
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.clusters.forms import AttachForm
+from kafkalab.ui.features.records.view import RecordsView
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.states import HealthLevel, NodeState
-from kafkalab.ui.panels.stage import CLIENTS
+from kafkalab.ui.panels.stage import CLIENTS, RECORDS
 from tests.support import apache_kafka
 from tests.support.whole_program import Steps, User, use_program
 
@@ -60,6 +61,15 @@ def _work_is_shown(user: User, address: str) -> Steps:
         expected = {(kind, 7, (("orders", 0),)) for kind in ("classic", "consumer")}
         yield lambda: {(one.group_type, one.lag, member.assignment) for one in model.groups.values() for member in one.members} == expected
     assert model.groups["classic"].generation == -1, "no request tells it"
+    yield lambda: model.groups["classic"].state == model.groups["consumer"].state == "Empty"
+    assert not (yield from user.do(call("reset_offsets", "classic", to="earliest")))
+    assert not (yield from user.do(call("delete_group", "consumer")))
+    yield lambda: {name: group.lag for name, group in model.groups.items()} == {"classic": 11}
+    context = user.session.window.context
+    context.show_view(RECORDS)
+    view = context.page(RECORDS)
+    assert isinstance(view, RecordsView)
+    yield lambda: view.table.model().rowCount() >= 10
     assert not (yield from user.do(call("alter_topic", "orders", {"min.insync.replicas": 2})))
     yield lambda: model.topics["orders"].min_insync_replicas == 2
 
@@ -67,7 +77,7 @@ def _work_is_shown(user: User, address: str) -> Steps:
 def _loss_is_said(user: User) -> Steps:
     model = user.session.cluster
     yield lambda: "The connection is lost" in user.banner
-    assert model.health.text == "No connection" and {node.state for node in model.nodes.values()} == {NodeState.UNREACHED}
+    assert model.health.text == "No connection" and model.nodes[1].state is NodeState.UNREACHED and model.quorum.leader_id < 0
     assert model.topics["orders"].partitions[0].high_watermark == 11, "the last figures stay"
 
 
@@ -78,7 +88,7 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         yield from _work_is_shown(user, lab.bootstrap_servers)
         assert "only a client" in user.why_not("node.kill") and "only a client" in (yield from user.do(call("kill", 1)))
         assert "own clusters" in user.why_not("traffic.toggle")
-        window.show_view(CLIENTS)
+        window.context.show_view(CLIENTS)
         assert any("about other clients" in one.text() for one in window.stage.findChildren(QLabel) if one.isVisible())
         lab.stop(2)
         yield lambda: model.nodes[2].state is NodeState.FENCED and model.topics["orders"].partitions[0].isr == (1,)
