@@ -89,7 +89,8 @@ def app(
 
     # The new process loads the engine while this one loads the window.
     process = start_host_process() if attach is None else None
-    from kafkalab.app import run as run_window
+    with _modules_that_stay():
+        from kafkalab.app import run as run_window
 
     raise typer.Exit(run_window(options, process=process, log_file=log_file, resets_window=reset_window))
 

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 import pytest
 from PySide6.QtCore import QTimer
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QWidget
 
 from kafkalab.app import run
 from kafkalab.app.session import Session
@@ -19,10 +19,11 @@ from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.features.clusters.start_page import StartPage
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.states import HealthLevel
+from tests.support.accessibility import obstacles
 
 WAIT_S = 90.0
 
-T = TypeVar("T")
+T = TypeVar("T", bound=QWidget)
 Condition = Callable[[], object]
 Steps = Generator[Condition, None, None]
 
@@ -59,6 +60,7 @@ class User:
     def dialog(self, kind: type[T]) -> T:
         shown = QApplication.activeModalWidget()
         assert isinstance(shown, kind), shown
+        assert not obstacles(shown)
         return shown
 
     def do(self, asked: Call) -> Generator[Condition, None, str]:

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QCheckBox, QComboBox, QLineEdit, QPlainTextEdit, Q
 
 from kafkalab.ui.bridge.calls import Call, Command, Kind, Parameter, party
 from kafkalab.ui.dialogs.command_dialogs import FIELD_WIDTH, CommandDialog, chooser
+from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.faults import CLIENTS
 
 SETTINGS_LINES: Final = 4
@@ -22,14 +23,15 @@ class AnyCommandDialog(CommandDialog):
     """
 
     def __init__(self, parent: QWidget | None, command: Command, parties: Sequence[tuple[int, str]], given: Mapping[str, Any]) -> None:
-        title = command.title
-        super().__init__(parent, title, title.split()[0], command.marks.tip)
+        title = tr_message(command.title)
+        # Only in English is the first word the verb.
+        super().__init__(parent, title, title.split()[0] if title == command.title else title, tr(command.marks.tip))
         self._command = command
         self._fields: dict[str, QWidget] = {}
         for one in command.parameters:
             if one.name != "timeout":
                 field = self._fields[one.name] = self._make_field(one, parties)
-                self.form.addRow(one.name.replace("_", " ").capitalize(), field)
+                self.form.addRow(_name_of(one).capitalize(), field)
                 if one.name in given:
                     self.set_value(one.name, given[one.name])
         self.check()
@@ -81,18 +83,20 @@ class AnyCommandDialog(CommandDialog):
                 try:
                     named[one.name] = one.read(field.text().strip())
                 except ValueError:
-                    raise ValueError(f"{field.text().strip()!r} is not a valid {one.name.replace('_', ' ')}.") from None
-            if one.is_needed and not named.get(one.name):
-                raise ValueError(f"The {one.name.replace('_', ' ')} is missing.")
+                    raise ValueError(
+                        tr("{text} is not a valid {field}.").format(text=repr(field.text().strip()), field=_name_of(one))
+                    ) from None
+            if one.is_needed and named.get(one.name) in (None, {}):
+                raise ValueError(tr("The {field} is missing.").format(field=_name_of(one)))
         return self._command.call(**named)
 
     def _make_field(self, one: Parameter, parties: Sequence[tuple[int, str]]) -> QWidget:
-        name = one.name.replace("_", " ")
+        name = _name_of(one)
         if one.kind in (Kind.NODE, Kind.PARTY):
             nodes = chooser(name)
             if not one.is_needed:
                 nodes.addItem("–", None)
-            for node_id, words in [*parties, *([(CLIENTS, "clients")] if one.kind is Kind.PARTY else [])]:
+            for node_id, words in [*parties, *([(CLIENTS, tr("clients"))] if one.kind is Kind.PARTY else [])]:
                 nodes.addItem(words, node_id)
             nodes.currentIndexChanged.connect(self.check)
             return nodes
@@ -108,7 +112,8 @@ class AnyCommandDialog(CommandDialog):
             return flag
         if one.kind is Kind.SETTINGS:
             text = QPlainTextEdit()
-            text.setPlaceholderText(f"{SETTINGS_HINT}\nOne setting per line. Leave the value empty to restore the default.")
+            text.setTabChangesFocus(True)
+            text.setPlaceholderText(f"{SETTINGS_HINT}\n" + tr("One setting per line. Leave the value empty to restore the default."))
             text.setFixedHeight(text.fontMetrics().lineSpacing() * SETTINGS_LINES + 12)
             text.setAccessibleName(name)
             text.textChanged.connect(self.check)
@@ -122,11 +127,16 @@ class AnyCommandDialog(CommandDialog):
         return line
 
 
+def _name_of(one: Parameter) -> str:
+    known = {"node_id": tr("node id"), "rack": tr("rack"), "name": tr("name"), "config": tr("config")}
+    return known.get(one.name, one.name.replace("_", " "))
+
+
 def _settings(text: str) -> dict[str, str | None]:
     settings: dict[str, str | None] = {}
     for line in filter(None, map(str.strip, text.splitlines())):
         key, separator, value = line.partition("=")
         if not separator or not key.strip():
-            raise ValueError(f"{line!r} does not have the form key=value.")
+            raise ValueError(tr("{text} does not have the form key=value.").format(text=repr(line)))
         settings[key.strip()] = value.strip() or None
     return settings

@@ -8,6 +8,8 @@ from pathlib import Path
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
 
+from kafkalab.ui.language import tr
+
 
 class Choice(StrEnum):
     """What the user chose."""
@@ -34,23 +36,23 @@ class FolderInUseDialog(QDialog):
         column = QVBoxLayout(self)
         column.setContentsMargins(16, 16, 16, 16)
         column.setSpacing(8)
-        holder = f"process {pid}" if pid else "another process"
+        holder = tr("Process {pid} is using this cluster's files") if pid else tr("Another process is using this cluster's files")
         if has_window:
-            column.addWidget(_text("This cluster is open in another window", "heading"))
+            column.addWidget(_text(tr("This cluster is open in another window"), "heading"))
             column.addWidget(
-                _text("Two clusters cannot share a data folder. Continue in that window, or choose another folder for a new cluster.")
+                _text(tr("Two clusters cannot share a data folder. Continue in that window, or choose another folder for a new cluster."))
             )
         else:
-            column.addWidget(_text(f"{holder[:1].upper()}{holder[1:]} is using this cluster's files", "heading"))
-            column.addWidget(_text("It has no window; it may be kafkalab serve. Stop it and try again, or choose another folder."))
+            column.addWidget(_text(holder.format(pid=pid), "heading"))
+            column.addWidget(_text(tr("It has no window; it may be kafkalab serve. Stop it and try again, or choose another folder.")))
         column.addWidget(_text(str(folder), "mono-muted"))
         column.addSpacing(8)
         row = QHBoxLayout()
         row.setSpacing(8)
         row.addStretch(1)
         column.addLayout(row)
-        offers = [(Choice.OTHER_FOLDER, "Choose another folder…")]
-        offers.append((Choice.SHOW, "Show that window") if can_show else (Choice.TRY_AGAIN, "Try again"))
+        offers = [(Choice.OTHER_FOLDER, tr("Choose another folder…"))]
+        offers.append((Choice.SHOW, tr("Show that window")) if can_show else (Choice.TRY_AGAIN, tr("Try again")))
         for choice, words in offers:
             button = QPushButton(words)
             button.clicked.connect(lambda *_, choice=choice: self._choose(choice))

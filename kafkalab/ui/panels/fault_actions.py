@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 from typing import Final
 
 from PySide6.QtCore import QObject
@@ -25,6 +26,7 @@ from kafkalab.ui.dialogs.command_dialogs import (
     ReassignDialog,
 )
 from kafkalab.ui.itemmodels.palette import PaletteEntry
+from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node, Partition
 from kafkalab.ui.model.links import Link, LinkKind
@@ -44,18 +46,23 @@ OFFERED: Final = frozenset(
     }
 )
 """Commands with an action written here. All others get an action that asks for their arguments."""
-SELECT_NODE: Final = "Select a broker, a controller or a link first."
-SELECT_PARTITION: Final = "Select a partition first."
+SELECT_NODE: Final = translatable("Select a broker, a controller or a link first.")
+SELECT_PARTITION: Final = translatable("Select a partition first.")
 PAIRS_OFFERED_MAX: Final = 8
 """With more nodes, the palette offers no single links: there would be hundreds."""
 
 _KINDS: Final = (
-    (ISOLATE, "link.isolate", "Isolate {}…", "lab.isolate(1)", "Ctrl+Shift+I"),
-    (CUT, "link.cut", "Cut traffic from {}…", "lab.cut(1, 2)", None),
-    (DELAY, "link.delay", "Delay a link of {}…", "lab.delay(1, 2, 100)", None),
-    (SLOW, "link.slow", "Slow down a link of {}…", "lab.slow(1, 2, 10000)", None),
-    (LOSE, "link.lose", "Lose packets on a link of {}…", "lab.lose(1, 2, 0.1)", None),
+    (ISOLATE, "link.isolate", translatable("Isolate {node}…"), "lab.isolate(1)", "Ctrl+Shift+I"),
+    (CUT, "link.cut", translatable("Cut traffic from {node}…"), "lab.cut(1, 2)", None),
+    (DELAY, "link.delay", translatable("Delay a link of {node}…"), "lab.delay(1, 2, 100)", None),
+    (SLOW, "link.slow", translatable("Slow down a link of {node}…"), "lab.slow(1, 2, 10000)", None),
+    (LOSE, "link.lose", translatable("Lose packets on a link of {node}…"), "lab.lose(1, 2, 0.1)", None),
 )
+
+
+def _tip(name: str, code: str) -> str:
+    """What a command does, and the same in Python."""
+    return f"{tr(COMMANDS[name].marks.tip)} {PYTHON_PREFIX}{code}"
 
 
 class FaultActions(QObject):
@@ -92,95 +99,70 @@ class FaultActions(QObject):
         for kind, name, text, code, shortcut in _KINDS:
             add(
                 name,
-                text.format("a node"),
+                self._label(tr(text)),
                 lambda kind=kind: self.ask(kind),  # type: ignore[misc]
                 menu=MENU,
                 shortcut=shortcut,
-                tip=lambda kind=kind, code=code: self._tip(kind, code),  # type: ignore[misc]
-                why_not=lambda: "" if self._ends() is not None else SELECT_NODE,
-                label=lambda text=text: self._label(text),  # type: ignore[misc]
+                tip=partial(self._link_tip, kind, code),
+                why_not=lambda: "" if self._ends() is not None else tr(SELECT_NODE),
+                label=partial(self._label, tr(text)),
             )
-        self._register_for_node(
-            registry,
-            "clock.jump",
-            "Set the clock{}…",
-            self.ask_for_jump,
-            "Only the wall clock jumps, not the timers.",
-            lambda node_id: call("jump_clock", node_id, 3600).python,
-        )
-        self._register_for_node(
-            registry,
-            "disk.break",
-            "Break the disk{}…",
-            self.ask_for_disk,
-            "Makes it full, broken, read-only or missing.",
-            "lab.break_disk({})".format,
-        )
-        self._register_for_node(
-            registry,
-            "disk.heal",
-            "Heal the disk{}",
-            lambda: self._do_to_node("heal_disk"),
-            "Log directories that went offline are used again after a restart.",
-            lambda node_id: call("heal_disk", node_id).python,
-        )
-        self._register_for_node(
-            registry,
-            "node.power_loss",
-            "Cut the power{}",
-            lambda: self._do_to_node("power_loss"),
-            "Kills the node and discards all data that was not synced to disk.",
-            lambda node_id: call("power_loss", node_id).python,
-            self._why_no_power_loss,
-        )
+        for name, text, act, example in (
+            ("clock.jump", tr("Set the clock of {node}…"), self.ask_for_jump, ("jump_clock", 3600)),
+            ("disk.break", tr("Break the disk of {node}…"), self.ask_for_disk, ("break_disk",)),
+            ("disk.heal", tr("Heal the disk of {node}"), partial(self._do_to_node, "heal_disk"), ("heal_disk",)),
+            ("node.power_loss", tr("Cut the power of {node}"), partial(self._do_to_node, "power_loss"), ("power_loss",)),
+        ):
+            why_not = self._why_no_power_loss if name == "node.power_loss" else self._why_no_node
+            tip, label = partial(self._node_tip, *example), partial(self._label, text)
+            add(name, label(), act, menu=MENU, tip=tip, why_not=why_not, label=label)
         add(
             "link.heal",
-            "Heal",
+            tr("Heal"),
             self.heal_selected,
             menu=MENU,
-            tip=lambda: f"Delivers the data that was held back. {PYTHON_PREFIX}{self._healing().python}",
+            tip=lambda: _tip("heal", self._healing().python),
             why_not=self._why_no_heal,
-            label=lambda: self._healing().text(self._cluster.node_name) if self._ends() is not None else "Heal",
+            label=lambda: tr_message(self._healing().text(self._cluster.node_name)) if self._ends() is not None else tr("Heal"),
         )
         add(
             "link.heal_all",
-            "Heal all links",
+            tr("Heal all links"),
             lambda: self.do(call("heal")),
             menu=MENU,
             shortcut="Ctrl+Shift+H",
-            tip=f"Delivers the data that was held back. {PYTHON_PREFIX}lab.heal()",
-            why_not=lambda: "" if self._cluster.faults else "No link has a fault.",
+            tip=_tip("heal", "lab.heal()"),
+            why_not=lambda: "" if self._cluster.faults else tr("No link has a fault."),
         )
         add(
             "quorum.add",
-            "Add controller",
+            tr("Add controller"),
             lambda: self.do(call("add_controller")),
             menu="Cluster",
-            tip=f"It becomes a voter once it has caught up. A static quorum becomes a dynamic one (KIP-853). "
-            f"{PYTHON_PREFIX}lab.add_controller()",
-            why_not=lambda: "" if self._cluster.quorum.leader_id >= 0 else "The quorum has no leader.",
+            tip=_tip("add_controller", "lab.add_controller()"),
+            why_not=lambda: "" if self._cluster.quorum.leader_id >= 0 else tr("The quorum has no leader."),
         )
         add(
             "quorum.remove",
-            "Remove controller",
+            tr("Remove controller"),
             self._remove_selected,
             menu="Cluster",
-            tip=lambda: f"Removes it from the voters and stops it for good. {PYTHON_PREFIX}lab.remove_controller({self._node_meant(103)})",
+            tip=lambda: _tip("remove_controller", f"lab.remove_controller({self._node_meant(103)})"),
             why_not=self._why_no_removal,
-            label=lambda: "Remove controller" if self._why_no_removal() else f"Remove controller {self._node_meant(0)}",
+            label=lambda: tr("Remove controller") if self._why_no_removal() else self._label(tr("Remove {node}")),
         )
         add(
             "cluster.elect",
-            "Elect preferred leaders",
+            tr("Elect preferred leaders"),
             lambda: self.do(call("elect_leaders")),
             menu="Cluster",
-            tip=f"Makes the first replica of each partition its leader, if it is in sync. {PYTHON_PREFIX}lab.elect_leaders()",
-            why_not=lambda: "" if self._cluster.topics else "There are no partitions yet.",
+            tip=tr("Makes the first replica of each partition its leader, if it is in sync.") + f" {PYTHON_PREFIX}lab.elect_leaders()",
+            why_not=lambda: "" if self._cluster.topics else tr("There are no partitions yet."),
         )
         for unclean in (False, True):
             add(
                 "partition.elect_unclean" if unclean else "partition.elect",
-                "Elect any leader (unclean)" if unclean else "Elect preferred leader",
+                tr("Elect any leader (unclean)") if unclean else tr("Elect preferred leader"),
                 lambda unclean=unclean: self._elect_selected(unclean),  # type: ignore[misc]
                 menu="Cluster",
                 tip=lambda unclean=unclean: self._election_tip(unclean),  # type: ignore[misc]
@@ -189,19 +171,19 @@ class FaultActions(QObject):
             )
         add(
             "partition.reassign",
-            "Move replicas…",
+            tr("Move replicas…"),
             self.ask_for_replicas,
             menu="Cluster",
-            tip=lambda: f"New replicas copy the log, then the old ones are removed. {PYTHON_PREFIX}{self._move_code()}",
-            why_not=lambda: "" if self._partition() is not None else SELECT_PARTITION,
-            label=lambda: f"Move replicas of {self._partition_name()}…",
+            tip=lambda: _tip("reassign", self._move_code()),
+            why_not=lambda: "" if self._partition() is not None else tr(SELECT_PARTITION),
+            label=lambda: tr("Move replicas of {partition}…").format(partition=self._partition_name()),
         )
         add(
             "partition.reassign_back",
-            "Cancel move",
+            tr("Cancel move"),
             self._take_back,
             menu="Cluster",
-            tip="Removes the replicas that were being added, and keeps those that were being removed.",
+            tip=tr("Removes the replicas that were being added, and keeps those that were being removed."),
             why_not=self._why_not_back,
         )
 
@@ -209,43 +191,27 @@ class FaultActions(QObject):
             if one.name not in OFFERED:
                 add(
                     f"command.{one.name}",
-                    f"{one.title}…",
+                    f"{tr_message(one.title)}…",
                     lambda one=one: self.ask_for_arguments(one),  # type: ignore[misc]
                     menu=one.marks.menu,
-                    tip=f"{one.marks.tip} {PYTHON_PREFIX}lab.{one.name}(…)",
+                    tip=_tip(one.name, f"lab.{one.name}(…)"),
                 )
 
-    def _register_for_node(
-        self,
-        registry: ActionRegistry,
-        name: str,
-        text: str,
-        act: Callable[[], None],
-        words: str,
-        code: Callable[[int], str],
-        why_not: Callable[[], str] | None = None,
-    ) -> None:
-        """Register an action on the selected node; ``text`` has a place for its name."""
-        registry.add(
-            name,
-            text.format(""),
-            act,
-            menu=MENU,
-            tip=lambda: f"{words} {PYTHON_PREFIX}{code(self._node_meant(1))}",
-            why_not=why_not or self._why_no_node,
-            label=lambda: self._label(text.format(" of {}")),
-        )
+    def _node_tip(self, name: str, *more: object) -> str:
+        return _tip(name, f"lab.{name}({', '.join(map(str, (self._node_meant(1), *more)))})")
 
     def isolations(self, node_id: int) -> list[Call | Several]:
         """The offered isolations of a node: from all other nodes, from all of a kind, from clients, and from each node."""
         others = [other for other in sorted(self._cluster.nodes) if other != node_id]
         found: list[Call | Several] = [call("isolate", node_id)] if others else []
-        for noun, nodes in (("controllers", self._cluster.controllers), ("brokers", self._cluster.brokers)):
+        for nodes, from_all, from_others in (
+            (self._cluster.controllers, tr("Isolate {node} from the controllers"), tr("Isolate {node} from the other controllers")),
+            (self._cluster.brokers, tr("Isolate {node} from the brokers"), tr("Isolate {node} from the other brokers")),
+        ):
             ids = [node.node_id for node in nodes if node.node_id != node_id]
             # A kind with one node, or with all other nodes, has a row already.
             if 1 < len(ids) < len(others):
-                others_of_kind = f"the {'other ' if len(ids) < len(nodes) else ''}{noun}"
-                words = f"Isolate {self._cluster.node_name(node_id)} from {others_of_kind}"
+                words = (from_others if len(ids) < len(nodes) else from_all).format(node=self._cluster.node_name(node_id))
                 code = f"for node in {ids}: lab.isolate({node_id}, node)"
                 found.append(Several([call("isolate", node_id, other) for other in ids], words, code))
         return [*found, call("isolate", node_id, "clients"), *(call("isolate", node_id, other) for other in others)]
@@ -257,7 +223,7 @@ class FaultActions(QObject):
         offered = [one for node_id in nodes for one in self.isolations(node_id) if few or link_of(one).other_id < 0]
         offered += [call("heal", party(link.a), party(link.b)) for link in self._cluster.faults.links]
         name_of = self._cluster.node_name
-        return [PaletteEntry(one.text(name_of), one.python, lambda one=one: self.do(one)) for one in offered]  # type: ignore[misc]
+        return [PaletteEntry(tr_message(one.text(name_of)), one.python, lambda one=one: self.do(one)) for one in offered]  # type: ignore[misc]
 
     def typed_entry(self, text: str) -> PaletteEntry | None:
         """An entry for a complete order such as ``delay 1 2 100``; None if ``text`` is not one."""
@@ -265,7 +231,7 @@ class FaultActions(QObject):
             typed = parse_order(text)
         except ValueError:
             return None
-        return PaletteEntry(typed.text(self._cluster.node_name), typed.python, lambda: self.do(typed))
+        return PaletteEntry(tr_message(typed.text(self._cluster.node_name)), typed.python, lambda: self.do(typed))
 
     # --- execution -----------------------------------------------------------------------------------------
 
@@ -328,11 +294,11 @@ class FaultActions(QObject):
             self.do(call(name, node.node_id))
 
     def _why_no_node(self) -> str:
-        return "" if self._target(self._selection.link) is not None else SELECT_NODE
+        return "" if self._target(self._selection.link) is not None else tr(SELECT_NODE)
 
     def _why_no_power_loss(self) -> str:
         node = self._target(self._selection.link)
-        return SELECT_NODE if node is None else f"{node.name} is not running." if node.is_down else ""
+        return tr(SELECT_NODE) if node is None else tr("{node} is not running.").format(node=node.name) if node.is_down else ""
 
     def ask_for_replicas(self) -> None:
         """Open the dialog that moves a partition's replicas."""
@@ -365,12 +331,12 @@ class FaultActions(QObject):
     def _why_no_removal(self) -> str:
         node = self._target(self._selection.link)
         if node is None or not node.is_controller:
-            return "Select a controller first."
+            return tr("Select a controller first.")
         if node.is_broker:
-            return f"{node.name} is also a broker."
+            return tr("{node} is also a broker.").format(node=node.name)
         if self._cluster.quorum.leader_id < 0:
-            return "The quorum has no leader."
-        return "" if len(self._cluster.controllers) > 1 else "It is the only controller."
+            return tr("The quorum has no leader.")
+        return "" if len(self._cluster.controllers) > 1 else tr("It is the only controller.")
 
     def _elect_selected(self, unclean: bool) -> None:
         partition = self._partition()
@@ -398,20 +364,13 @@ class FaultActions(QObject):
 
     def _label(self, text: str) -> str:
         ends = self._ends()
-        return text.format("a node" if ends is None else self._cluster.node_name(ends[0]))
+        return text.format(node=tr("a node") if ends is None else self._cluster.node_name(ends[0]))
 
-    def _tip(self, kind: str, code: str) -> str:
-        words = {
-            ISOLATE: "Nothing gets through in either direction. Both ends notice only by timeouts.",
-            CUT: "Nothing gets through in one direction.",
-            DELAY: "Data arrives later.",
-            SLOW: "Limits the bytes per second of each connection.",
-            LOSE: "Lost packets are sent again, as in TCP.",
-        }[kind]
+    def _link_tip(self, kind: str, code: str) -> str:
         ends = self._ends()
         if ends is not None:
             code = code.replace("1", str(ends[0]), 1) if ends[0] >= 0 else code
-        return f"{words} {PYTHON_PREFIX}{code}"
+        return _tip(kind, code)
 
     def _healing(self) -> Call:
         ends = self._ends()
@@ -422,10 +381,10 @@ class FaultActions(QObject):
     def _why_no_heal(self) -> str:
         ends = self._ends()
         if ends is None:
-            return SELECT_NODE
+            return tr(SELECT_NODE)
         if ends[1] == ALL_OTHERS:
-            return "" if self._cluster.faults.of(ends[0]) else f"The links of {self._cluster.node_name(ends[0])} have no faults."
-        return "" if self._cluster.faults.between(*ends) is not None else "This link has no fault."
+            return "" if self._cluster.faults.of(ends[0]) else self._label(tr("The links of {node} have no faults."))
+        return "" if self._cluster.faults.between(*ends) is not None else tr("This link has no fault.")
 
     def _partition(self) -> Partition | None:
         link = self._selection.link
@@ -435,7 +394,7 @@ class FaultActions(QObject):
 
     def _partition_name(self) -> str:
         partition = self._partition()
-        return "a partition" if partition is None else str(partition.topic_partition)
+        return tr("a partition") if partition is None else str(partition.topic_partition)
 
     def _move_code(self) -> str:
         partition = self._partition()
@@ -444,32 +403,39 @@ class FaultActions(QObject):
         return call("reassign", partition.topic, partition.partition, partition.replica_ids).python
 
     def _election_label(self, unclean: bool) -> str:
-        return f"Elect {'any' if unclean else 'preferred'} leader of {self._partition_name()}{' (unclean)' if unclean else ''}"
+        text = tr("Elect any leader of {partition} (unclean)") if unclean else tr("Elect preferred leader of {partition}")
+        return text.format(partition=self._partition_name())
 
     def _election_tip(self, unclean: bool) -> str:
         partition = self._partition()
         topic, number = ("orders", 0) if partition is None else (partition.topic, partition.partition)
         code = call("elect_leaders", topic, number, unclean=unclean).python
         words = (
-            "Makes any live replica the leader. Records that it lacks are lost."
+            tr("Makes any live replica the leader. Records that it lacks are lost.")
             if unclean
-            else "Makes the first replica the leader, if it is in sync."
+            else tr("Makes the first replica the leader, if it is in sync.")
         )
         return f"{words} {PYTHON_PREFIX}{code}"
 
     def _why_no_election(self, unclean: bool) -> str:
         partition = self._partition()
         if partition is None:
-            return SELECT_PARTITION
+            return tr(SELECT_PARTITION)
         if unclean:
             return (
-                "" if partition.leader < 0 else f"Broker {partition.leader} leads. Unclean elections are for partitions without a leader."
+                ""
+                if partition.leader < 0
+                else tr("Broker {id} leads. Unclean elections are for partitions without a leader.").format(id=partition.leader)
             )
         preferred = partition.replica_ids[0] if partition.replica_ids else -1
-        return "" if partition.leader != preferred else f"Broker {preferred}, the preferred leader, already leads."
+        return "" if partition.leader != preferred else tr("Broker {id}, the preferred leader, already leads.").format(id=preferred)
 
     def _why_not_back(self) -> str:
         partition = self._partition()
         if partition is None:
-            return SELECT_PARTITION
-        return "" if partition.is_moving else f"The replicas of {partition.topic_partition} are not being moved."
+            return tr(SELECT_PARTITION)
+        return (
+            ""
+            if partition.is_moving
+            else tr("The replicas of {partition} are not being moved.").format(partition=partition.topic_partition)
+        )

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPen
 
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Node, Partition
 from kafkalab.ui.model.faults import describe_offset
 from kafkalab.ui.model.progress import logs_words
@@ -15,7 +16,7 @@ from kafkalab.ui.scene.layout import CARD_LABEL, CARD_PADDING, CardPlace, RowMod
 from kafkalab.ui.scene.painting import RIGHT, ChipPainter, colour, draw_name, draw_text, line_rect, pen, rounded, text_width
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import mono_font, ui_font
-from kafkalab.ui.theme.formats import format_clock, format_count, plural
+from kafkalab.ui.theme.formats import format_clock, format_count
 from kafkalab.ui.theme.tokens import Theme, topic_colour
 
 
@@ -37,7 +38,7 @@ def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter) -> None:
 
 def hidden_topics_label(card: CardPlace) -> tuple[str, QRectF]:
     """The text below the rows that stands for the topics without room, and its place."""
-    words = f"and {plural(card.hidden_topics, 'more topic')}"
+    words = trn("and {n} more topic", "and {n} more topics", card.hidden_topics)
     width = text_width(words, ui_font(tokens.FONT_SECONDARY_PX)) + 1
     return words, line_rect(card.rect.left() + CARD_PADDING, card.rect.bottom() - 14, width, 16)
 
@@ -45,7 +46,7 @@ def hidden_topics_label(card: CardPlace) -> tuple[str, QRectF]:
 def _outline(node: Node, theme: Theme) -> QPen:
     if node.is_down:
         return pen(theme.off if node.state is NodeState.STOPPED else theme.error, tokens.STROKE_CARD, (4.0, 3.0))
-    if node.state in (NodeState.PAUSED, NodeState.FENCED, NodeState.STOPPING):
+    if node.state in (NodeState.PAUSED, NodeState.FENCED, NodeState.STOPPING, NodeState.UNREACHED):
         return pen(theme.warn, tokens.STROKE_CARD)
     return pen(theme.line, tokens.STROKE_CARD)
 
@@ -60,7 +61,7 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme) -> None:
     sign = NODE_SIGNS[node.state]
     state = f"{sign.glyph} {sign.word}"
     state_width = text_width(state, small) + 2
-    name = f"{'Node' if node.is_controller else 'Broker'} {node.node_id}"
+    name = node.name.capitalize()
     name_rect = line_rect(left, rect.top() + 19, inner - state_width - 6)
     draw_text(painter, name_rect, name, ui_font(tokens.FONT_NAME_PX, semibold=True), theme.muted if node.is_down else theme.text)
     state_rect = line_rect(right - state_width, rect.top() + 19, state_width)
@@ -69,7 +70,7 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme) -> None:
     fact, tone = _fact(node), theme.muted
     if node.clock_offset_s and not node.is_down:
         # Records and leases are stamped with this clock, so its offset matters more than the fact it replaces.
-        fact, tone = f"▲ clock {describe_offset(node.clock_offset_s)}", theme.warn
+        fact, tone = "▲ " + tr("clock {offset}").format(offset=describe_offset(node.clock_offset_s)), theme.warn
     fact_width = min(text_width(fact, small) + 2, inner)
     draw_text(painter, line_rect(right - fact_width, rect.top() + 37.5, fact_width), fact, small, tone, RIGHT)
     room = inner - fact_width - 8
@@ -89,10 +90,12 @@ def _fact(node: Node) -> str:
     if node.logs is not None and node.logs.total:
         return logs_words(node.logs)
     if node.fenced and node.fenced_at_ms >= 0:
-        return f"fenced {format_clock(node.fenced_at_ms)}"
+        return tr("fenced {time}").format(time=format_clock(node.fenced_at_ms))
     if node.is_down or node.state is NodeState.PAUSED:
-        return "not fenced yet"
-    return f"leads {format_count(node.leads)} of {format_count(node.hosts)}" if node.hosts else "no replicas yet"
+        return tr("not fenced yet")
+    if not node.hosts:
+        return tr("no replicas yet")
+    return tr("leads {count} of {total}").format(count=format_count(node.leads), total=format_count(node.hosts))
 
 
 def _draw_row(painter: QPainter, card: CardPlace, row: RowPlace, chips: ChipPainter) -> None:

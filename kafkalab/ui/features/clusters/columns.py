@@ -50,4 +50,4 @@ COLUMNS: Final[tuple[Column[Listed], ...]] = (
     ),
     Column(translatable("Folder or address"), lambda row: row.entry.address or str(row.entry.folder), name=True),
 )
-WIDTHS: Final = (170, 150, 140, 75, 85)
+WIDTHS: Final = (170, 150, 140, 75, 85, 250)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 from dataclasses import replace
+from itertools import pairwise
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
@@ -67,6 +68,15 @@ class ClusterForm(QDialog):
         column.setSizeConstraint(QLayout.SizeConstraint.SetFixedSize)
         for part in (self._fields, self.note, self.status, buttons):
             column.addWidget(part)
+
+    def open(self) -> None:
+        """Show it with the focus in the first field. A dialog without one only confirms a deletion, which Return must not do."""
+        items = (self.form.itemAt(number) for number in range(self.form.count()))
+        fields = [widget for item in items if item and (widget := item.widget()) and widget.focusPolicy() & Qt.FocusPolicy.TabFocus]
+        for before, after in pairwise([*fields, self.confirm, self.cancel]):
+            self.setTabOrder(before, after)
+        super().open()
+        (self.findChild(QLineEdit) or self.cancel).setFocus()
 
     def work(self) -> Work:
         """Read the fields, and return what to do in the background.
@@ -257,7 +267,7 @@ class DeleteForm(ClusterForm):
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, row: Listed) -> None:
         super().__init__(parent, jobs, switcher, tr("Delete cluster"), tr("Delete"))
         entry = self._entry = row.entry
-        self.confirm.setProperty("role", "danger")
+        set_role(self.confirm, "danger")
         self.cancel.setDefault(True)
         self.form.addRow(label(tr("Delete {name}?").format(name=entry.name), "heading", wrap=True))
         self.form.addRow(ElidedLabel(entry.address or str(entry.folder), "mono-muted"))
