@@ -407,6 +407,10 @@
       <source>Empty, which is not null</source>
       <translation>비어 있음(null 아님)</translation>
     </message>
+    <message>
+      <source>The text is too large to paste. Save it as a file, and import that.</source>
+      <translation>텍스트가 너무 커서 붙여넣을 수 없습니다. 파일로 저장한 뒤 가져오세요.</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/writing/export_dialog.py</name>

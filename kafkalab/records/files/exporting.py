@@ -9,7 +9,7 @@ import os
 import re
 import secrets
 import threading
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -23,7 +23,7 @@ from kafkalab.engine.record.compression import Codec
 from kafkalab.records.files import formulas
 from kafkalab.records.formats import Format, FormatChoice, FormatError, Kind, decode_or_guess, open_format
 from kafkalab.records.formats.schema import json_text
-from kafkalab.records.record import Progress, RecordSource, Standing, TopicRecord
+from kafkalab.records.record import Standing, TopicRecord
 
 COLUMNS: Final = (
     *(
@@ -49,9 +49,7 @@ _TRANSACTIONS: Final = {standing: standing.name.lower() for standing in Standing
 Row = dict[str, Any]
 
 
-def export_records(
-    source: RecordSource, path: Path, choices: Mapping[str, FormatChoice], cancel: threading.Event, progress: Progress
-) -> int:
+def export_records(records: Iterable[TopicRecord], path: Path, choices: Mapping[str, FormatChoice], cancel: threading.Event) -> int:
     """Write CSV if the name ends so, else JSON Lines, and return the number of records.
 
     The file gets its name only when it is complete: after an error or a cancel, an older file of that name is untouched.
@@ -67,7 +65,7 @@ def export_records(
         # Excel reads UTF-8 only after a byte order mark. Decoded JSON may hold half of a surrogate pair.
         with partial.open("x", encoding="utf-8-sig" if is_csv else "utf-8", errors="backslashreplace", newline="") as file:
             write = _csv_writer(file) if is_csv else lambda row: file.write(json_text(row) + "\n")
-            for record in source.read(cancel, progress):
+            for record in records:
                 if cancel.is_set():
                     break
                 write(_row(record, formats))

@@ -21,7 +21,6 @@ from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records
 
 PREVIEW_RECORDS: Final = 20
-_PROGRESS_RECORDS: Final = 500
 _LITERAL: Final = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][-+][0-9]+)?|true|false")
 _LOCAL_NUMBER: Final = re.compile(r"-?\d+([.,\s]\d{3})*(,\d+|[,\s]\d{3}(\.\d+)?)")
 
@@ -80,7 +79,7 @@ class RecordFile:
         self._stamp: tuple[int, int] | None = None
 
     def check(self, progress: Callable[[int], None] = lambda count: None) -> None:
-        """Fill ``survey``. ``progress`` may raise to end the work.
+        """Fill ``survey``. ``progress`` is called for each record, and may raise to end the work.
 
         :raises FormatError: with the line of the first mistake.
         """
@@ -94,8 +93,7 @@ class RecordFile:
                     survey.partition_max = max(survey.partition_max, record.partition)
                 if record.timestamp_ms is not None and record.timestamp_ms > 0:
                     survey.oldest_ms = min(survey.oldest_ms or record.timestamp_ms, record.timestamp_ms)
-                if survey.count % _PROGRESS_RECORDS == 0:
-                    progress(survey.count)
+                progress(survey.count)
         if not survey.count:
             raise FormatError(translatable("{name} has no records.").format(name=self.options.path.name))
 

@@ -6,7 +6,8 @@ import json
 import re
 from typing import Final, NamedTuple
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import QMimeData, Signal
+from PySide6.QtGui import QTextOption
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPlainTextEdit, QVBoxLayout, QWidget
 
 from kafkalab.records.formats import FormatChoice, Kind, decode_or_guess, open_format
@@ -22,6 +23,8 @@ from kafkalab.ui.widgets.work_dialog import LatestCheck, reason_of
 
 EDITED_LENGTH_MAX: Final = 200_000
 """Qt lays out a line as a whole, which stalls the window for longer texts."""
+PASTED_LENGTH_MAX: Final = 1_100_000
+"""A little more than the default max.message.bytes."""
 _CHANGED_BY_QT: Final = re.compile("[\r\u2029\ufdd0\ufdd1\ufeff]")
 
 
@@ -48,6 +51,21 @@ def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
     return _Loaded(content, Typed(""))
 
 
+class _TextEdit(QPlainTextEdit):
+    paste_refused = Signal()
+
+    def __init__(self) -> None:
+        super().__init__(tabChangesFocus=True)
+        # Wrapping at words takes seconds for each keystroke in a long line without spaces, such as base64.
+        self.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
+
+    def insertFromMimeData(self, source: QMimeData) -> None:
+        if len(source.text()) > PASTED_LENGTH_MAX:
+            self.paste_refused.emit()
+        else:
+            super().insertFromMimeData(source)
+
+
 class ContentEditor(QWidget):
     """Checks the text in the background, and shows the size of its bytes or what is wrong."""
 
@@ -68,7 +86,8 @@ class ContentEditor(QWidget):
         self.null = QCheckBox("null")
         self.null.setAccessibleName(f"{title}: null")
         self.null.toggled.connect(self._edited)
-        self.text = QPlainTextEdit(tabChangesFocus=True)
+        self.text = _TextEdit()
+        self.text.paste_refused.connect(self._refuse_paste)
         self.text.setAccessibleName(title)
         self.text.setProperty("face", "mono")
         self.text.textChanged.connect(self._typed)
@@ -175,6 +194,10 @@ class ContentEditor(QWidget):
             self._tell(tr("Empty, which is not null"))
         else:
             self._check.run(size_of, lambda size: self._tell(format_bytes(size), warning), self._show_failure)
+
+    def _refuse_paste(self) -> None:
+        self._check.cancel()
+        self._tell(self.note.text(), tr("The text is too large to paste. Save it as a file, and import that."), "error")
 
     def _show_failure(self, error: Exception) -> None:
         self._tell("", reason_of(error), "error")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping, Sequence
+from contextlib import closing
 from pathlib import Path
 from typing import Final
 
@@ -57,7 +58,12 @@ class ExportDialog(JobDialog):
             return
 
         def export(job: Job) -> None:
-            self._count = export_records(source, path, self._formats, job.cancelled, lambda done, total: job.report((done, total)))
+            def progress(done: int, total: int) -> None:
+                job.report((done, total))
+                self.give_way()
+
+            with closing(self.give_way.between(source.read(job.cancelled, progress))) as records:
+                self._count = export_records(records, path, self._formats, job.cancelled)
 
         self.context.settings.put(_FOLDER_KEY, str(path.parent))
         self.start(tr("Exporting {topic}…").format(topic=source.topic), export)

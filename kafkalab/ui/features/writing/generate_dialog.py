@@ -10,7 +10,7 @@ from PySide6.QtCore import QEvent, QObject
 from PySide6.QtWidgets import QMenu, QPlainTextEdit, QPushButton, QSpinBox
 
 from kafkalab.records.formats import Kind
-from kafkalab.records.writing.sending import Sending
+from kafkalab.records.writing.sending import Records
 from kafkalab.records.writing.templates import GENERATORS
 from kafkalab.ui.features.writing.job_dialog import row_of
 from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
@@ -51,7 +51,7 @@ class GenerateDialog(BulkDialog):
         self._check = LatestCheck(self, context.jobs, self._make_preview)
         self.record.changed.connect(self._check.soon)
         self._editors = {"key": self.record.key, "value": self.record.value}
-        self._target = self.record.value.text
+        self._target: QPlainTextEdit = self.record.value.text
         for part, editor in self._editors.items():
             kind = editor.format.choice().kind
             first = _FIRST_TEMPLATES[part] if kind is Kind.TEXT or (part, kind) == ("value", Kind.JSON) else ""
@@ -67,12 +67,12 @@ class GenerateDialog(BulkDialog):
             self._target = watched
         return False
 
-    def new_sending(self) -> Sending:
+    def to_send(self) -> tuple[Records, int]:
         self._check.cancel()
         topic, records = self.topic.currentText(), self.record.draft().records()
         for part, editor in self._editors.items():
             self.context.settings.put(f"templates/{topic}/{part}", "" if editor.null.isChecked() else editor.text.toPlainText())
-        return Sending(topic, records, self.count.value(), codec=self.codec.currentIndex(), per_second=self.rate.value())
+        return records, self.count.value()
 
     def _insert(self, example: str) -> None:
         self._target.insertPlainText(example)

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton
 
 from kafkalab.records.files.importing import ImportOptions, Layout, RecordFile, Survey
 from kafkalab.records.times import format_time
-from kafkalab.records.writing.sending import Sending
+from kafkalab.records.writing.sending import Records
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.job_dialog import row_of
 from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
@@ -37,6 +37,7 @@ _ENCODINGS: Final = {
     "cp932": "Shift JIS",
     "gb18030": "GB 18030",
 }
+_REPORTED_EVERY: Final = 2000
 _OLD_MS: Final = 3_600_000
 
 
@@ -89,10 +90,9 @@ class ImportDialog(BulkDialog):
         self._check.cancel()
         super().reject()
 
-    def new_sending(self) -> Sending:
+    def to_send(self) -> tuple[Records, int]:
         assert self._checked is not None
-        records, count = self._checked.records(), self._checked.survey.count
-        return Sending(self.topic.currentText(), records, count, codec=self.codec.currentIndex(), per_second=self.rate.value())
+        return self._checked.records(), self._checked.survey.count
 
     def ended(self, error: Exception | None) -> None:
         if error is None:
@@ -112,7 +112,9 @@ class ImportDialog(BulkDialog):
         def check(job: Job) -> Rows:
             def progress(count: int) -> None:
                 job.check()
-                job.report(count)
+                self.give_way()
+                if count % _REPORTED_EVERY == 0:
+                    job.report(count)
 
             file.check(progress)
             return preview_rows(file.survey.preview, options.key_format, options.value_format)

@@ -9,6 +9,7 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QPushButton, QWidget
 
 from kafkalab.engine.client.errors import Cancelled
+from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
@@ -34,6 +35,7 @@ class JobDialog(WorkDialog):
     def __init__(self, context: WindowContext, title: str, verb: str) -> None:
         super().__init__(context.window, title, verb)
         self.context = context
+        self.give_way = GiveWay(self)
         self.is_worth_keeping = True
         self._job: Job | None = None
         self._focused: QWidget | None = None

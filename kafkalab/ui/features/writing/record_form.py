@@ -61,6 +61,10 @@ class RecordForm(QObject):
         names = [tr("By key"), *map(str, range(max(index, len(topic.partitions) if topic else 0)))]
         self.partition.offer(names, names[index])
 
+    def follow_formats(self) -> None:
+        for editor in (self.key, self.value):
+            editor.set_topic(self._dialog.topic.currentText())
+
     def _fit_key(self, lines: int) -> None:
         self.key.text.setFixedHeight(min(5, max(2, lines)) * self.key.text.fontMetrics().lineSpacing() + 14)
 
@@ -69,8 +73,7 @@ class RecordForm(QObject):
 
     def _change_topic(self) -> None:
         self.set_partition(None)
-        for editor in (self.key, self.value):
-            editor.set_topic(self._dialog.topic.currentText())
+        self.follow_formats()
 
     def _follow_cluster(self) -> None:
         if self._dialog.isVisible():

@@ -11,7 +11,7 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.record.compression import Codec
-from kafkalab.records.writing.sending import Sending
+from kafkalab.records.writing.sending import Records, Sending
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.records.focus import show_written
 from kafkalab.ui.features.writing.job_dialog import JobDialog, row_of
@@ -151,12 +151,17 @@ class BulkDialog(SendingDialog):
         self.foot.insertWidget(0, self.start_over_button)
         self.start_over_button.hide()
 
-    def new_sending(self) -> Sending:
+    def to_send(self) -> tuple[Records, int]:
+        """The records, and how many of them."""
         raise NotImplementedError
 
     def next_sending(self) -> Sending:
         self.start_over_button.hide()
-        return self.sending or self.new_sending()
+        if self.sending is not None:
+            return self.sending
+        records, count = self.to_send()
+        codec, rate = self.codec.currentIndex(), self.rate.value()
+        return Sending(self.topic.currentText(), self.give_way.between(records), count, codec=codec, per_second=rate)
 
     def start_over(self) -> None:
         self.drop_sending()

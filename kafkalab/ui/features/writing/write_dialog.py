@@ -27,6 +27,10 @@ class WriteDialog(SendingDialog):
         self._sent_input: object = None
         self.resize(680, 560)
 
+    def present(self) -> None:
+        self.record.follow_formats()
+        super().present()
+
     def draft(self) -> Draft:
         return self.record.draft()
 

@@ -1,7 +1,7 @@
 """The editors of keys, values and headers, and the chooser of their format."""
 
 import pytest
-from PySide6.QtCore import QSettings
+from PySide6.QtCore import QMimeData, QSettings
 from PySide6.QtTest import QTest
 
 from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
@@ -68,6 +68,14 @@ def test_hex_shows_the_same_bytes_and_other_formats_convert(qtbot, editor, kind,
     assert bytes_of(qtbot, editor) == b"42"
     editor.format.choose(FormatChoice(kind))
     assert (bytes_of(qtbot, editor), editor.text.toPlainText()) == (content, text)
+
+
+def test_a_huge_paste_is_refused(editor):
+    pasted = QMimeData()
+    for text in ("small", "x" * 2_000_000):
+        pasted.setText(text)
+        editor.text.insertFromMimeData(pasted)
+    assert editor.text.toPlainText() == "small" and "import" in editor.problem.text()
 
 
 def test_headers_that_are_not_shown_are_kept(qtbot):

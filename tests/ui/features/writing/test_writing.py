@@ -254,7 +254,7 @@ def test_the_only_broker_dies_in_the_middle(qapp, tmp_path, monkeypatch):
         click(live, importing.stop_button)
         with monkeypatch.context() as patch:
             patch.setattr(sending_dialog, "RETRY_S", 0.1)
-            assert "1 of 2 records are written. Continue" in submit(live, importing)
+            assert "1 of 2 records are written." in submit(live, importing) and importing.submit_button.text() == "Continue"
             assert submit(live, writing).endswith("Nothing was written.")
         live.wait(lambda: not export.is_running)
         assert export.status.text().endswith("No file was written.") and not list(tmp_path.glob("out*"))

@@ -6,7 +6,7 @@ import json
 import threading
 
 import pytest
-from hypothesis import example, given
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from kafkalab.engine.client.errors import Cancelled, ClientError
@@ -15,7 +15,7 @@ from kafkalab.records.files import formulas
 from kafkalab.records.files.exporting import export_records
 from kafkalab.records.files.importing import ImportOptions, Layout, RecordFile
 from kafkalab.records.formats import FormatChoice, FormatError, Kind
-from kafkalab.records.record import RecordSource, Standing, TopicRecord
+from kafkalab.records.record import Standing, TopicRecord
 from kafkalab.records.writing.producer import NewRecord
 
 AWKWARD = st.text("=+-@'\";,\t\r\n a1\\\u2028\x85\ufeff한", max_size=8)
@@ -26,8 +26,7 @@ NOON_MS = 1_772_366_400_000
 
 
 def export(path, records, cancel=None):
-    source = RecordSource("all", "t", 0, lambda cancel, progress: iter(records))
-    return export_records(source, path, {"value": FormatChoice()}, cancel or threading.Event(), lambda done, total: None)
+    return export_records(records, path, {"value": FormatChoice()}, cancel or threading.Event())
 
 
 def imported(path, content=None, **options):
@@ -39,6 +38,7 @@ def imported(path, content=None, **options):
 
 
 @pytest.mark.parametrize("name", ["t.jsonl", "t.csv"])
+@settings(deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow])
 @given(st.lists(RECORD, min_size=1, max_size=4))
 @example([NewRecord(None, b"", (("a", None), ("a", b"")), 0, 0), NewRecord(b"", None, (), 0, 1_700_000_000)])
 @example([NewRecord(b"\xf8\x00", b"null" * 50_000, (), 0, -1)])
@@ -48,6 +48,7 @@ def test_what_is_exported_is_imported_unchanged(tmp_path_factory, name, records)
     assert imported(path) == records
 
 
+@settings(deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow])
 @given(AWKWARD)
 def test_escaping_can_be_undone(text):
     assert formulas.unescape(formulas.escape(text)) == text

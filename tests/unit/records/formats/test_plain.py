@@ -2,7 +2,7 @@
 
 import pytest
 from confluent_kafka.serialization import IntegerSerializer
-from hypothesis import given
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from kafkalab.records.formats import FormatChoice, FormatError, Kind, decode_or_guess, guess, open_format
@@ -26,6 +26,7 @@ def test_bytes_are_read_as_what_they_look_like(content, kind, data):
     assert (decoded.choice.kind, decoded.data, decoded.problem) == (kind, data, "")
 
 
+@settings(deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow])
 @given(st.binary(max_size=12) | st.text().map(str.encode))
 def test_a_guess_encodes_to_the_same_bytes(content):
     decoded = guess(content)

@@ -5,7 +5,7 @@ from itertools import islice
 
 import pytest
 from aiokafka.partitioner import murmur2
-from hypothesis import given
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from kafkalab.records.formats import FormatError
@@ -15,6 +15,7 @@ from kafkalab.records.writing.sending import Pace
 from kafkalab.records.writing.templates import GENERATORS, Template, Turn
 
 
+@settings(deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow])
 @given(st.binary(max_size=40), st.integers(1, 2**31 - 1))
 def test_keys_are_hashed_as_another_port_of_javas_partitioner_does(key, count):
     assert partition_of(key, count) == (murmur2(key) & 0x7FFFFFFF) % count

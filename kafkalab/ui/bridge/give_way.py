@@ -1,0 +1,53 @@
+"""Lets a computing thread stand back while the window paints.
+
+Qt calls into Python hundreds of times for one frame. Beside a busy thread, each call can wait a whole switch interval
+(5 ms) for the interpreter's lock.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Generator, Iterable
+from contextlib import suppress
+from typing import Final, TypeVar
+
+from PySide6.QtCore import QObject, Qt, Signal
+
+Item = TypeVar("Item")
+
+TURN_S: Final = 0.008
+WAIT_MAX_S: Final = 0.1
+
+
+class GiveWay(QObject):
+    """Made in the Qt thread, and called often by a worker. After each turn, the worker waits until the event loop has come round."""
+
+    _asked = Signal()
+
+    def __init__(self, parent: QObject) -> None:
+        super().__init__(parent)
+        self._answered = threading.Event()
+        self._turn_end_s = 0.0
+        self._asked.connect(self._answer, Qt.ConnectionType.QueuedConnection)
+
+    def __call__(self) -> None:
+        if time.perf_counter() >= self._turn_end_s:
+            self._answered.clear()
+            # The window may be gone already.
+            with suppress(RuntimeError):
+                self._asked.emit()
+                self._answered.wait(WAIT_MAX_S)
+            self._turn_end_s = time.perf_counter() + TURN_S
+
+    def between(self, items: Iterable[Item]) -> Generator[Item, None, None]:
+        try:
+            for item in items:
+                yield item
+                self()
+        finally:
+            if isinstance(items, Generator):
+                items.close()
+
+    def _answer(self) -> None:
+        self._answered.set()
