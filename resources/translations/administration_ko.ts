@@ -489,8 +489,8 @@
       <translation>클러스터에 조회 중…</translation>
     </message>
     <message>
-      <source>Say where {group} shall read on; a preview comes first.</source>
-      <translation>{group} 그룹이 이어서 읽을 위치를 지정하세요. 먼저 미리 보기가 표시됩니다.</translation>
+      <source>Choose new offsets for {group}. A preview comes first.</source>
+      <translation>{group} 그룹의 새 오프셋을 선택하세요. 먼저 미리 보기가 표시됩니다.</translation>
     </message>
     <message>
       <source>Select a group first.</source>
@@ -736,8 +736,8 @@
       <translation>설정을 보고 변경하며, 보존 정책으로 다음에 삭제될 세그먼트를 표시합니다.</translation>
     </message>
     <message>
-      <source>Elect preferred leaders</source>
-      <translation>선호 리더 선출</translation>
+      <source>Elect the topic's preferred leaders</source>
+      <translation>토픽의 선호 리더 선출</translation>
     </message>
     <message>
       <source>Makes the first replica of each partition of the topic its leader.</source>
@@ -748,8 +748,8 @@
       <translation>파티션 추가…</translation>
     </message>
     <message>
-      <source>Propose a plan…</source>
-      <translation>계획 제안…</translation>
+      <source>Balance replicas…</source>
+      <translation>복제본 균형 조정…</translation>
     </message>
     <message>
       <source>Throttle moves…</source>
@@ -793,6 +793,12 @@
     <message>
       <source>Records beyond the new limit are deleted at the next check.</source>
       <translation>새 한도를 넘는 레코드는 다음 검사 때 삭제됩니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records ({size}) expire within five minutes.</source>
+      <translation>
+        <numerusform>레코드 {n}개({size})가 5분 안에 만료됩니다.</numerusform>
+      </translation>
     </message>
     <message numerus="yes">
       <source>Deletes {n} records ({size}) at the next check.</source>
@@ -1051,6 +1057,10 @@
   </context>
   <context>
     <name>kafkalab/ui/features/topics/replicas_tab.py</name>
+    <message>
+      <source>Elect preferred</source>
+      <translation>선호 리더 선출</translation>
+    </message>
     <message>
       <source>throttled</source>
       <translation>속도 제한됨</translation>
@@ -1687,7 +1697,7 @@
     <name>kafkalab/ui/panels/groups.py</name>
     <message>
       <source>Time</source>
-      <translation>시간</translation>
+      <translation>시각</translation>
     </message>
     <message>
       <source>Change</source>
@@ -1722,8 +1732,8 @@
       <translation>이 그룹의 리밸런스</translation>
     </message>
     <message>
-      <source>Rebalances</source>
-      <translation>리밸런스</translation>
+      <source>State changes</source>
+      <translation>상태 변경</translation>
     </message>
     <message>
       <source>Consumer groups appear here with their state, assignment and lag. There are none yet: connect a consumer, or start the sample traffic.</source>
@@ -1933,6 +1943,10 @@
     <message>
       <source>★ broker {id} · epoch {epoch}</source>
       <translation>★ 브로커 {id} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
     </message>
     <message>
       <source>{count} seg · {size}</source>

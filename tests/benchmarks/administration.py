@@ -1,6 +1,6 @@
 """How long the Topics and Groups views take to open and to refresh, over a real cluster with 1,000 topics and 200 groups.
 
-Run ``python -m tests.benchmarks.administration``. The first opening includes the imports.
+Run ``python -m tests.benchmarks.administration``. The first opening includes the imports that the window does not preload.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from kafkalab import Lab
 from kafkalab.engine.client.groups import Committed, set_offsets
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.ui.bridge.preloading import preload_next
 from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
 from kafkalab.ui.panels.stage_view import StageView
 from tests.support.administration import CONFIG, client_of
@@ -46,6 +47,8 @@ def timed(*steps: Callable[[], object]) -> tuple[float, float]:
 def measure(live: LiveWindow) -> None:
     context = live.context
     live.wait(lambda: len(context.cluster.topics) > TOPICS and len(context.cluster.groups) == GROUP_COUNT)
+    for _ in range(10):
+        preload_next()
     for view, tab in ((TOPIC, ""), (TOPIC, "settings"), (TOPIC, "replicas"), (GROUPS, ""), (GROUPS, "offsets"), (GROUPS, "rebalances")):
         wall_ms, processor_ms = timed(partial(context.show_view, view, tab), context.stage.grab)
         page = context.page(view, tab or OVERVIEW)

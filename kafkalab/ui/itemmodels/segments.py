@@ -8,11 +8,12 @@ from typing import Final
 from PySide6.QtCore import QObject
 
 from kafkalab.engine.telemetry.levels import SegmentFacts
+from kafkalab.records.times import format_time
 from kafkalab.ui.itemmodels.tables import Column, TableModel
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.entities import Replica
 from kafkalab.ui.model.retention import Fate, closing_words, fates
-from kafkalab.ui.theme.formats import format_ago, format_bytes, format_date, format_offset
+from kafkalab.ui.theme.formats import format_ago, format_bytes, format_offset
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,7 +79,7 @@ def segment_rows(replica: Replica | None, now_ms: float, bytes_per_second: float
 
 def _newest(row: SegmentRow) -> str:
     timestamp = row.facts.max_timestamp
-    return format_date(timestamp) if timestamp >= 0 else "–"
+    return format_time(timestamp) if timestamp >= 0 else "–"
 
 
 def _age(row: SegmentRow) -> str:

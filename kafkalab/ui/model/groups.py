@@ -22,7 +22,7 @@ from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Topic
 from kafkalab.ui.model.feed import LevelsByKind
 from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS
 from kafkalab.ui.model.rebalances import RebalanceLog
-from kafkalab.ui.theme.formats import format_count, format_lag_time
+from kafkalab.ui.theme.formats import format_count
 
 WATERMARKS_KEPT_MAX: Final = 2_400
 """Ten minutes of samples per partition that a group reads."""
@@ -178,19 +178,25 @@ class Groups:
                 change.touch_group(group.group_id)
         for tp in [tp for tp in self._watermarks if tp.topic == topic]:
             del self._watermarks[tp]
+        for key in [key for key in self.record_times if key[1].topic == topic]:
+            del self.record_times[key]
 
     def sample(self, topics: Mapping[str, Topic], now_ms: float, change: ChangeSet) -> None:
         """Compute every group's lag and note it in its history."""
         seen: dict[TopicPartition, _Watermarks | None] = {}
         for group in self.groups.values():
-            lag, lag_ms = 0, 0.0
+            lag, lag_ms, group.is_lag_ms_lower_bound = 0, 0.0, False
             for tp, place in group.partitions.items():
                 if tp not in seen:
                     seen[tp] = self._watch(tp, topics, now_ms)
                 watermarks = seen[tp]
                 place.lag, place.lag_ms = _lag(place, watermarks, now_ms)
-                if place.lag and (known := self.record_times.get((group.group_id, tp))) and self.is_before_samples(tp, place.committed):
-                    place.lag_ms = max(place.lag_ms, now_ms - known[1]) if known[1] >= 0 else place.lag_ms
+                if place.lag and self.is_before_samples(tp, place.committed):
+                    _, written_ms = self.record_times.get((group.group_id, tp), (-1, -1))
+                    if written_ms < 0:
+                        group.is_lag_ms_lower_bound = True
+                    else:
+                        place.lag_ms = max(place.lag_ms, now_ms - written_ms)
                 if watermarks is not None:
                     place.lag_history.add(now_ms, place.lag)
                     place.lag_ms_history.add(now_ms, place.lag_ms)
@@ -235,4 +241,4 @@ def _lag(place: GroupPartition, watermarks: _Watermarks | None, now_ms: float) -
 def group_words(group: Group) -> str:
     """The second line of a group's card."""
     first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.standing
-    return " · ".join((first, tr("lag {lag}").format(lag=format_count(group.lag)), format_lag_time(group.lag_ms)))
+    return " · ".join((first, tr("lag {lag}").format(lag=format_count(group.lag)), group.lag_time_words))

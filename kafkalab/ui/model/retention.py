@@ -12,8 +12,9 @@ from functools import partial
 from math import inf
 
 from kafkalab.engine.telemetry.levels import RetentionFacts, SegmentFacts
+from kafkalab.records.times import format_time
 from kafkalab.ui.language import tr
-from kafkalab.ui.theme.formats import format_bytes, format_date, format_span
+from kafkalab.ui.theme.formats import format_bytes, format_span
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,7 +111,7 @@ def _by_age(retention: RetentionFacts, newest_ms: int, now_ms: float) -> Fate | 
 
 def _age_words(limit: int, newest_ms: int) -> str:
     return tr("retention.ms={limit}: deleted {span} after its newest record ({time}).").format(
-        limit=limit, span=plain_span(limit), time=format_date(newest_ms)
+        limit=limit, span=plain_span(limit), time=format_time(newest_ms)
     )
 
 

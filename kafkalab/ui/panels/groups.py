@@ -36,7 +36,6 @@ from kafkalab.ui.theme.formats import (
     UNKNOWN,
     format_clock,
     format_count,
-    format_lag_time,
     format_ms,
 )
 from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
@@ -55,7 +54,7 @@ CHANGES: Final[tuple[Column[TimelineRow], ...]] = (
     Column(translatable("Why"), lambda row: row.detail, tone=lambda _: Tone.MUTED),
 )
 
-BESIDE_FROM: Final = 700
+BESIDE_FROM: Final = 880
 HISTORY_WIDTH_MIN: Final = 340
 
 
@@ -69,7 +68,7 @@ class GroupsView(StageView):
         self._cluster = cluster
         self._selection = selection
         self._theme: Theme = DARK
-        self._group_id = ""
+        self._group_id = self._selected_id = ""
         self._lag: LagPlot | None = None
         self._diagrams: dict[str, StateDiagram] = {}
         """By the type of the group."""
@@ -131,7 +130,7 @@ class GroupsView(StageView):
         members.addStretch(1)
         changes = QVBoxLayout()
         changes.setSpacing(2)
-        changes.addWidget(_heading(tr("Rebalances")))
+        changes.addWidget(_heading(tr("State changes")))
         changes.addWidget(self._history, 1)
         self._beside = beside = QHBoxLayout()
         beside.setSpacing(12)
@@ -159,7 +158,7 @@ class GroupsView(StageView):
         self._stack = QStackedLayout(self)
         self._stack.addWidget(self._page)
         self._stack.addWidget(self._empty)
-        selection.changed.connect(self._follow)
+        selection.changed.connect(self.follow)
         self.refresh()
 
     @property
@@ -214,8 +213,7 @@ class GroupsView(StageView):
         """Show the present state of the group."""
         super().refresh()
         names = sorted(self._cluster.groups)
-        if self._group_id not in self._cluster.groups:
-            self._group_id = names[0] if names else ""
+        self._group_id = self._selected_id if self._selected_id in self._cluster.groups else next(iter(names), "")
         self._chooser.offer(names, self._group_id)
         group = self._cluster.groups.get(self._group_id)
         self._stack.setCurrentWidget(self._empty if group is None else self._page)
@@ -229,7 +227,7 @@ class GroupsView(StageView):
         self._matrix_scroll.setFixedHeight(min(self._matrix.height(), 200) + bar)
         self._arrange()
         self._lag_title.set_text(
-            tr("Lag, last two minutes · now {lag} records · {span}").format(lag=format_count(group.lag), span=format_lag_time(group.lag_ms))
+            tr("Lag, last two minutes · now {lag} records · {span}").format(lag=format_count(group.lag), span=group.lag_time_words)
         )
         if self._lag is not None:
             self._lag.set_group(group, self._cluster.now_ms)
@@ -280,14 +278,15 @@ class GroupsView(StageView):
 
     def _chosen(self, index: int) -> None:
         if index >= 0:
-            self._group_id = self._chooser.itemText(index)
+            self._group_id = self._selected_id = self._chooser.itemText(index)
             self._selection.select(Link.group(self._group_id))
             self.refresh()
 
-    def _follow(self, link: Link | None) -> None:
+    def follow(self, link: Link | None) -> None:
+        """Show the group of a link, if it has one."""
         self._matrix.set_selected(link)
-        if link is not None and link.kind is LinkKind.GROUP and link.name != self._group_id:
-            self._group_id = link.name
+        if link is not None and link.kind is LinkKind.GROUP and link.name != self._selected_id:
+            self._group_id = self._selected_id = link.name
             self._refresh_when_seen()
 
 

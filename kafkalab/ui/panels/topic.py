@@ -112,7 +112,7 @@ class TopicView(StageView):
         self._stack = QStackedLayout(self)
         self._stack.addWidget(self._page)
         self._stack.addWidget(self._empty)
-        selection.changed.connect(self._follow)
+        selection.changed.connect(self.follow)
         self.refresh()
 
     @property
@@ -179,7 +179,8 @@ class TopicView(StageView):
             self._selection.select(Link.topic(self._name))
             self.refresh()
 
-    def _follow(self, link: Link | None) -> None:
+    def follow(self, link: Link | None) -> None:
+        """Show the topic of a link, if it has one."""
         self._bars.set_selected(link)
         if link is not None and link.kind in (LinkKind.TOPIC, LinkKind.PARTITION, LinkKind.REPLICA) and link.name != self._name:
             self._name = link.name

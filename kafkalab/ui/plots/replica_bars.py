@@ -276,7 +276,7 @@ class ReplicaBars(QWidget):
         painter.setPen(QColor(theme.accent))
         painter.drawText(area, int(Qt.AlignmentFlag.AlignVCenter), f"hw {format_offset(partition.high_watermark)}")
         painter.setPen(QColor(theme.text))
-        painter.drawText(area.translated(0, 17), int(Qt.AlignmentFlag.AlignVCenter), format_rate(partition.records.rate, "records"))
+        painter.drawText(area.translated(0, 17), int(Qt.AlignmentFlag.AlignVCenter), format_rate(partition.records.rate, tr("records")))
         if held is not None:
             painter.setPen(QColor(theme.muted))
             words = format_bytes(held.size_bytes) if held.size_bytes >= 0 else ""

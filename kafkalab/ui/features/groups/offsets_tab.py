@@ -183,7 +183,7 @@ class OffsetsTab(StageView):
             self.status.say(self._done, "ok")
         else:
             self.status.say(
-                tr("Say where {group} shall read on; a preview comes first.").format(group=self._group_id)
+                tr("Choose new offsets for {group}. A preview comes first.").format(group=self._group_id)
                 if group
                 else tr("Select a group first.")
             )

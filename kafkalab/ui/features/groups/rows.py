@@ -9,7 +9,7 @@ from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.rates import TimeSeries
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_lag_time, join_names
+from kafkalab.ui.theme.formats import UNKNOWN, format_count, join_names
 
 TREND_FROM_MS: Final = 18_000
 """A third of it covers one period of auto commit, 5 s by default."""
@@ -52,7 +52,7 @@ def _has_lag(group: Group) -> bool:
 
 LAG_COLUMN: Final = 5
 CURVE_COLUMN: Final = 7
-WIDTHS: Final = (120, 96, 70, 90, 76, 80, 102, 84, 114)
+WIDTHS: Final = (120, 96, 70, 90, 76, 76, 114, 80, 110)
 COLUMNS: Final[tuple[Column[Group], ...]] = (
     Column(translatable("Group"), lambda row: row.group_id, name=True),
     Column(translatable("State"), lambda row: f"{row.sign.glyph} {row.sign.word}", tone=lambda row: row.sign.tone),
@@ -68,7 +68,7 @@ COLUMNS: Final[tuple[Column[Group], ...]] = (
     ),
     Column(
         translatable("Behind"),
-        lambda row: format_lag_time(row.lag_ms) if _has_lag(row) else UNKNOWN,
+        lambda row: row.lag_time_words if _has_lag(row) else UNKNOWN,
         lambda row: row.lag_ms / 1000,
         mono=True,
         tip=translatable("How long the oldest record after a committed offset has waited"),

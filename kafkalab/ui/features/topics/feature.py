@@ -64,7 +64,7 @@ class _TopicActions:
         )
         context.registry.add(
             "topics.elect",
-            tr("Elect preferred leaders"),
+            tr("Elect the topic's preferred leaders"),
             lambda: context.gateway.do(call("elect_leaders", context.topic)),
             menu="Topic",
             tip=tr("Makes the first replica of each partition of the topic its leader."),
@@ -72,7 +72,7 @@ class _TopicActions:
         )
         for name, text, command, run, why_not in (
             ("add_partitions", tr("Add partitions…"), "add_partitions", self._add_partitions, self._why_not_changeable),
-            ("plan", tr("Propose a plan…"), "propose_plan", self._plan, self._why_no_topic),
+            ("plan", tr("Balance replicas…"), "propose_plan", self._plan, self._why_no_topic),
             ("throttle", tr("Throttle moves…"), "throttle_moves", self._throttle, self._why_no_topic),
             ("cancel_moves", tr("Cancel moves"), "cancel_moves", self._cancel_moves, self._why_no_moves),
             ("delete_records", tr("Delete records…"), "delete_records", self._delete_records, self._why_not_changeable),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
 from math import inf
 from typing import Final, NamedTuple
 
@@ -14,6 +15,8 @@ from kafkalab.ui.model.retention import Fate, fates
 from kafkalab.ui.theme.formats import format_bytes, join_names
 
 RETENTION_SETTINGS: Final = ("cleanup.policy", "retention.ms", "retention.bytes")
+SOON_MS: Final = 300_000
+"""Kafka's default for log.retention.check.interval.ms: what expires this soon may go at the next check."""
 
 
 class SegmentForecast(NamedTuple):
@@ -42,13 +45,13 @@ def forecast(topic: Topic, changes: Mapping[str, str], now_ms: float) -> list[Se
         if (replica := partition.leader_replica) is None:
             continue
         changed = retention_of(changes, replica.retention)
-        start, end, rate = replica.log_start_offset, replica.high_watermark, partition.appended.rate
-        under = {
-            kept: fates(replica.segment_list, kept, log_start_offset=start, high_watermark=end, now_ms=now_ms, bytes_per_second=rate)
-            for kept in dict.fromkeys((replica.retention, changed))
-        }
+        start = replica.log_start_offset
+        under = partial(fates, replica.segment_list, log_start_offset=start, now_ms=now_ms, bytes_per_second=partition.appended.rate)
+        old = under(replica.retention, high_watermark=replica.high_watermark)
+        # Records above the high watermark are safe only for a moment, so a preview does not count on that.
+        new = old if changed == replica.retention else under(changed, high_watermark=-1)
         name = partition.topic_partition
-        for segment, present, coming in zip(replica.segment_list, under[replica.retention], under[changed], strict=True):
+        for segment, present, coming in zip(replica.segment_list, old, new, strict=True):
             if segment.size_bytes:
                 rows.append(SegmentForecast(name, segment, max(0, segment.end_offset - max(start, segment.base_offset)), present, coming))
     return sorted(rows, key=lambda row: row.changed.due_ms)
@@ -61,15 +64,16 @@ def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[G
     leaders = [partition.leader_replica for partition in topic.partitions.values()]
     if not all(leader is not None and 0 < leader.segments <= len(leader.segment_list) for leader in leaders):
         return tr("Records beyond the new limit are deleted at the next check.") if _is_stricter(name, old, new) else ""
-    lost = [row for row in rows if row.changed.due_ms == 0 < row.present.due_ms]
+    lost = [row for row in rows if row.changed.due_ms < min(SOON_MS, row.present.due_ms)]
     if not lost:
         return ""
-    words = trn(
-        "Deletes {n} record ({size}) at the next check.",
-        "Deletes {n} records ({size}) at the next check.",
-        sum(row.records for row in lost),
-        size=format_bytes(sum(row.segment.size_bytes for row in lost)),
-    )
+    records, size = sum(row.records for row in lost), format_bytes(sum(row.segment.size_bytes for row in lost))
+    if any(row.changed.due_ms for row in lost):
+        words = trn(
+            "{n} record ({size}) expires within five minutes.", "{n} records ({size}) expire within five minutes.", records, size=size
+        )
+    else:
+        words = trn("Deletes {n} record ({size}) at the next check.", "Deletes {n} records ({size}) at the next check.", records, size=size)
     return f"{words} {unread_words(groups, {row.partition: row.segment.end_offset for row in lost})}".strip()
 
 

@@ -36,9 +36,8 @@ class ReplicasTab(StageView):
         self.status = StatusLine()
         self.grid = ReplicaGrid(context, [])
         self._column = stage_column(self)
-        head = padded_row(
-            *(ActionButton(context.registry[f"topics.{name}"]) for name in ("add_partitions", "plan", "elect", "throttle", "cancel_moves"))
-        )
+        texts = {"add_partitions": None, "plan": None, "elect": tr("Elect preferred"), "throttle": None, "cancel_moves": None}
+        head = padded_row(*(ActionButton(context.registry[f"topics.{name}"], text=text) for name, text in texts.items()))
         head.addStretch(1)
         self._column.addLayout(head)
         self._column.addLayout(padded_row(self.status))

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QCompleter, QPushButton, QSplitter
 
 from kafkalab.engine.client.configs import Setting, describe_topic
 from kafkalab.engine.common.config.definition import ConfigSource
+from kafkalab.records.times import format_time
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.features.administration import tool_lines
@@ -26,7 +27,7 @@ from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage_view import StageView
-from kafkalab.ui.theme.formats import format_bytes, format_count, format_date, format_offset
+from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset
 from kafkalab.ui.widgets.basic import label, set_role
 
 ASK_INTERVAL_S: Final = 5.0
@@ -70,7 +71,7 @@ _SEGMENTS: Final[tuple[Column[SegmentForecast], ...]] = (
     ),
     Column(translatable("Records"), lambda row: format_count(row.records), lambda row: row.records, mono=True),
     Column(translatable("Size"), lambda row: format_bytes(row.segment.size_bytes), lambda row: row.segment.size_bytes, mono=True),
-    Column(translatable("Newest record"), lambda row: format_date(row.segment.max_timestamp), tone=lambda _: Tone.MUTED),
+    Column(translatable("Newest record"), lambda row: format_time(row.segment.max_timestamp), tone=lambda _: Tone.MUTED),
     Column(
         translatable("Without the change"), lambda row: "" if row.changed == row.present else row.present.words, tone=lambda _: Tone.MUTED
     ),

@@ -20,7 +20,7 @@ from kafkalab.ui.features.topics.move_dialogs import MoveDialog, PlanDialog, Thr
 from kafkalab.ui.features.topics.partition_dialogs import AddPartitionsDialog, DeleteRecordsDialog
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
-from tests.support.administration import CONFIG, HOUR_MS, consumer, hourly_topic, offsets_of
+from tests.support.administration import CONFIG, HOUR_MS, client_of, consumer, hourly_topic, offsets_of
 from tests.support.live_window import LiveWindow, open_window
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
@@ -94,6 +94,9 @@ def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
     live.lab.set_offsets("slow", {"clicks-0": 5})
     tab = three_clicks(live, TOPIC, "clicks", "settings")
     live.wait(lambda: tab.field.text() == "7 d" and len(cells(tab.segments)) == 10)
+    type_in(live.window, "34 min")
+    live.wait(lambda: "100 records" in tab.note.whole_text())
+    tab.field.selectAll()
     type_in(live.window, "3 h")
     live.wait(lambda: "Deletes 40 records" in tab.note.whole_text() and "Not yet read by slow" in tab.note.whole_text())
     assert cells(tab.segments, 0, 1)[0] == ("clicks-0 @ 0", "at the next check · retention.ms")
@@ -170,6 +173,8 @@ def test_replicas_move_by_dragging_and_by_a_plan(live: LiveWindow) -> None:
     dialog(live, ThrottleDialog).submit()
     live.wait(lambda: partition.replica_ids == (3 - source,))
     settle(live)
+    with client_of(live.lab) as client:
+        live.wait(lambda: client.topic("stock", fresh=True).partitions[0].replicas == (3 - source,))
     live.trigger("topics.plan")
     plan = dialog(live, PlanDialog)
     plan.factor.setText("3")
@@ -222,7 +227,9 @@ def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWi
         assert offsets_of(live.lab, "mailer") == {"orders-1": 7}
 
 
-@pytest.mark.parametrize(("protocol", "paused"), [("range", 2), ("cooperative-sticky", 1), ("consumer", 1)])
+@pytest.mark.parametrize(
+    ("protocol", "paused"), [pytest.param("range", 2, marks=pytest.mark.thorough), ("cooperative-sticky", 1), ("consumer", 1)]
+)
 def test_lanes_agree_with_real_consumers(live: LiveWindow, protocol: str, paused: int) -> None:
     with closing(consumer(live.lab, protocol, "orders", "old", protocol)) as old:
         live.wait(lambda: not old.poll(0) and len(old.assignment()) == 2)
@@ -235,5 +242,22 @@ def test_lanes_agree_with_real_consumers(live: LiveWindow, protocol: str, paused
             assert [span.words for span in tab.spans if span.start_ms == -inf] == ["orders 0, 1"]
             # A gap that is shorter than a millisecond has no span.
             assert sum(len(span.partitions) for span in tab.spans if span.kind == "unowned") <= paused
-            tab.earlier.click()
+            while tab.earlier.isEnabled():
+                tab.earlier.click()
             assert tab.cause.whole_text() == "Cause: member old joined"
+
+
+@pytest.mark.thorough
+def test_a_dialog_outlives_the_loss_of_a_broker(live: LiveWindow) -> None:
+    hourly_topic(live.lab, "emails")
+    three_clicks(live, TOPIC, "emails", "replicas")
+    live.trigger("topics.delete_records")
+    deletion = dialog(live, DeleteRecordsDialog)
+    deletion.confirmation.setText("emails")
+    live.lab.isolate(2, "clients")
+    deletion.before.setText("10")
+    live.wait(lambda: "No success within" in deletion.fault())
+    live.lab.heal()
+    live.wait(lambda: not deletion.fault())
+    deletion.submit()
+    live.wait(lambda: ("emails", "80") in cells(overview(live, TOPIC).table, 0, 3))

@@ -119,7 +119,7 @@ def throttles(client: KafkaClient, topic: str) -> set[str]:
     return found
 
 
-@pytest.mark.parametrize("ending", ["throttle-moves 1000000000", "throttle-moves none", "cancel-moves", "delete-topic {}"])
+@pytest.mark.parametrize("ending", ["throttle-moves none", "cancel-moves", "delete-topic {}", "throttle-moves 1000000000"])
 def test_throttles_go_however_a_move_ends(lab: Lab, client: KafkaClient, ending: str) -> None:
     topic = "".join(filter(str.isalnum, ending))
     hourly_topic(lab, topic, partitions=1, value_bytes=90_000)
@@ -136,3 +136,16 @@ def test_a_proposed_plan_raises_the_replication_factor(lab: Lab, client: KafkaCl
     lab.move_replicas(lab.propose_plan("single", replication_factor=2))
     assert not list_moves(client)
     until(lambda: all(sorted(one.isr) == [1, 2] for one in client.topic("single", fresh=True).partitions), client)
+
+
+@pytest.mark.thorough
+@pytest.mark.expects_warnings("former process has not expired")
+def test_a_broker_that_was_killed_in_a_move_loses_its_throttle_when_it_is_back() -> None:
+    with Lab(brokers=2, controllers=1) as lab, client_of(lab) as client:
+        hourly_topic(lab, "stock", partitions=1, value_bytes=90_000)
+        target = 3 - lab.describe().leader("stock", 0)
+        lab.move_replicas({"stock-0": [target]}, throttle=100, background=True)
+        lab.kill(target)
+        lab.cancel_moves()
+        lab.restart(target)
+        until(lambda: not client.retry(lambda: throttles(client, "stock")), client)

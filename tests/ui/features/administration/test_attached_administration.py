@@ -1,0 +1,48 @@
+"""Topics and groups of a cluster that the window is only a client of."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from pytestqt.qtbot import QtBot
+
+from kafkalab import Lab
+from kafkalab.ui.model.attachment import Attachment
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
+from tests.support.administration import CONFIG, HOUR_MS, hourly_topic, offsets_of
+from tests.support.whole_program import Steps, User, use_program
+
+pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.thorough]
+
+
+@pytest.mark.parametrize("is_read_only", [False, True])
+def test_previews_work_and_changes_need_permission(qtbot: QtBot, tmp_path: Path, is_read_only: bool) -> None:
+    def script(user: User) -> Steps:
+        context = user.session.window.context
+        yield lambda: "orders" in context.cluster.topics and "billing" in context.cluster.groups
+        context.show_link(Link.topic("orders"))
+        page: Any = context.page(TOPIC, OVERVIEW)
+        yield lambda: any(row.records == 100 and row.retention and HOUR_MS / 2 <= row.idle_ms < HOUR_MS for row in page.panel.model.rows)
+        user.trigger("topics.settings")
+        page = context.page(TOPIC)
+        yield lambda: page.field.text() == "7 d"
+        page.field.selectAll()
+        page.field.insert("6 d")
+        assert ("read-only" if is_read_only else "beyond the new limit") in page.note.whole_text()
+        assert page.apply_button.isEnabled() != is_read_only == bool(user.why_not("topics.empty"))
+        context.show_view(GROUPS, "offsets")
+        page = context.page(GROUPS)
+        page.form.field.setText("2h")
+        yield lambda: "20 records are read again" in page.status.whole_text()
+        assert page.button.isEnabled() != is_read_only
+        page.button.click()
+        yield lambda: is_read_only or "was reset" in page.status.whole_text()
+
+    with Lab(1, 1, config=CONFIG) as lab:
+        hourly_topic(lab, "orders")
+        lab.set_offsets("billing", {"orders-0": 50})
+        use_program(Attachment(lab.bootstrap_servers, is_read_only), tmp_path, script)
+        assert offsets_of(lab, "billing") == {"orders-0": 50 if is_read_only else 30}
