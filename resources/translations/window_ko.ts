@@ -108,6 +108,17 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/bridge/undo.py</name>
+    <message>
+      <source>Redone: {change}</source>
+      <translation>다시 실행함: {change}</translation>
+    </message>
+    <message>
+      <source>Undone: {change}</source>
+      <translation>실행 취소함: {change}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/dialogs/manual.py</name>
     <message>
       <source>KafkaLab manual</source>
@@ -831,6 +842,10 @@ Choose another folder, or free some disk space.</source>
       <translation>토픽</translation>
     </message>
     <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
       <source>Group</source>
       <translation>그룹</translation>
     </message>
@@ -1088,10 +1103,6 @@ Choose another folder, or free some disk space.</source>
     <message>
       <source>Members</source>
       <translation>멤버</translation>
-    </message>
-    <message>
-      <source>Connections</source>
-      <translation>연결</translation>
     </message>
   </context>
   <context>

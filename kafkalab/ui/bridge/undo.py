@@ -15,6 +15,7 @@ from PySide6.QtCore import QObject, Signal
 
 from kafkalab.ui.bridge.calls import Call, Several
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, SubmittedCommand
+from kafkalab.ui.language import tr
 
 STEPS_MAX: Final = 100
 
@@ -35,6 +36,8 @@ class UndoStack(QObject):
     changed = Signal()
     replayed = Signal()
     """A step was undone or redone: views that ask the cluster for their content should ask again."""
+    reported = Signal(str)
+    """Says what a step did to the cluster: one key can change it where the user is not looking."""
     failed = Signal(object)  # CommandResult
 
     def __init__(self, gateway: CommandGateway, parent: QObject | None = None) -> None:
@@ -91,6 +94,10 @@ class UndoStack(QObject):
             if result is None or result.ok:
                 target.append(step)
                 self.replayed.emit()
+                if result is not None:
+                    self.reported.emit(
+                        (tr("Redone: {change}") if target is self._done else tr("Undone: {change}")).format(change=step.text)
+                    )
             else:
                 # The step is dropped: one that can never succeed, as on a deleted topic, would block all earlier steps.
                 self.failed.emit(result)

@@ -77,6 +77,7 @@ class WindowContext(QObject):
         self._topic = ""
         self.selection.changed.connect(self._note_topic)
         self.appearance.theme_changed.connect(self.theme_changed)
+        self.undo.reported.connect(self.tell)
         self.undo.failed.connect(self.tell_failure)
         self.jobs.failed.connect(self._tell_job_failure)
         self.closing.connect(self.jobs.close)
@@ -135,7 +136,7 @@ class WindowContext(QObject):
     def add_menu_entries(self, kinds: Iterable[LinkKind], *actions: str) -> None:
         """Add actions, by name, to the context menu of these kinds of things."""
         for kind in kinds:
-            self.menu_entries[kind] += [*actions, ""]
+            self.menu_entries[kind] += actions
 
     def add_inspector_button(self, kinds: Iterable[LinkKind], action: str, text: str = "") -> None:
         """Give the inspector a button for an action while one of these kinds of things is selected."""

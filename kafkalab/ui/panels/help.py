@@ -63,8 +63,7 @@ class Help(QObject):
             if link.kind in (LinkKind.NODE, LinkKind.LINK, LinkKind.QUORUM):
                 return "faults.md"
             view = context.stage.views[view_of(link)]
-        pages = [view.current.help_page, view.help_page, *(page.help_page for page in view.pages.values())]
-        return next(filter(None, pages), "window.md")
+        return view.current.help_page or view.help_page or "window.md"
 
     def _selection_changed(self) -> None:
         self._is_selection_newer = True

@@ -14,10 +14,13 @@ MENUS: Final[Mapping[str, str]] = {
     translatable("File"): "clusters.* | … | export.* | app.quit",
     translatable("Edit"): "edit.undo edit.redo | edit.copy … edit.find | edit.preferences",
     translatable("View"): "… | theme.*",
-    translatable("Cluster"): "node.kill node.stop node.pause node.restart cluster.restart_down | … | quorum.*",
-    translatable("Topic"): "topic.create | … | cluster.elect partition.* | topic.delete",
-    translatable("Group"): "…",
-    translatable("Clients"): "clients.connect | … | traffic.*",
+    translatable("Cluster"): "node.kill node.stop node.pause node.restart cluster.restart_down | broker.* quorum.* | …",
+    translatable("Topic"): "topic.create topics.settings command.alter_topic topics.add_partitions | … | partition.* | topic.delete",
+    translatable("Records"): (
+        "records.show records.reload | records.write records.resend records.generate | records.* … | topics.delete_records topics.empty"
+    ),
+    translatable("Group"): "… | groups.delete",
+    translatable("Clients"): "clients.* | programs.add_producer programs.add_consumer programs.preset.* | … | traffic.*",
     translatable("Faults"): "… | clock.* | disk.* node.power_loss | link.heal link.heal_all",
     translatable("Go"): "… | go.next_tab go.previous_tab go.next_pane go.previous_pane | go.back go.forward go.health | go.palette",
     translatable("Window"): "…",
@@ -49,7 +52,7 @@ class MenuBar(QMenuBar):
     def _add(self, entry: RegisteredAction) -> None:
         if not entry.menu:
             return
-        named = _PLACES.get(entry.name) or _PLACES.get(f"{entry.name.partition('.')[0]}.*")
+        named = _PLACES.get(entry.name) or _PLACES.get(f"{entry.name.rpartition('.')[0]}.*")
         entry.menu, place = named or (entry.menu, MENUS[entry.menu].split().index("…"))
         menu, places = self.by_title[entry.menu], self._places[entry.menu]
         position = sum(other <= place for other in places)

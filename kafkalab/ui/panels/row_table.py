@@ -7,8 +7,8 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QByteArray, QEvent, QModelIndex, QPoint, Qt, Signal
-from PySide6.QtGui import QContextMenuEvent, QKeyEvent, QKeySequence
-from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLineEdit, QMenu, QStyleOptionHeader, QTableView, QVBoxLayout
+from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QKeyEvent, QKeySequence
+from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLineEdit, QMenu, QStyleOptionHeader, QTableView, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.tables import SortedTable
 from kafkalab.ui.language import tr
@@ -219,6 +219,21 @@ class RowTable(QTableView):
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
         by_key = event.reason() is QContextMenuEvent.Reason.Keyboard
         self.open_menu(self.visualRect(self.currentIndex()).center() if by_key else event.pos())
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        # Not that of item views, which makes the first row current: merely passing through would change the window's selection.
+        QWidget.focusInEvent(self, event)
+        self._show_focus_ring(event.reason() in (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason))
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        super().focusOutEvent(event)
+        self._show_focus_ring(False)
+
+    def _show_focus_ring(self, shown: bool) -> None:
+        if bool(self.property("focusRing")) != shown:
+            self.setProperty("focusRing", shown)
+            # Unlike polishing, this also updates the width of the frame.
+            self.setStyleSheet(self.styleSheet() or " ")
 
     def viewportEvent(self, event: QEvent) -> bool:
         if event.type() in (QEvent.Type.Enter, QEvent.Type.Leave) and isinstance(model := self.model(), SortedTable):

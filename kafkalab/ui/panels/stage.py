@@ -10,7 +10,7 @@ from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QSplitter, QTabWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QScrollArea, QSizePolicy, QSplitter, QTabWidget, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link, LinkKind
@@ -29,6 +29,7 @@ VIEWS: Final = (CLUSTER, TOPIC, GROUPS, FAILOVER, CLIENTS, TRANSACTIONS)
 """The views that need no feature."""
 OVERVIEW: Final = "overview"
 """The key of the page above the tabs of a view."""
+WIDTH_MIN, HEIGHT_MIN = 424, 200
 
 _VIEW_OF: Final = {
     LinkKind.TOPIC: TOPIC,
@@ -161,7 +162,14 @@ class Stage(QWidget):
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(0)
         column.addWidget(self.banner)
-        column.addWidget(self.tabs, 1)
+        # In a small window, or at a large scale, a view scrolls rather than pushes the docks off the screen.
+        scroll = QScrollArea()
+        scroll.setWidget(self.tabs)
+        scroll.setWidgetResizable(True)
+        scroll.setFrameShape(QFrame.Shape.NoFrame)
+        scroll.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        scroll.setMinimumSize(WIDTH_MIN, HEIGHT_MIN)
+        column.addWidget(scroll, 1)
 
     def add(self, view: View) -> None:
         """Add a view at the place that its order gives."""
@@ -192,4 +200,8 @@ class Stage(QWidget):
         self.tabs.setCurrentWidget(self.views[key])
 
     def _changed(self) -> None:
+        # Only the current view decides how much room is needed.
+        for view in self.views.values():
+            policy = QSizePolicy.Policy.Expanding if view is self.current_view else QSizePolicy.Policy.Ignored
+            view.setSizePolicy(policy, policy)
         self.view_changed.emit(self.current)

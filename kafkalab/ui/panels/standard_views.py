@@ -40,17 +40,17 @@ def add_standard_views(context: WindowContext, cluster_view: PaintedView, failov
     def transactions() -> QWidget:
         from kafkalab.ui.panels.transactions import TransactionsView
 
-        return following(TransactionsView(cluster, selection))
+        return TransactionsView(cluster, selection)
 
     def group_facts() -> QAbstractItemModel:
         group = cluster.groups.get(cast("GroupsView", context.page(GROUPS, "members")).group_id)
         return text_table((), ()) if group is None else group_table(group)
 
     context.add_view(CLUSTER, tr("Cluster"), lambda: cluster_view, order=10, help_page="window.md#cluster")
-    context.add_view(TOPIC, tr("Topics"), order=20)
-    context.add_view(GROUPS, tr("Groups"), order=40)
+    context.add_view(TOPIC, tr("Topics"), order=20, help_page="topics.md")
+    context.add_view(GROUPS, tr("Groups"), order=40, help_page="groups.md")
     context.add_view(FAILOVER, tr("Failover"), lambda: failover_view, order=50, help_page="window.md#failover")
-    context.add_view(CLIENTS, tr("Clients"), order=60)
+    context.add_view(CLIENTS, tr("Clients"), order=60, help_page="clients.md")
     context.add_view(TRANSACTIONS, tr("Transactions"), transactions, order=80, help_page="window.md#transactions")
     context.add_tab(TOPIC, "partitions", tr("Partitions"), partitions, order=10).facts = lambda: replica_table(cluster, context.topic)
     context.add_tab(GROUPS, "members", tr("Members"), members, order=10).facts = group_facts
@@ -59,9 +59,11 @@ def add_standard_views(context: WindowContext, cluster_view: PaintedView, failov
 
 
 def facts_of(context: WindowContext, key: str) -> QAbstractItemModel:
-    """The facts on show in a view as a table: those of its current tab, or else of its overview."""
+    """The facts on show in a view as a table: those of the page with the focus, or else of its current tab."""
     view = context.stage.views[key]
-    for page in (view.current, *view.pages.values()):
+    focus = context.window.focusWidget()
+    focused = [page for page in view.pages.values() if focus is not None and page.isAncestorOf(focus)]
+    for page in (*focused, view.current, *view.pages.values()):
         if page.why_not():
             continue
         content = page.content()

@@ -30,6 +30,8 @@ class TableSelection(QObject):
         table.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         table.customContextMenuRequested.connect(self._menu)
         table.selectionModel().currentRowChanged.connect(self._current_changed)
+        # The row of a topic is current already while one of its partitions is selected.
+        table.clicked.connect(self._current_changed)
         selection.changed.connect(self._follow)
         table.model().layoutChanged.connect(self._find_again)
 

@@ -110,7 +110,7 @@ QPushButton:default {{ border-color: {t.accent}; }}
 QToolButton[flat="true"], QPushButton[flat="true"] {{ background: transparent; border-color: transparent; }}
 QLineEdit, QPlainTextEdit, QTextEdit, QComboBox, QAbstractSpinBox {{ background: {t.raised}; color: {t.text};
     border: 1px solid {t.line}; border-radius: {tokens.RADIUS_FIELD}px; padding: 0 8px; selection-background-color: {t.selection};
-    selection-color: {t.text}; }}
+    selection-color: {t.text}; placeholder-text-color: {t.off if t in (tokens.CONTRAST_DARK, tokens.CONTRAST_LIGHT) else t.muted}; }}
 QLineEdit, QComboBox, QAbstractSpinBox {{ min-height: {tokens.FIELD_HEIGHT - 2}px; }}
 QLineEdit:focus, QPlainTextEdit:focus, QTextEdit:focus, QComboBox:focus, QAbstractSpinBox:focus {{ border-color: {t.accent}; }}
 QComboBox QAbstractItemView {{ background: {t.panel}; border: 1px solid {t.line}; selection-background-color: {t.selection}; }}
@@ -130,7 +130,7 @@ QScrollBar::add-page, QScrollBar::sub-page {{ background: transparent; }}
 QStatusBar {{ background: {t.raised}; color: {t.muted}; }}
 QStatusBar::item {{ border: none; }}
 QStatusBar QLabel {{ color: {t.muted}; }}
-QSplitter::handle {{ background: {t.line}; }}
+QSplitter::handle {{ background: {t.line}; width: 1px; height: 1px; }}
 QCheckBox, QRadioButton {{ spacing: 8px; }}
 QCheckBox:focus, QRadioButton:focus {{ color: {t.accent}; }}
 QGroupBox {{ border: 1px solid {t.line}; border-radius: {tokens.RADIUS_CARD}px; margin-top: 8px; padding-top: 8px; }}

@@ -18,7 +18,8 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.panels.appearance import use_saved_scale
 from kafkalab.ui.panels.docks import EXPLORER, INSPECTOR, TIMELINE
 from kafkalab.ui.panels.preferences import PreferencesDialog
-from kafkalab.ui.panels.stage import FAILOVER
+from kafkalab.ui.panels.stage import FAILOVER, GROUPS, TOPIC
+from kafkalab.ui.panels.topic import TopicView
 from kafkalab.ui.theme.tokens import CONTRAST_DARK
 from kafkalab.ui.widgets.basic import EmptyState
 from tests.ui.window.fakes import NotingHost
@@ -131,6 +132,7 @@ def test_the_keyboard_reaches_each_pane_and_its_filter(qtbot: QtBot, window: Mai
     for pane in (window.docks[EXPLORER], window.stage, window.docks[INSPECTOR], window.docks[TIMELINE]):
         QTest.keyClick(window, Qt.Key.Key_F6)
         assert pane.isAncestorOf(window.focusWidget())
+    assert window.selection.link == Link.cluster() and window.timeline.table.frameWidth() == 1
     QTest.keySequence(window, QKeySequence.StandardKey.Find)
     assert QApplication.focusWidget() is window.timeline.filter
     QTest.keyClicks(window.timeline.filter, "killed")
@@ -153,3 +155,18 @@ def test_a_kill_is_undone_by_a_restart_and_a_restart_by_a_kill(qtbot: QtBot, win
         step()
         qtbot.waitUntil(lambda: not window.gateway.under_way, timeout=60_000)
     assert host.asked == [("kill", 1), ("restart", 2), ("kill", 2), ("restart", 1)]
+
+
+def test_in_a_small_window_the_view_scrolls_and_the_docks_stay(qtbot: QtBot, window: MainWindow) -> None:
+    window.stage.show_view(GROUPS, "offsets")
+    window.resize(window.minimumSize())
+    qtbot.waitUntil(lambda: window.stage.tabs.width() > window.stage.width())
+    assert window.rect().contains(window.docks[INSPECTOR].geometry())
+
+
+def test_a_view_that_is_built_late_shows_the_topic_that_actions_mean(window: MainWindow) -> None:
+    window.selection.select(Link.topic("payments"))
+    window.selection.select(Link.node(1))
+    window.stage.show_view(TOPIC, "partitions")
+    (view,) = window.findChildren(TopicView)
+    assert view.topic_name == window.shown_topic() == "payments"

@@ -1,0 +1,73 @@
+"""Walks through every tab and dialog of all features: names, keyboard, size and help."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+from PySide6.QtWidgets import QApplication, QDialog, QFileDialog
+
+from kafkalab.ui.dialogs.manual import manual_dir
+from kafkalab.ui.model.links import Link
+from tests.support.accessibility import obstacles
+from tests.support.live_window import LiveWindow, live, window_lab
+
+__all__ = ["live", "window_lab"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+ROOM_WIDTH, ROOM_HEIGHT = 1366, 690
+"""A screen of 1366 x 768 without task bar and title bar."""
+
+
+def populate(live: LiveWindow) -> list[Link]:
+    """Start the sample traffic, and return one thing of each kind."""
+    cluster = live.context.cluster
+    live.context.gateway.start_workload()
+    live.wait(lambda: "billing" in cluster.groups and cluster.groups["billing"].partitions and cluster.clients)
+    return [Link.node(1), next(iter(cluster.clients.values())).link, Link.group("billing"), Link.of_partition("orders", 0)]
+
+
+def each_dialog(live: LiveWindow, things: list[Link]) -> Iterator[tuple[str, QDialog]]:
+    """Open the dialog of each action once, with the first thing selected that enables it."""
+    registry = live.context.registry
+    names = [entry.name for entry in registry if entry.title.endswith("…") and entry.name != "go.palette"]
+    names += ["help.keys", "help.manual", "help.about", "view.table"]
+    for link in things:
+        live.context.show_link(link)
+        for name in [name for name in names if registry[name].isEnabled()]:
+            names.remove(name)
+            registry[name].trigger()
+            QApplication.processEvents()
+            for dialog in [one for one in live.window.findChildren(QDialog) if one.isVisible()]:
+                if not isinstance(dialog, QFileDialog):
+                    yield name, dialog
+                dialog.reject()
+
+
+def test_every_tab_and_dialog_is_accessible_and_fits_a_laptop(live: LiveWindow) -> None:
+    things, window, manual = populate(live), live.window, manual_dir()
+    assert manual is not None
+    problems: set[str] = set()
+    for link in things:
+        window.show_link(link)
+        problems |= obstacles(window.inspector)
+        assert window.context_menu(link).sizeHint().height() <= ROOM_HEIGHT
+    for key, view in window.stage.views.items():
+        for tab in view.pages:
+            window.stage.show_view(key, tab)
+            QApplication.processEvents()
+            problems |= obstacles(window)
+            if not (manual / window.help.page_here().partition("#")[0]).exists():
+                problems.add(f"{key}/{tab} has no page in the manual")
+            needed = view.minimumSizeHint()
+            if needed.width() > window.stage.width() or needed.height() > view.height() - (window.height() - ROOM_HEIGHT):
+                problems.add(f"{key}/{tab} needs {needed.toTuple()}")
+    assert window.stage.tabs.tabBar().sizeHint().width() <= window.stage.width()
+    opened = set()
+    for name, dialog in each_dialog(live, things):
+        opened.add(name)
+        problems |= {f"{name}: {problem}" for problem in obstacles(dialog)}
+        if dialog.width() > ROOM_WIDTH or dialog.minimumSizeHint().height() > ROOM_HEIGHT:
+            problems.add(f"{name} needs {dialog.size().toTuple()}")
+    assert opened >= {"topic.create", "topic.delete", "link.delay", "edit.preferences", "view.table"}
+    assert not problems, "\n".join(sorted(problems))
