@@ -869,6 +869,10 @@ Choose another folder, or free some disk space.</source>
       <source>Help</source>
       <translation>도움말</translation>
     </message>
+    <message>
+      <source>Menu bar</source>
+      <translation>메뉴 모음</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/panels/navigation.py</name>

@@ -74,8 +74,6 @@ class WindowContext(QObject):
         self.drop_handlers: list[DropHandler] = []
         self._tab_of: dict[LinkKind, tuple[str, str]] = {}
         self._why_no_page: Callable[[str, str], str] = lambda view, tab: ""
-        self._topic = ""
-        self.selection.changed.connect(self._note_topic)
         self.appearance.theme_changed.connect(self.theme_changed)
         self.undo.reported.connect(self.tell)
         self.undo.failed.connect(self.tell_failure)
@@ -90,8 +88,8 @@ class WindowContext(QObject):
     @property
     def topic(self) -> str:
         """The topic that was selected last, or else the oldest; empty if there is none."""
-        if self._topic in self.cluster.topics:
-            return self._topic
+        if (link := self.selection.latest(*TOPIC_KINDS)) is not None and link.name in self.cluster.topics:
+            return link.name
         return next((topic.name for topic in self.cluster.sorted_topics), "")
 
     # --- adding to the window ------------------------------------------------------------------
@@ -192,7 +190,3 @@ class WindowContext(QObject):
 
     def _tell_job_failure(self, job: Job, error: Exception) -> None:
         self.tell(f"{job.text}\n{type(error).__name__}: {error}".strip(), error=True)
-
-    def _note_topic(self, link: Link | None) -> None:
-        if link is not None and link.kind in TOPIC_KINDS:
-            self._topic = link.name

@@ -60,6 +60,8 @@ class Layouts(QObject):
             view.restoreState(settings.blob(f"layout/split/{key}.{view.count()}"))
             view.show_tab(settings.text(f"layout/tab/{key}", "", view.pages))
         stage.show_view(settings.text("layout/view", CLUSTER, stage.views))
+        # The first frame of the window does not wait for the imports of another view.
+        stage.current_view.current.waits_for_paint = stage.current != CLUSTER
 
     def keep_last(self) -> None:
         """Remember the arrangement for the next start."""

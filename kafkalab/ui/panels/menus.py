@@ -15,10 +15,11 @@ MENUS: Final[Mapping[str, str]] = {
     translatable("Edit"): "edit.undo edit.redo | edit.copy … edit.find | edit.preferences",
     translatable("View"): "… | theme.*",
     translatable("Cluster"): "node.kill node.stop node.pause node.restart cluster.restart_down | broker.* quorum.* | …",
-    translatable("Topic"): "topic.create topics.settings command.alter_topic topics.add_partitions | … | partition.* | topic.delete",
-    translatable("Records"): (
-        "records.show records.reload | records.write records.resend records.generate | records.* … | topics.delete_records topics.empty"
+    translatable("Topic"): (
+        "topic.create topics.settings command.alter_topic topics.add_partitions | … | partition.* "
+        "| topics.delete_records topics.empty topic.delete"
     ),
+    translatable("Records"): ("records.show records.reload | records.write records.resend records.generate | records.* …"),
     translatable("Group"): "… | groups.delete",
     translatable("Clients"): "clients.* | programs.add_producer programs.add_consumer programs.preset.* | … | traffic.*",
     translatable("Faults"): "… | clock.* | disk.* node.power_loss | link.heal link.heal_all",
@@ -48,6 +49,10 @@ class MenuBar(QMenuBar):
                     menu.addSeparator()
                     self._places[title].append(place)
         registry.added.connect(self._add)
+        registry.add("go.menu", tr("Menu bar"), self._open_first, shortcut="F10")
+
+    def _open_first(self) -> None:
+        self.setActiveAction(self.actions()[0])
 
     def _add(self, entry: RegisteredAction) -> None:
         if not entry.menu:

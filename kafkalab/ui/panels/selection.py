@@ -6,7 +6,7 @@ from typing import Final
 
 from PySide6.QtCore import QObject, Signal
 
-from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.links import Link, LinkKind
 
 HISTORY_MAX: Final = 100
 
@@ -19,6 +19,7 @@ class Selection(QObject):
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._link: Link | None = None
+        self._latest: dict[LinkKind, Link] = {}  # the newest last
         self._past: list[Link] = []
         self._future: list[Link] = []
 
@@ -26,6 +27,10 @@ class Selection(QObject):
     def link(self) -> Link | None:
         """What is selected."""
         return self._link
+
+    def latest(self, *kinds: LinkKind) -> Link | None:
+        """The thing of one of these kinds that was selected last."""
+        return next((link for link in reversed(self._latest.values()) if link.kind in kinds), None)
 
     def select(self, link: Link | None) -> None:
         """Select something; None selects nothing."""
@@ -63,4 +68,7 @@ class Selection(QObject):
 
     def _set(self, link: Link | None) -> None:
         self._link = link
+        if link is not None:
+            self._latest.pop(link.kind, None)
+            self._latest[link.kind] = link
         self.changed.emit(link)

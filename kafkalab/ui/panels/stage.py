@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt, Signal
-from PySide6.QtGui import QShowEvent
+from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt, QTimer, Signal
+from PySide6.QtGui import QPaintEvent, QShowEvent
 from PySide6.QtWidgets import QFrame, QScrollArea, QSizePolicy, QSplitter, QTabWidget, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
@@ -62,6 +62,8 @@ class Page(QWidget):
         self.facts: Callable[[], QAbstractItemModel] | None = None
         """The content as a table, if it is painted."""
         self.built: QWidget | None = None
+        self.waits_for_paint = False
+        """Whether the content is only built after the next frame."""
         self._build = build
         self._refusal: EmptyState | None = None
         self._column = QVBoxLayout(self)
@@ -88,7 +90,13 @@ class Page(QWidget):
 
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
-        self.show_content()
+        if not self.waits_for_paint:
+            self.show_content()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        if self.waits_for_paint:
+            self.waits_for_paint = False
+            QTimer.singleShot(0, self, self.show_content)
 
 
 def _tab_widget(name: str) -> QTabWidget:

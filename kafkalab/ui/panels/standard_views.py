@@ -9,7 +9,8 @@ from PySide6.QtWidgets import QTableView, QWidget
 
 from kafkalab.ui.itemmodels.facts import band_table, group_table, replica_table, text_table
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.panels.stage import CLIENTS, CLUSTER, FAILOVER, GROUPS, TOPIC, TRANSACTIONS
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.scene.painted_view import PaintedView
@@ -22,20 +23,19 @@ def add_standard_views(context: WindowContext, cluster_view: PaintedView, failov
     """Put the views on the stage."""
     cluster, selection, registry = context.cluster, context.selection, context.registry
 
-    def following(view: QWidget) -> QWidget:
-        # The view was not there when the selection last changed.
-        selection.changed.emit(selection.link)
-        return view
-
     def partitions() -> QWidget:
         from kafkalab.ui.panels.topic import TopicView
 
-        return following(TopicView(cluster, selection, registry))
+        view = TopicView(cluster, selection, registry)
+        view.follow(selection.latest(*TOPIC_KINDS))
+        return view
 
     def members() -> QWidget:
         from kafkalab.ui.panels.groups import GroupsView
 
-        return following(GroupsView(cluster, selection, registry))
+        view = GroupsView(cluster, selection, registry)
+        view.follow(selection.latest(LinkKind.GROUP))
+        return view
 
     def transactions() -> QWidget:
         from kafkalab.ui.panels.transactions import TransactionsView

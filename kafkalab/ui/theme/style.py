@@ -109,8 +109,8 @@ QPushButton:disabled, QToolButton:disabled {{ color: {t.off}; }}
 QPushButton:default {{ border-color: {t.accent}; }}
 QToolButton[flat="true"], QPushButton[flat="true"] {{ background: transparent; border-color: transparent; }}
 QLineEdit, QPlainTextEdit, QTextEdit, QComboBox, QAbstractSpinBox {{ background: {t.raised}; color: {t.text};
-    border: 1px solid {t.line}; border-radius: {tokens.RADIUS_FIELD}px; padding: 0 8px; selection-background-color: {t.selection};
-    selection-color: {t.text}; placeholder-text-color: {t.off if t in (tokens.CONTRAST_DARK, tokens.CONTRAST_LIGHT) else t.muted}; }}
+    border: 1px solid {t.line}; border-radius: {tokens.RADIUS_FIELD}px; padding: 0 8px; selection-background-color: {t.accent};
+    selection-color: {t.panel}; placeholder-text-color: {t.off if t in (tokens.CONTRAST_DARK, tokens.CONTRAST_LIGHT) else t.muted}; }}
 QLineEdit, QComboBox, QAbstractSpinBox {{ min-height: {tokens.FIELD_HEIGHT - 2}px; }}
 QLineEdit:focus, QPlainTextEdit:focus, QTextEdit:focus, QComboBox:focus, QAbstractSpinBox:focus {{ border-color: {t.accent}; }}
 QComboBox QAbstractItemView {{ background: {t.panel}; border: 1px solid {t.line}; selection-background-color: {t.selection}; }}

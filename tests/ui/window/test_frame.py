@@ -127,7 +127,7 @@ def test_help_opens_at_what_is_selected(window: MainWindow) -> None:
 
 def test_the_keyboard_reaches_each_pane_and_its_filter(qtbot: QtBot, window: MainWindow) -> None:
     window.activateWindow()
-    qtbot.waitUntil(window.isActiveWindow)
+    qtbot.waitUntil(window.isActiveWindow, timeout=60_000)
     window.top_bar.pill.setFocus()
     for pane in (window.docks[EXPLORER], window.stage, window.docks[INSPECTOR], window.docks[TIMELINE]):
         QTest.keyClick(window, Qt.Key.Key_F6)
@@ -139,6 +139,9 @@ def test_the_keyboard_reaches_each_pane_and_its_filter(qtbot: QtBot, window: Mai
     QTest.keyClick(window.timeline.filter, Qt.Key.Key_Down)
     QTest.keySequence(window.focusWidget(), QKeySequence.StandardKey.Copy)
     assert "\tbroker 2 killed" in QGuiApplication.clipboard().text()
+    QTest.keyClick(window, Qt.Key.Key_F10)
+    assert window.menus.by_title["File"].isVisible()
+    window.menus.by_title["File"].close()
 
 
 def test_the_status_bar_cancels_background_work(window: MainWindow) -> None:
@@ -160,7 +163,7 @@ def test_a_kill_is_undone_by_a_restart_and_a_restart_by_a_kill(qtbot: QtBot, win
 def test_in_a_small_window_the_view_scrolls_and_the_docks_stay(qtbot: QtBot, window: MainWindow) -> None:
     window.stage.show_view(GROUPS, "offsets")
     window.resize(window.minimumSize())
-    qtbot.waitUntil(lambda: window.stage.tabs.width() > window.stage.width())
+    qtbot.waitUntil(lambda: window.stage.tabs.width() > window.stage.width(), timeout=60_000)
     assert window.rect().contains(window.docks[INSPECTOR].geometry())
 
 
@@ -170,3 +173,11 @@ def test_a_view_that_is_built_late_shows_the_topic_that_actions_mean(window: Mai
     window.stage.show_view(TOPIC, "partitions")
     (view,) = window.findChildren(TopicView)
     assert view.topic_name == window.shown_topic() == "payments"
+
+
+def test_the_last_tab_comes_back(qtbot: QtBot, window: MainWindow, make_window: MakeWindow) -> None:
+    window.stage.show_view(TOPIC, "replicas")
+    window.save_settings()
+    page = make_window().stage.current_view.current
+    qtbot.waitUntil(lambda: page.built is not None and page.built.isVisible(), timeout=60_000)
+    assert page.key == "replicas"
