@@ -220,6 +220,10 @@ Choose another folder, or free some disk space.</source>
       </translation>
     </message>
     <message>
+      <source>{state} {ago}</source>
+      <translation>{state} · {ago}</translation>
+    </message>
+    <message>
       <source>acks=all waits for {brokers}: in the ISR, but not answering</source>
       <translation>acks=all이 {brokers}을(를) 기다림: ISR에 있지만 응답 없음</translation>
     </message>

@@ -11,7 +11,7 @@ from PySide6.QtGui import QDesktopServices, QTextCursor, QTextDocument
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QPushButton, QTextBrowser, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
-from kafkalab.ui.theme.fonts import resources_dir
+from kafkalab.ui.resources import resources_dir
 
 FIRST_PAGE: Final = "index.md"
 MARGIN_PX: Final = 16

@@ -317,7 +317,7 @@ def _broker_face(node: Node, now_ms: float) -> _Face:
     sign = NODE_SIGNS[node.state]
     words = f"{node.node_id} {sign.word}"
     if node.is_down and node.since_ms > 0:
-        words += f" {format_ago(now_ms - node.since_ms)}"
+        words = tr("{state} {ago}").format(state=words, ago=format_ago(now_ms - node.since_ms))
     tip = tr_message(node.cause) or node.address
     if node.logs is not None and node.logs.total:
         words += f" {100 * node.logs.done // node.logs.total} %"

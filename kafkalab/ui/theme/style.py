@@ -101,6 +101,7 @@ QTabWidget::pane {{ border: none; border-top: 1px solid {t.line}; background: {t
 QPushButton, QToolButton {{ background: {t.raised}; color: {t.text}; border: 1px solid {t.line};
     border-radius: {tokens.RADIUS_FIELD}px; padding: 0 12px; min-height: {tokens.BUTTON_HEIGHT - 2}px; }}
 QToolButton {{ padding: 0 6px; }}
+QLineEdit QToolButton {{ min-height: 0; padding: 0; border: none; background: transparent; }}
 QPushButton:hover, QToolButton:hover {{ border-color: {t.muted}; }}
 QPushButton:pressed, QToolButton:pressed {{ background: {t.selection}; }}
 QPushButton:focus, QToolButton:focus {{ border: 2px solid {t.accent}; padding: 0 11px; }}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalab.ui.language import trn
 from kafkalab.ui.theme import formats
 from kafkalab.ui.theme.tokens import (
     BROKER_COLOURS,
@@ -83,8 +84,8 @@ def test_topics_beyond_seven_repeat_and_internal_ones_are_muted() -> None:
         (formats.format_span(2 * 3_600_000 + 600_000), "2 h 10 min"),
         (formats.format_span(76 * 3_600_000), "3 d 4 h"),
         (formats.format_ago(4_100), "4 s ago"),
-        (formats.plural(1, "partition"), "1 partition"),
-        (formats.plural(1_000, "partition"), "1\u2009000 partitions"),
+        (trn("{n} partition", "{n} partitions", 1), "1 partition"),
+        (trn("{n} partition", "{n} partitions", 1_000), "1\u2009000 partitions"),
         (formats.plural(2, "replica is", "replicas are"), "2 replicas are"),
         (formats.join_names(["a", "b"]), "a, b"),
         (formats.join_names([str(at) for at in range(9)]), "0, 1, 2, 3 and 5 more"),

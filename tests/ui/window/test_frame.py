@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from PySide6.QtCore import QMimeData, QPointF, Qt, QUrl
@@ -181,3 +182,13 @@ def test_the_last_tab_comes_back(qtbot: QtBot, window: MainWindow, make_window: 
     page = make_window().stage.current_view.current
     qtbot.waitUntil(lambda: page.built is not None and page.built.isVisible(), timeout=60_000)
     assert page.key == "replicas"
+
+
+def test_messages_and_changes_of_health_are_announced(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+    spoken: list[str] = []
+    reader = SimpleNamespace(isActive=lambda: True, updateAccessibility=lambda event: spoken.append(event.message()))
+    monkeypatch.setattr("kafkalab.ui.widgets.basic.QAccessible", reader)
+    window.tell("Saved")
+    for text in ("Offline · 2", "Offline · 3"):
+        window.top_bar.pill.say("✕", "error", text)
+    assert spoken == ["Saved", "Offline · 2"]
