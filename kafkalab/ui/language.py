@@ -86,8 +86,9 @@ def tr_message(message: str) -> str:
     parts = re.split(", (?:and )?", message)
     if len(parts) > 1 and all(tr_message(part) != part for part in parts):
         return ", ".join(map(tr_message, parts))
-    for pattern, translation in _message_patterns():
-        if found := pattern.fullmatch(message):
+    for fixed, pattern, translation in _message_patterns():
+        # The test for fixed text saves compiling hundreds of patterns.
+        if fixed in message and (found := re.fullmatch(pattern, message, re.DOTALL)):
             values = {name: tr_message(value) if name in NESTED_FIELDS else value for name, value in found.groupdict().items()}
             # The values are text already, so the template's formats do not apply again.
             return _with_particles("".join(text + values.get(name or "", "") for text, name, _, _ in Formatter().parse(translation)))
@@ -95,18 +96,19 @@ def tr_message(message: str) -> str:
 
 
 @cache
-def _message_patterns() -> list[tuple[re.Pattern[str], str]]:
-    """A pattern for each message with placeholders, and its translation. Those with most fixed text come first."""
+def _message_patterns() -> list[tuple[str, str, str]]:
+    """The longest fixed part, the pattern and the translation of each message with placeholders. The most specific come first."""
     patterns = []
     for template in sorted(_message_templates, key=lambda text: (-len(re.sub(r"\{.*?\}", "", text)), text)):
-        pattern, names = "", set()
+        fixed, pattern, names = "", "", set()
         for text, name, _, _ in Formatter().parse(template) if placeholders(template) else ():
+            fixed = max(fixed, text, key=len)
             pattern += re.escape(text)
             if name:
                 pattern += f"(?P={name})" if name in names else f"(?P<{name}>{_NODE if name == 'node_id' else _ANY_VALUE})"
                 names.add(name)
         if names:
-            patterns.append((re.compile(pattern, re.DOTALL), tr(template)))
+            patterns.append((fixed, pattern, tr(template)))
     return patterns
 
 

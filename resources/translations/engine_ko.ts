@@ -746,5 +746,157 @@
       <source>Delete group</source>
       <translation>그룹 삭제</translation>
     </message>
+    <message>
+      <source>not started</source>
+      <translation>시작되지 않음</translation>
+    </message>
+    <message>
+      <source>The cluster was not started.</source>
+      <translation>클러스터가 시작되지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster was closed.</source>
+      <translation>클러스터가 닫혔습니다.</translation>
+    </message>
+    <message>
+      <source>The process of the cluster ended ({reason}).</source>
+      <translation>클러스터 프로세스가 종료되었습니다({reason}).</translation>
+    </message>
+    <message>
+      <source>The cluster cannot become ready: {reason}.</source>
+      <translation>클러스터를 준비할 수 없습니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>After {seconds} s the cluster is not well: {reason}.</source>
+      <translation>{seconds}초가 지나도 클러스터가 정상이 아닙니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>Port {port} on {host} is in use by another program. {reason}</source>
+      <translation>다른 프로그램이 {host}의 포트 {port}을(를) 사용 중입니다. {reason}</translation>
+    </message>
+    <message>
+      <source>Port {port} on {host}, meant for listener {listener}, is in use by another program. {reason}</source>
+      <translation>다른 프로그램이 {listener} 리스너용인 {host}의 포트 {port}을(를) 사용 중입니다. {reason}</translation>
+    </message>
+    <message>
+      <source>No run of free ports was found near it.</source>
+      <translation>근처에서 연속된 빈 포트를 찾지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Port {port} is free: start with port {port}.</source>
+      <translation>비어 있는 포트 {port}(으)로 시작하세요.</translation>
+    </message>
+    <message>
+      <source>Port {port} is free: give it port {port}.</source>
+      <translation>비어 있는 포트 {port}을(를) 지정하세요.</translation>
+    </message>
+    <message>
+      <source>Ports {port} to {last} are free: start with port {port}.</source>
+      <translation>포트 {port}~{last}이(가) 비어 있습니다. 포트 {port}(으)로 시작하세요.</translation>
+    </message>
+    <message>
+      <source>Ports {port} to {last} are free: give it port {port}.</source>
+      <translation>포트 {port}~{last}이(가) 비어 있습니다. 포트 {port}을(를) 지정하세요.</translation>
+    </message>
+    <message>
+      <source>No port from {first} to {last} on {host} is free.</source>
+      <translation>{host}의 포트 {first}~{last} 중 빈 포트가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The data folder {path} is in use by process {pid}. Stop that process or choose another folder.</source>
+      <translation>프로세스 {pid}이(가) {path} 데이터 폴더를 사용 중입니다. 그 프로세스를 중지하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The data folder {path} cannot be used: {error}. Change its permissions or choose another folder.</source>
+      <translation>{path} 데이터 폴더를 사용할 수 없습니다: {error}. 권한을 바꾸거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The disk of the data folder {path} is full ({size} kB free). Free some space or choose another folder.</source>
+      <translation>{path} 데이터 폴더의 디스크가 가득 찼습니다({size} kB 남음). 공간을 확보하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster in this folder is of a newer KafkaLab: its format is {found}, and this version knows {known}. Update KafkaLab or choose another folder.</source>
+      <translation>더 새로운 KafkaLab에서 만든 클러스터입니다(형식 {found}, 이 버전은 {known}). KafkaLab을 업데이트하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>{path} is not what KafkaLab wrote there ({error}). Mend it or choose another folder.</source>
+      <translation>{path} 파일이 KafkaLab이 저장한 내용과 다릅니다({error}). 파일을 고치거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The folder is one node's of Apache Kafka, and has no place for another node's files.</source>
+      <translation>Apache Kafka 노드 하나의 폴더이므로 다른 노드의 파일을 둘 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>There are no more than {count} brokers, those that have left among them.</source>
+      <translation>브로커는 제거된 것을 포함해 최대 {count}개입니다.</translation>
+    </message>
+    <message>
+      <source>There are no more than {count} controllers, those that have left among them.</source>
+      <translation>컨트롤러는 제거된 것을 포함해 최대 {count}개입니다.</translation>
+    </message>
+    <message>
+      <source>There is no node {node_id}; there are {ids}.</source>
+      <translation>노드 {node_id}이(가) 없습니다. 있는 노드: {ids}.</translation>
+    </message>
+    <message>
+      <source>There is no topic '{topic}'.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} cannot be started: it is {reason}.</source>
+      <translation>노드 {node_id}을(를) 시작할 수 없습니다. 현재 상태: {reason}.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} cannot be killed: it is {reason}.</source>
+      <translation>노드 {node_id}을(를) 강제 종료할 수 없습니다. 현재 상태: {reason}.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} cannot be stopped: it is {reason}.</source>
+      <translation>노드 {node_id}을(를) 중지할 수 없습니다. 현재 상태: {reason}.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} cannot be paused: it is {reason}.</source>
+      <translation>노드 {node_id}을(를) 일시 정지할 수 없습니다. 현재 상태: {reason}.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} cannot be resumed: it is {reason}.</source>
+      <translation>노드 {node_id}을(를) 재개할 수 없습니다. 현재 상태: {reason}.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} is a {party}; only brokers stand in racks.</source>
+      <translation>노드 {node_id}은(는) {party}입니다. 랙(rack)은 브로커에만 지정할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} is a {party}; only a node that is nothing but a controller can leave the quorum.</source>
+      <translation>노드 {node_id}은(는) {party}입니다. 컨트롤러 전용 노드만 쿼럼에서 제거할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Controller {node_id} did not catch up with the quorum within {seconds} s.</source>
+      <translation>컨트롤러 {node_id}이(가) {seconds}초 안에 쿼럼을 따라잡지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Topic '{topic}' was created, but within {seconds} s not all of its partitions were led.</source>
+      <translation>{topic} 토픽은 생성되었지만 {seconds}초가 지나도 리더가 없는 파티션이 있습니다.</translation>
+    </message>
+    <message>
+      <source>Deleting topic '{topic}' was accepted, but it was still there after {seconds} s.</source>
+      <translation>{topic} 토픽 삭제가 접수되었지만 {seconds}초가 지나도 남아 있습니다.</translation>
+    </message>
+    <message>
+      <source>Moving {partition} was accepted, but it was not done after {seconds} s.</source>
+      <translation>{partition} 이동이 접수되었지만 {seconds}초 안에 끝나지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>Topic name is invalid: '{name}' is not allowed</source>
+      <translation>토픽 이름으로 쓸 수 없습니다: {name}</translation>
+    </message>
+    <message>
+      <source>Topic name is invalid: the length of '{name}' is longer than the max allowed length {limit}</source>
+      <translation>토픽 이름은 최대 {limit}자입니다: {name}</translation>
+    </message>
+    <message>
+      <source>Topic name is invalid: '{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'</source>
+      <translation>토픽 이름에는 영문자, 숫자, '.', '_', '-'만 쓸 수 있습니다: {name}</translation>
+    </message>
   </context>
 </TS>

@@ -719,14 +719,6 @@
       <translation>트랜잭션</translation>
     </message>
     <message>
-      <source>Filter…</source>
-      <translation>필터…</translation>
-    </message>
-    <message>
-      <source>Filter transactions</source>
-      <translation>트랜잭션 필터</translation>
-    </message>
-    <message>
       <source>Only open ones</source>
       <translation>진행 중인 것만</translation>
     </message>

@@ -21,7 +21,7 @@ from PySide6.QtWidgets import (
 )
 
 from kafkalab.engine.common.topic_names import collision_key, invalid_topic_name
-from kafkalab.ui.language import tr, trn
+from kafkalab.ui.language import tr, tr_message, trn
 
 PARTITIONS_MAX: Final = 10_000
 NUMBER_WIDTH: Final = 90
@@ -34,7 +34,7 @@ def name_fault(name: str, existing: Collection[str]) -> str:
     """Why Kafka would refuse a topic name, or an empty string."""
     invalid = invalid_topic_name(name)
     if invalid is not None:
-        return invalid
+        return tr_message(invalid)
     if name in existing:
         return tr("Topic {name} already exists.").format(name=name)
     key = collision_key(name)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QStackedLayout, QTableView, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QStackedLayout, QTableView, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.language import tr, translatable, trn
@@ -102,12 +102,7 @@ class TransactionsView(StageView):
         self._table.sortByColumn(0, Qt.SortOrder.AscendingOrder)
         TableSelection(self._table, selection, LinkKind.TRANSACTION, self.context_requested.emit)
 
-        self._filter = QLineEdit()
-        self._filter.setPlaceholderText(tr("Filter…"))
-        self._filter.setClearButtonEnabled(True)
-        self._filter.setAccessibleName(tr("Filter transactions"))
-        self._filter.setFixedWidth(200)
-        self._filter.textChanged.connect(self._model.set_filter)
+        self._filter = self._table.make_filter_field()
         self._only_open = QCheckBox(tr("Only open ones"))
         self._only_open.toggled.connect(lambda _: self.refresh())
         self._count = ElidedLabel("", "muted")
