@@ -675,6 +675,21 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/panels/fact_row.py</name>
+    <message>
+      <source>Copy value</source>
+      <translation>값 복사</translation>
+    </message>
+    <message>
+      <source>Copy name and value</source>
+      <translation>이름과 값 복사</translation>
+    </message>
+    <message>
+      <source>Go to {thing}</source>
+      <translation>이동: {thing}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/panels/help.py</name>
     <message>
       <source>Help on the selection</source>
@@ -738,18 +753,6 @@ Choose another folder, or free some disk space.</source>
     <message>
       <source>Select a broker, partition, topic, group or client to see its facts and actions.</source>
       <translation>정보와 동작을 보려면 브로커, 파티션, 토픽, 그룹 또는 클라이언트를 선택하세요.</translation>
-    </message>
-    <message>
-      <source>Copy value</source>
-      <translation>값 복사</translation>
-    </message>
-    <message>
-      <source>Copy name and value</source>
-      <translation>이름과 값 복사</translation>
-    </message>
-    <message>
-      <source>Go to {thing}</source>
-      <translation>이동: {thing}</translation>
     </message>
     <message>
       <source>Can a write succeed now?</source>
