@@ -21,6 +21,7 @@ from kafkalab.app.places import NAME, default_data_dir, settings_path
 from kafkalab.app.second_start import with_free_folder
 from kafkalab.app.session import Session
 from kafkalab.engine.cluster.child_process import ChildProcess
+from kafkalab.engine.cluster.collector import collecting_rarely
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.remote_host import start_host_process
 from kafkalab.engine.cluster.saved.entry import SavedCluster
@@ -152,7 +153,7 @@ def run(
     loop = qasync.QEventLoop(app)
     asyncio.set_event_loop(loop)
     try:
-        with loop:
+        with loop, collecting_rarely():
             return int(loop.run_until_complete(_Program(app, settings, library, log_file, on_shown).run(entry, process)))
     finally:
         asyncio.set_event_loop(None)

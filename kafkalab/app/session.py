@@ -83,8 +83,9 @@ class Session(QObject):
         # A command that has outlived its cluster has no window to report to.
         self.gateway.blockSignals(True)
         self.window.finish_closing()
-        self.window.deleteLater()
-        self.deleteLater()
+        # Qt's connections keep Python objects alive, out of sight of the garbage collector.
+        for part in (self.window, self.gateway, self.switcher, self):
+            part.deleteLater()
 
     def _begin(self) -> None:
         """Start or attach the cluster in the background."""
