@@ -153,12 +153,17 @@ class AttachedHost(ForwardedCommands):
     """A client cannot know which machines can connect."""
 
     def __init__(self, attachment: Attachment, reader: DeferredReader) -> None:
-        self.bootstrap_servers = attachment.address
+        self._address = attachment.address
         self._is_read_only = attachment.is_read_only
         self._reader = reader
         self._cluster: AttachedCluster | None = None
         self._is_closed = False
         self._starting = threading.Lock()
+
+    @property
+    def bootstrap_servers(self) -> str:
+        """The addresses of all brokers that are known."""
+        return self._address if self._cluster is None else self._cluster.bootstrap_servers
 
     def start(self) -> None:
         """Begin to poll. The telemetry says whether the cluster answers."""
@@ -168,7 +173,7 @@ class AttachedHost(ForwardedCommands):
             if self._cluster is None and not self._is_closed:
                 hub = TelemetryHub()
                 self._reader.attach(hub)
-                self._cluster = AttachedCluster(self.bootstrap_servers, hub, is_read_only=self._is_read_only)
+                self._cluster = AttachedCluster(self._address, hub, is_read_only=self._is_read_only)
 
     def wait_until_ready(self, timeout: float) -> None:
         """Return at once: no test record is written to a cluster of others."""

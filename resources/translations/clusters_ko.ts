@@ -213,6 +213,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/bridge/saved_clusters.py</name>
+    <message>
+      <source>That is the cluster of this window, which would stop. Enter the address of another one.</source>
+      <translation>이 창의 클러스터이므로 연결하면 중지됩니다. 다른 클러스터의 주소를 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/dialogs/any_command.py</name>
     <message>
       <source>{text} is not a valid {field}.</source>
@@ -295,10 +302,6 @@
     <message>
       <source>Brokers do not tell a client about other clients. The members of consumer groups are under Groups.</source>
       <translation>브로커는 클라이언트에게 다른 클라이언트의 정보를 알려 주지 않습니다. 컨슈머 그룹의 멤버는 그룹 보기에 있습니다.</translation>
-    </message>
-    <message>
-      <source>Brokers do not tell a client about the segments of their logs.</source>
-      <translation>브로커는 클라이언트에게 로그의 세그먼트 정보를 알려 주지 않습니다.</translation>
     </message>
     <message>
       <source>The sample traffic runs only in KafkaLab's own clusters.</source>
@@ -495,11 +498,11 @@
     </message>
     <message>
       <source>Duplicate cluster</source>
-      <translation>클러스터 복제</translation>
+      <translation>클러스터 사본 만들기</translation>
     </message>
     <message>
       <source>Duplicate</source>
-      <translation>복제</translation>
+      <translation>사본 만들기</translation>
     </message>
     <message>
       <source>Name of the copy</source>
@@ -601,7 +604,7 @@
     </message>
     <message>
       <source>Duplicate…</source>
-      <translation>복제…</translation>
+      <translation>사본 만들기…</translation>
     </message>
     <message>
       <source>Rename…</source>
@@ -871,7 +874,7 @@
     </message>
     <message>
       <source>because</source>
-      <translation>이유</translation>
+      <translation>원인</translation>
     </message>
     <message>
       <source>high watermark</source>
@@ -988,6 +991,10 @@
       <source>Connecting</source>
       <translation>연결 중</translation>
     </message>
+    <message>
+      <source>Degraded · no controller answers</source>
+      <translation>저하됨 · 컨트롤러 응답 없음</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/model/attachment.py</name>
@@ -1024,7 +1031,7 @@
     </message>
     <message>
       <source>crashed</source>
-      <translation>강제 종료됨</translation>
+      <translation>비정상 종료됨</translation>
     </message>
     <message>
       <source>paused</source>

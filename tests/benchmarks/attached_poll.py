@@ -30,6 +30,7 @@ def main(topics: int = 1_000) -> None:
         admin = AdminClient({"bootstrap.servers": host.bootstrap_servers, "log_level": 0})
         for made in admin.create_topics([NewTopic(f"topic-{number}", PARTITIONS, 1) for number in range(topics)]).values():
             made.result()
+        wait_for(lambda: sum(key.kind == "replica" for key in host.hub.levels()) == topics * PARTITIONS, "logs")
         with closing(Poller(host.bootstrap_servers, hub)) as poller:
             wait_for(lambda: poller.poll() > 0 and sum(key.kind == "replica" for key in hub.levels()) == topics * PARTITIONS, "replicas")
             cpu_s = statistics.median(poller.poll() for _ in range(POLLS))

@@ -17,6 +17,7 @@ from kafkalab.engine.cluster.saved.folders import holds_cluster, is_of_kafka, si
 from kafkalab.engine.cluster.saved.library import DEFAULT_KEY, Library, bootstrap_address, free_name, why_not_name
 from kafkalab.engine.cluster.saved.presets import PRESETS
 from kafkalab.engine.log.dir_lock import LOCK_FILE, DirLock
+from kafkalab.ui.language import tr
 
 __all__ = [
     "CLIENT_COMMANDS",
@@ -30,7 +31,6 @@ __all__ = [
     "Switch",
     "Switcher",
     "bootstrap_address",
-    "check_address",
     "free_name",
     "holds_cluster",
     "tell_window",
@@ -102,12 +102,14 @@ class Switcher(QObject):
         except (HostError, OSError) as error:
             return Listed(entry, is_open, problem=str(error))
 
+    def check_address(self, address: str, cancel: threading.Event) -> None:
+        """Raise an error with the reason unless a Kafka cluster answers at the address, and will go on after the switch."""
+        from kafkalab.engine.cluster.attached.host import probe
 
-def check_address(address: str, cancel: threading.Event) -> None:
-    """Raise an error with the reason unless a Kafka cluster answers at the address."""
-    from kafkalab.engine.cluster.attached.host import probe
-
-    probe(address, cancel)
+        cluster_id, folder = probe(address, cancel).cluster_id, self.current.folder
+        own = None if folder is None or self.look_at(self.current).problem else remembered_plan(folder)
+        if own is not None and own.cluster_id == cluster_id:
+            raise HostError(tr("That is the cluster of this window, which would stop. Enter the address of another one."))
 
 
 def tell_window(folder: Path, *, show: bool) -> bool:

@@ -31,7 +31,8 @@ class AnyCommandDialog(CommandDialog):
         for one in command.parameters:
             if one.name != "timeout":
                 field = self._fields[one.name] = self._make_field(one, parties)
-                self.form.addRow(_name_of(one).capitalize(), field)
+                name = _name_of(one)
+                self.form.addRow(name[0].upper() + name[1:], field)
                 if one.name in given:
                     self.set_value(one.name, given[one.name])
         self.check()

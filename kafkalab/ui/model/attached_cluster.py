@@ -64,6 +64,8 @@ class AttachedModel(ClusterModel):
             detail = tr("cluster id {id}").format(id=event.cluster_id or UNKNOWN)
             self._timeline.add(event, "●", Tone.OK, tr("connected to {address}").format(address=self._address), detail, Link.cluster())
             change.parts.add(Part.NODES)
+        elif before.gaps != event.gaps:
+            change.parts.add(Part.QUORUM)
         for api, error in event.gaps:
             if before is None or (api, error) not in before.gaps:
                 self._timeline.add(event, "▲", Tone.WARN, tr("what {api} tells stays unknown").format(api=api), error, Link.cluster())
@@ -98,3 +100,5 @@ class AttachedModel(ClusterModel):
             # A quorum that is not described may be well. Controllers that fall silent count as nodes in trouble.
             nodes = [node for _, node in sorted(self.nodes.items())]
             self.health = judge(nodes, quorum_leader=0, had_quorum=True, under_replicated=self.under_replicated, leaderless=self.leaderless)
+            if self.health.level is HealthLevel.HEALTHY and dict(self.contact.gaps).get("DescribeQuorum") == "REQUEST_TIMED_OUT":
+                self.health = Health(HealthLevel.DEGRADED, tr("Degraded · no controller answers"), Link.quorum())

@@ -264,6 +264,7 @@ class FaultActions(QObject):
         """Open the general dialog for a command, with the selected thing filled in."""
         link = self._selection.link
         node = self._target(link)
+        node = node or next(iter(self._cluster.brokers), None)
         given: dict[str, object] = {}
         for one in command.parameters:
             if one.kind in (Kind.NODE, Kind.PARTY) and node is not None:

@@ -16,7 +16,7 @@ from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER, ClientCommands
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.engine.common.endpoints import Address, address_text
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -56,13 +56,17 @@ class AttachedCluster(ClientCommands):
             self._bootstrap = parse_bootstrap_servers(address)
         except ClientError as e:
             raise HostError(str(e)) from e
-        self._address = address
         self._hub = hub
         self._is_read_only = is_read_only
         self._closing = threading.Event()
         self._admin = AdminClient(self._brokers, self._closing)
         self._poller = Poller(address, hub)
         self._poller.start()
+
+    @property
+    def bootstrap_servers(self) -> str:
+        """The given addresses and those of all brokers, so that new clients do not depend on the broker that was named."""
+        return ",".join(address_text(*address) for address in dict.fromkeys([*self._bootstrap, *self._brokers()]))
 
     def carry_out(self, call: Call) -> Any:
         """Carry out a command, if a client can and may."""
@@ -79,7 +83,7 @@ class AttachedCluster(ClientCommands):
         """The topics and groups of the last poll."""
         metadata = self._poller.metadata
         cluster_id = "" if metadata is None else metadata.cluster_id or ""
-        return build_snapshot(cluster_id=cluster_id, bootstrap_servers=self._address, nodes=(), levels=self._hub.levels())
+        return build_snapshot(cluster_id=cluster_id, bootstrap_servers=self.bootstrap_servers, nodes=(), levels=self._hub.levels())
 
     def wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
         """Wait until a poll meets a condition; False after the timeout."""

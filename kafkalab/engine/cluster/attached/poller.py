@@ -22,6 +22,7 @@ from kafkalab.engine.cluster.attached.replicas import survey_replicas
 from kafkalab.engine.cluster.attached.sightings import Sightings
 from kafkalab.engine.cluster.attached.survey import Survey
 from kafkalab.engine.cluster.attached.topics import differences, survey_topics
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -34,7 +35,10 @@ CLIENT_ID: Final = "kafkalab-window-poller"
 INTERVAL_S: Final = 1.0
 CPU_SHARE: Final = 0.05
 """A large cluster is polled less often, so that polling takes no more than this share of a processor."""
+SETTINGS_INTERVAL_S: Final = 30.0
+"""Settings rarely change, and describing those of all topics is work for a broker."""
 PATIENCE_S: Final = 1.0
+"""A broker's later answer counts for a later poll."""
 WORKERS: Final = 16
 
 
@@ -72,6 +76,8 @@ class Poller:
         self._pending: dict[int | None, Future[Survey]] = {}  # by broker; None is the controller
         self._latest: dict[int | None, Survey] = {}
         self._levels: dict[LevelKey, Level] = {}
+        self._min_isr: dict[str, int] = {}
+        self._settings_due_s = 0.0
         self._sightings = Sightings()
 
     def start(self) -> None:
@@ -80,6 +86,7 @@ class Poller:
 
     def hurry(self) -> None:
         """Poll without the usual pause, because the cluster was just changed."""
+        self._settings_due_s = 0.0
         self._due.set()
 
     def close(self) -> None:
@@ -113,10 +120,12 @@ class Poller:
         self._ask_all(metadata)
         controller = self._latest.get(None)
         of_controller = {} if controller is None or controller.failure else controller.levels
-        topics = self._survey(None, partial(survey_topics, metadata=metadata, moves=of_controller))
+        if time.monotonic() >= self._settings_due_s:
+            self._min_isr, self._settings_due_s = {}, time.monotonic() + SETTINGS_INTERVAL_S
+        topics = self._survey(None, partial(survey_topics, metadata=metadata, moves=of_controller, min_isr=self._min_isr))
         if topics.failure:
             # That broker has just failed. The client asks another one now, or finds that none answers.
-            survey_topics(topics, metadata, of_controller)
+            survey_topics(topics, metadata, of_controller, self._min_isr)
         levels = topics.levels | {key: level for key, level in of_controller.items() if isinstance(key, QuorumKey)}
         brokers = {node_id: survey for node_id, survey in self._latest.items() if node_id is not None}
         # A group's new coordinator wins over the last report of one that no longer answers.
@@ -124,6 +133,8 @@ class Poller:
             levels |= survey.levels
         at_ms = time.time() * 1000
         gaps = {api: error for survey in (topics, *self._latest.values()) for api, error in survey.gaps.items()}
+        if controller is not None and controller.failure:
+            gaps["DescribeQuorum"] = Errors.REQUEST_TIMED_OUT.name
         events = self._sightings.update(metadata, {node_id: survey.failure for node_id, survey in brokers.items()}, of_controller, at_ms)
         events.append(ContactMade(at_ms=at_ms, node_id=-1, cluster_id=metadata.cluster_id or "", gaps=tuple(sorted(gaps.items()))))
         is_first, self.metadata = self.metadata is None, metadata

@@ -18,13 +18,14 @@ _MIN_ISR: Final = "min.insync.replicas"
 Levels = Mapping[lv.LevelKey, lv.Level]
 
 
-def survey_topics(survey: Survey, metadata: ClusterMetadata, moves: Levels) -> None:
+def survey_topics(survey: Survey, metadata: ClusterMetadata, moves: Levels, min_isr: dict[str, int]) -> None:
     """Add levels for all topics and partitions. Their order of creation is unknown, so views sort them by name.
 
     :param moves: the reassignments in progress.
+    :param min_isr: ``min.insync.replicas`` by topic, from earlier polls. Missing topics are asked for and added.
     """
     topics = [topic for _, topic in sorted(metadata.topics.items()) if topic.partitions]
-    min_isr = _min_insync_replicas(survey, topics)
+    min_isr |= _min_insync_replicas(survey, [topic for topic in topics if topic.name not in min_isr])
     eligible = _eligible(survey, [topic.name for topic in topics if any(len(one.isr) < len(one.replicas) for one in topic.partitions)])
     for topic in topics:
         for one in topic.partitions:

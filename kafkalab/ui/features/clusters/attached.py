@@ -11,15 +11,13 @@ from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage import CLIENTS, FAILOVER, TOPIC
+from kafkalab.ui.panels.stage import CLIENTS, FAILOVER
 from kafkalab.ui.theme.formats import format_clock
 
 _NO_PAGE: Final = {
-    (FAILOVER, ""): translatable("A client does not learn when and why leaders change. The timeline lists the changes that it sees."),
-    (CLIENTS, ""): translatable("Brokers do not tell a client about other clients. The members of consumer groups are under Groups."),
-    (TOPIC, "segments"): translatable("Brokers do not tell a client about the segments of their logs."),
+    FAILOVER: translatable("A client does not learn when and why leaders change. The timeline lists the changes that it sees."),
+    CLIENTS: translatable("Brokers do not tell a client about other clients. The members of consumer groups are under Groups."),
 }
-"""By view and tab; an empty tab stands for all."""
 _NEED_NODES: Final = ("node.", "link.", "disk.", "clock.", "quorum.", "broker.", "cluster.restart_down")
 _CHANGE: Final = ("command.", "topic.create", "topic.delete", "partition.", "cluster.elect")
 """The beginnings of the names of actions. Features refuse their own changes, and the host refuses every command."""
@@ -71,5 +69,5 @@ class AttachedWindow(QObject):
 
 
 def _why_no_page(view: str, tab: str) -> str:
-    reason = _NO_PAGE.get((view, tab)) or _NO_PAGE.get((view, ""))
+    reason = _NO_PAGE.get(view)
     return "" if reason is None else f"{tr('Not available for an attached cluster.')}\n{tr(reason)}"

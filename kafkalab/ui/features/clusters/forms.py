@@ -23,7 +23,6 @@ from kafkalab.ui.bridge.saved_clusters import (
     Switch,
     Switcher,
     bootstrap_address,
-    check_address,
     free_name,
     why_not_name,
 )
@@ -193,6 +192,7 @@ class AttachForm(ClusterForm):
         super().__init__(parent, jobs, switcher, *words)
         self._taken = taken
         self._edited = edited
+        self._switcher = switcher
         self.address = self._line(tr("Bootstrap servers"), edited.address if edited else "")
         self.address.setPlaceholderText("localhost:9092")
         self.name = self._line(tr("Name"), edited.name if edited else "")
@@ -209,7 +209,7 @@ class AttachForm(ClusterForm):
         def attach(job: Job) -> SavedCluster:
             if edited is None or edited.address != address:
                 job.report(tr("Connecting to {address}…").format(address=address))
-                check_address(address, job.cancelled)
+                self._switcher.check_address(address, job.cancelled)
             if edited is None:
                 return self._library.attach(name, address, is_read_only=is_read_only)
             return self._library.save(replace(edited, name=name, address=address, is_read_only=is_read_only))

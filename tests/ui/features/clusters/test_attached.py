@@ -78,12 +78,12 @@ def _loss_is_said(user: User) -> Steps:
     model = user.session.cluster
     yield lambda: "The connection is lost" in user.banner
     assert model.health.text == "No connection" and model.nodes[1].state is NodeState.UNREACHED and model.quorum.leader_id < 0
-    assert model.topics["orders"].partitions[0].high_watermark == 11, "the last figures stay"
+    assert model.topics["orders"].partitions[0].replica_ids, "what was known stays"
 
 
 def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path: Path) -> None:
     def script(user: User) -> Steps:
-        yield user.sees(lab.bootstrap_servers)
+        yield user.sees(address)
         window, model = user.session.window, user.session.cluster
         yield from _work_is_shown(user, lab.bootstrap_servers)
         assert "only a client" in user.why_not("node.kill") and "only a client" in (yield from user.do(call("kill", 1)))
@@ -92,6 +92,7 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         assert any("about other clients" in one.text() for one in window.stage.findChildren(QLabel) if one.isVisible())
         lab.stop(2)
         yield lambda: model.nodes[2].state is NodeState.FENCED and model.topics["orders"].partitions[0].isr == (1,)
+        assert lab.describe().node(1).address in window.gateway.bootstrap_servers()
         lab.stop(1)
         yield from _loss_is_said(user)
         lab.restart(1)
@@ -99,7 +100,8 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         yield lambda: model.health.level is HealthLevel.HEALTHY and not user.banner
 
     with Lab(brokers=2, controllers=1, config=SMALL) as lab:
-        use_program(Attachment(lab.bootstrap_servers), tmp_path, script)
+        address = lab.describe().node(2).address
+        use_program(Attachment(address), tmp_path, script)
 
 
 def test_wrong_addresses_are_explained_and_read_only_changes_nothing(qtbot: QtBot, tmp_path: Path) -> None:

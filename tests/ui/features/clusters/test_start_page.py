@@ -12,7 +12,7 @@ from shiboken6 import isValid
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.log.dir_lock import DirLock
 from kafkalab.ui.bridge.calls import call
-from kafkalab.ui.features.clusters.forms import DeleteForm, DuplicateForm, NewClusterForm, RenameForm
+from kafkalab.ui.features.clusters.forms import AttachForm, DeleteForm, DuplicateForm, NewClusterForm, RenameForm
 from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
 from kafkalab.ui.model.links import Link
 from tests.support.whole_program import Steps, User, use_program
@@ -42,6 +42,12 @@ def test_clusters_are_changed_copied_made_renamed_and_deleted(home: Path) -> Non
 
         page = yield from user.start_page("Default")
         assert not page.delete_button.isEnabled()
+        page.ask_attach()
+        attach = user.dialog(AttachForm)
+        attach.address.setText(first.gateway.bootstrap_servers())
+        attach.confirm.click()
+        yield lambda: "cluster of this window" in attach.status.text()
+        attach.reject()
         page.duplicate_button.click()
         user.dialog(DuplicateForm).confirm.click()
         yield user.sees("Default 2")

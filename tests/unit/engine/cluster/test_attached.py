@@ -35,6 +35,18 @@ def _offsets(request: Any) -> dict[str, Any]:
     return {"topics": [{"name": "orders", "partitions": [result]}]}
 
 
+def _polled(broker: FakeBroker) -> AttachedModel:
+    """The model of a broker that has only old versions, and only of the APIs that it has answers for."""
+    broker.versions_max = dict.fromkeys((*broker.answers, ApiKey.API_VERSIONS), 2)
+    hub, address = TelemetryHub(), address_text(*broker.address)
+    reader, model = hub.open_reader(), AttachedModel(Attachment(address))
+    with broker, closing(poller.Poller(address, hub)) as polling:
+        for now_ms in (1_000, 2_000):
+            polling.poll()
+            model.apply(*reader.drain(), now_ms)
+    return model
+
+
 def test_what_an_old_broker_with_acls_does_not_tell_stays_unknown(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(poller, "PATIENCE_S", 60)
     broker = FakeBroker({ApiKey.LIST_OFFSETS: _offsets})
@@ -45,13 +57,7 @@ def test_what_an_old_broker_with_acls_does_not_tell_stays_unknown(monkeypatch: p
         ApiKey.DESCRIBE_GROUPS: lambda _: {"groups": [{"group_id": "billing", "group_state": "Empty"}]},
         ApiKey.OFFSET_FETCH: lambda _: {"topics": [{"name": "orders", "partitions": [{"committed_offset": 20}]}]},
     }
-    broker.versions_max = dict.fromkeys((*broker.answers, ApiKey.API_VERSIONS), 2)
-    hub, address = TelemetryHub(), address_text(*broker.address)
-    reader, model = hub.open_reader(), AttachedModel(Attachment(address))
-    with broker, closing(poller.Poller(address, hub)) as polling:
-        for now_ms in (1_000, 2_000):
-            polling.poll()
-            model.apply(*reader.drain(), now_ms)
+    model = _polled(broker)
     partition = model.topics["orders"].partitions[0]
     assert (partition.log_start_offset, partition.high_watermark, model.groups["billing"].lag) == (5, 50, 30)
     assert {
@@ -61,6 +67,13 @@ def test_what_an_old_broker_with_acls_does_not_tell_stays_unknown(monkeypatch: p
     } == {-1}
     assert model.nodes[7].state is NodeState.FENCED and model.health.text == "Degraded · 1 under-replicated"
     assert [row.detail for row in model.timeline if "DescribeConfigs" in row.headline] == ["TOPIC_AUTHORIZATION_FAILED"]
+
+
+def test_a_cluster_whose_controllers_never_answered_is_not_healthy(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(poller, "PATIENCE_S", 60)
+    broker = FakeBroker({ApiKey.DESCRIBE_QUORUM: lambda _: None})
+    broker.answers[ApiKey.METADATA] = lambda _: {**_metadata(broker.address[1]), "topics": []}
+    assert _polled(broker).health.text == "Degraded · no controller answers"
 
 
 def test_a_listener_that_hangs_up_may_need_sasl() -> None:

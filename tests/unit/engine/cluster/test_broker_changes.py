@@ -18,7 +18,7 @@ from kafkalab.engine.cluster.ports import propose_port
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey, PartitionKey, PartitionLevel
 from tests.support.steady_load import Load, check
 
-QUICK = {"broker.heartbeat.interval.ms": 100, "broker.session.timeout.ms": 3000, "offsets.topic.num.partitions": 1}
+QUICK = {"broker.heartbeat.interval.ms": 100, "offsets.topic.num.partitions": 1}
 
 
 def test_a_broker_replaces_another_under_load_and_the_folder_remembers(tmp_path: Path) -> None:
@@ -46,7 +46,8 @@ def test_a_broker_replaces_another_under_load_and_the_folder_remembers(tmp_path:
 
 
 @pytest.mark.expects_warnings  # killed brokers wait for their old sessions
-@pytest.mark.parametrize("moment", ["moving", pytest.param("unregistered", marks=pytest.mark.thorough)])
+@pytest.mark.parametrize("moment", ["moving", "unregistered"])
+@pytest.mark.thorough
 def test_a_removal_that_a_kill_interrupts_can_be_repeated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, moment: str) -> None:
     def die(*_: object) -> None:
         raise HostError("killed")
