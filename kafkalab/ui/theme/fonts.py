@@ -11,7 +11,7 @@ from typing import Final
 
 from PySide6.QtGui import QFont, QFontDatabase
 
-from kafkalab.ui.resources import resources_dir as resources_dir
+from kafkalab.ui.resources import resources_dir
 from kafkalab.ui.theme import tokens
 
 UI_FAMILY: Final = "Inter"
@@ -53,8 +53,8 @@ def ui_font(size_px: int = tokens.FONT_UI_PX, *, semibold: bool = False) -> QFon
     """The font for text."""
     font = _font([UI_FAMILY, SYMBOLS_FAMILY, "sans-serif"], size_px, QFont.Weight.DemiBold if semibold else QFont.Weight.Normal)
     # Digits of equal width, so that text does not shift when a number in it changes.
-    if hasattr(font, "setFeature"):
-        font.setFeature(QFont.Tag("tnum"), 1)
+    if hasattr(QFont.Tag, "fromString") and (tag := QFont.Tag.fromString("tnum")) is not None:  # PySide 6.8.1 cannot make a tag.
+        font.setFeature(tag, 1)
     return font
 
 
