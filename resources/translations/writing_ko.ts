@@ -913,6 +913,25 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/panels/leaving.py</name>
+    <message>
+      <source>This work is not finished:</source>
+      <translation>끝나지 않은 작업이 있습니다:</translation>
+    </message>
+    <message>
+      <source>If you leave now, the remaining records are not sent, and an export writes no file.</source>
+      <translation>지금 나가면 남은 레코드는 전송되지 않고, 내보내기 파일도 만들어지지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Stop and leave</source>
+      <translation>중지하고 나가기</translation>
+    </message>
+    <message>
+      <source>Keep working</source>
+      <translation>계속 작업</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/widgets/file_field.py</name>
     <message>
       <source>All files</source>
