@@ -181,7 +181,7 @@ class Workload:
         try:
             producer.poll(0)
         except KafkaException as e:
-            run.last_error = str(e.args[0])
+            run.last_error = _reason(e.args[0])
             return bool(e.args[0].fatal())
         return False
 
@@ -197,7 +197,7 @@ class Workload:
                     error = e.args[0]
                     if error.code() == KafkaError.TOPIC_ALREADY_EXISTS:
                         return True
-                    run.last_error = str(error)
+                    run.last_error = _reason(error)
                 except TimeoutError:
                     run.last_error = "there was no response to the creation of the topic"
                 else:
@@ -224,7 +224,7 @@ class Workload:
                 run.acknowledged += 1
             else:
                 run.failed += 1
-                run.last_error = str(error)
+                run.last_error = _reason(error)
 
         try:
             producer.produce(self._topic, key=customer, value=value, on_delivery=delivered)
@@ -233,7 +233,7 @@ class Workload:
             return False
         except KafkaException as e:
             run.failed += 1
-            run.last_error = str(e.args[0])
+            run.last_error = _reason(e.args[0])
             return False
         run.sent += 1
         return True
@@ -270,16 +270,16 @@ class Workload:
                     if error is None:
                         run.consumed[index] += 1
                     elif error.code() != KafkaError.UNKNOWN_TOPIC_OR_PART:
-                        run.last_error = str(error)
+                        run.last_error = _reason(error)
         except KafkaException as e:
-            run.last_error = str(e.args[0])
+            run.last_error = _reason(e.args[0])
             _log.warning("member %s of group %s ended: %s", index + 1, self._group_id, e)
         finally:
             consumer.close()
 
     def _client_settings(self, run: _Run) -> dict[str, Any]:
         def failed(error: KafkaError) -> None:
-            run.last_error = str(error)
+            run.last_error = _reason(error)
 
         return {
             "bootstrap.servers": self.bootstrap_servers,
@@ -301,3 +301,8 @@ def _checked_acks(acks: str) -> str:
     if acks not in ACKS:
         raise ValueError(f"acks must be {', '.join(ACKS[:-1])} or {ACKS[-1]}, not {acks!r}")
     return acks
+
+
+def _reason(error: KafkaError) -> str:
+    """With Kafka's name of the error. Negative codes are librdkafka's own, and their names tell a user nothing."""
+    return error.str() if error.code() < 0 else f"{error.name()}: {error.str()}"

@@ -138,8 +138,8 @@
       <translation>시각</translation>
     </message>
     <message>
-      <source>Program</source>
-      <translation>프로그램</translation>
+      <source>Client</source>
+      <translation>클라이언트</translation>
     </message>
     <message>
       <source>Error</source>
@@ -174,8 +174,8 @@
       <translation>MEMBER_ID_REQUIRED처럼 정상 클라이언트도 받는 오류</translation>
     </message>
     <message>
-      <source>All programs</source>
-      <translation>모든 프로그램</translation>
+      <source>All clients</source>
+      <translation>모든 클라이언트</translation>
     </message>
   </context>
   <context>
@@ -228,8 +228,8 @@
       <translation>할당된 파티션 없음({group} 그룹)</translation>
     </message>
     <message>
-      <source>Program</source>
-      <translation>프로그램</translation>
+      <source>Client</source>
+      <translation>클라이언트</translation>
     </message>
     <message>
       <source>State</source>
@@ -260,8 +260,8 @@
       <translation>프로그램</translation>
     </message>
     <message>
-      <source>All programs</source>
-      <translation>모든 프로그램</translation>
+      <source>All clients</source>
+      <translation>모든 클라이언트</translation>
     </message>
     <message>
       <source>Show the errors and connections of all programs</source>
@@ -505,16 +505,16 @@
       <translation>컨슈머</translation>
     </message>
     <message>
-      <source>Cancel</source>
-      <translation>취소</translation>
-    </message>
-    <message>
       <source>Restart</source>
       <translation>재시작</translation>
     </message>
     <message>
       <source>Start</source>
       <translation>시작</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
     </message>
     <message>
       <source>Another program has this name.</source>
@@ -585,7 +585,7 @@
     </message>
     <message>
       <source>Duplicate program</source>
-      <translation>프로그램 복제</translation>
+      <translation>프로그램 사본 만들기</translation>
     </message>
     <message>
       <source>Remove program</source>
@@ -710,7 +710,7 @@
     </message>
     <message>
       <source>Duplicate</source>
-      <translation>복제</translation>
+      <translation>사본 만들기</translation>
     </message>
     <message>
       <source>Remove</source>
@@ -790,7 +790,7 @@
     </message>
     <message>
       <source>crashed</source>
-      <translation>강제 종료됨</translation>
+      <translation>비정상 종료됨</translation>
     </message>
     <message>
       <source>failed</source>

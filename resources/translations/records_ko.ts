@@ -315,7 +315,7 @@
     </message>
     <message>
       <source>Time</source>
-      <translation>시간</translation>
+      <translation>시각</translation>
     </message>
     <message>
       <source>Key</source>

@@ -22,7 +22,7 @@ from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, lab
 
 COLUMNS: Final[tuple[Column[ErrorRow], ...]] = (
     Column(translatable("Time"), lambda row: format_clock_second(row.given.last_ms), mono=True),
-    Column(translatable("Program"), lambda row: row.entry.title, name=True),
+    Column(translatable("Client"), lambda row: row.entry.title, name=True),
     Column(translatable("Error"), lambda row: row.given.error, tone=lambda row: Tone.MUTED if row.given.is_routine else Tone.WARN),
     Column(translatable("Concerns"), lambda row: row.given.subject, name=True),
     Column(translatable("Times"), lambda row: format_count(row.given.times), lambda row: row.given.times, mono=True),
@@ -70,7 +70,7 @@ class ErrorsPage(RosterPage):
         rows = (row for entry in entries if with_routine or entry.last_error is not None for row in entry.errors)
         self.panel.set_rows(
             by_urgency(row for row in rows if with_routine or not row.given.is_routine),
-            tr("All programs") if chosen is None else chosen.title,
+            tr("All clients") if chosen is None else chosen.title,
         )
         self._explain()
 

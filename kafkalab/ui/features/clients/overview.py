@@ -42,7 +42,7 @@ class ProgramsTable(RosterPage):
         super().__init__(context, roster)
         self._is_refreshing = False
         columns: list[Column[ClientEntry]] = [
-            Column(tr("Program"), lambda one: one.title, name=True, detail=lambda one: one.software),
+            Column(tr("Client"), lambda one: one.title, name=True, detail=lambda one: one.software),
             Column(tr("State"), self._state, lambda one: one.gone_ms, tone=lambda one: Tone.OK if one.connections else Tone.MUTED),
             Column(tr("Activity"), activity_words),
             Column(tr("Rate"), lambda one: format_byte_rate(one.rate) if one.connections else "", lambda one: one.rate, mono=True),
@@ -61,7 +61,7 @@ class ProgramsTable(RosterPage):
         self.panel = TablePanel(context, "clients", tr("Programs"), columns, lambda one: one.key, widths=WIDTHS, sort=0, empty=empty)
         self.panel.table.horizontalHeader().setStretchLastSection(True)
         self.panel.current_changed.connect(self._row_selected)
-        self.all_button = QPushButton(tr("All programs"))
+        self.all_button = QPushButton(tr("All clients"))
         self.all_button.setToolTip(tr("Show the errors and connections of all programs"))
         self.all_button.clicked.connect(lambda: roster.choose(None))
         self.panel.head.addWidget(self.all_button)

@@ -8,7 +8,7 @@ from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QButtonGroup, QDialog, QHBoxLayout, QLineEdit, QPlainTextEdit, QPushButton, QVBoxLayout
+from PySide6.QtWidgets import QButtonGroup, QDialog, QDialogButtonBox, QHBoxLayout, QLineEdit, QPlainTextEdit, QVBoxLayout
 
 from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
 from kafkalab.ui.language import tr
@@ -102,15 +102,14 @@ class SnippetDialog(QDialog):
 
     def _button_row(self) -> QHBoxLayout:
         self.note = label("", "warn", wrap=True)
-        close = QPushButton(tr("Close"))
-        close.clicked.connect(self.reject)
-        self.copy_button = QPushButton(tr("Copy"))
+        buttons = QDialogButtonBox(self)
+        buttons.addButton(tr("Close"), QDialogButtonBox.ButtonRole.RejectRole).clicked.connect(self.reject)
+        self.copy_button = buttons.addButton(tr("Copy"), QDialogButtonBox.ButtonRole.AcceptRole)
         self.copy_button.setDefault(True)
         self.copy_button.clicked.connect(self._copy)
         row = QHBoxLayout()
         row.addWidget(self.note, 1)
-        row.addWidget(close)
-        row.addWidget(self.copy_button)
+        row.addWidget(buttons)
         return row
 
     @property

@@ -6,7 +6,18 @@ from collections.abc import Sequence
 from typing import Final
 
 from PySide6.QtCore import QEvent, QObject, Qt
-from PySide6.QtWidgets import QCompleter, QDialog, QFormLayout, QGridLayout, QHBoxLayout, QLabel, QLineEdit, QPushButton, QVBoxLayout
+from PySide6.QtWidgets import (
+    QCompleter,
+    QDialog,
+    QDialogButtonBox,
+    QFormLayout,
+    QGridLayout,
+    QHBoxLayout,
+    QLabel,
+    QLineEdit,
+    QPushButton,
+    QVBoxLayout,
+)
 
 from kafkalab.ui.bridge.programs import PARTITIONS, SECTIONS, SETTINGS, Program, Programs, ProgramSpec, Setting
 from kafkalab.ui.language import tr, tr_message, translatable
@@ -78,15 +89,15 @@ class ProgramDialog(QDialog):
         return form
 
     def _button_row(self) -> QHBoxLayout:
-        cancel = QPushButton(tr("Cancel"))
-        cancel.clicked.connect(self.reject)
         self.start_button = QPushButton(tr("Restart") if self._program is not None and self._program.is_alive else tr("Start"))
+        buttons = QDialogButtonBox(self)
+        buttons.addButton(self.start_button, QDialogButtonBox.ButtonRole.AcceptRole)
+        buttons.addButton(tr("Cancel"), QDialogButtonBox.ButtonRole.RejectRole).clicked.connect(self.reject)
         self.start_button.setDefault(True)
         self.start_button.clicked.connect(self._start)
         row = QHBoxLayout()
         row.addWidget(self.problem, 1)
-        row.addWidget(cancel)
-        row.addWidget(self.start_button)
+        row.addWidget(buttons)
         return row
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:

@@ -32,7 +32,7 @@ def install(context: WindowContext) -> None:
         "records.show",
         tr("Find records"),
         show,
-        menu="Topic",
+        menu="Records",
         shortcut="Ctrl+R",
         tip=tr("Browse and search the records of the topic"),
         why_not=lambda: "" if context.cluster.topics else tr("There is no topic yet."),
@@ -41,7 +41,7 @@ def install(context: WindowContext) -> None:
         "records.reload",
         tr("Read records again"),
         reload,
-        menu="Topic",
+        menu="Records",
         shortcut="F5",
         why_not=lambda: "" if visible_page(context) else tr("Open the Records view first."),
     )

@@ -47,11 +47,11 @@ def install(context: WindowContext) -> None:
             dialogs().import_file(path)
 
     add = context.registry.add
-    add("records.write", tr("Write record…"), lambda: dialogs().write(), menu="Topic", shortcut="Ctrl+Shift+W", why_not=why_not_write)
-    add("records.resend", tr("Edit and resend…"), lambda: dialogs().resend(), menu="Topic", why_not=why_not_resend)
-    add("records.generate", tr("Generate records…"), lambda: dialogs().generate(), menu="Topic", why_not=why_not_write)
-    add("records.import", tr("Import records…"), lambda: dialogs().import_file(), menu="File", shortcut="Ctrl+I", why_not=why_not_write)
-    add("records.export", tr("Export records…"), lambda: dialogs().export(), menu="File", why_not=why_not_export)
+    add("records.write", tr("Write record…"), lambda: dialogs().write(), menu="Records", shortcut="Ctrl+Shift+W", why_not=why_not_write)
+    add("records.resend", tr("Edit and resend…"), lambda: dialogs().resend(), menu="Records", why_not=why_not_resend)
+    add("records.generate", tr("Generate records…"), lambda: dialogs().generate(), menu="Records", why_not=why_not_write)
+    add("records.import", tr("Import records…"), lambda: dialogs().import_file(), menu="Records", shortcut="Ctrl+I", why_not=why_not_write)
+    add("records.export", tr("Export records…"), lambda: dialogs().export(), menu="Records", why_not=why_not_export)
     context.add_menu_entries(TOPIC_KINDS, "records.write", "records.generate", "records.import", "records.export")
     context.add_inspector_button(TOPIC_KINDS, "records.write")
     context.add_drop_handler(tr("Import records"), is_importable, take)
