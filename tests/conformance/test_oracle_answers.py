@@ -80,7 +80,7 @@ GROUPS: Final[tuple[Request, ...]] = (
     join("no-kind", kind="", protocol=None),
     groups(),
     join("made-up", member="made-up"),
-    join("short", session_ms=1),
+    *(join("short", session_ms=timeout) for timeout in (1, -1, 1_800_001)),
     join("no-protocol", protocol=None),
     groups(),
     (ApiKey.DESCRIBE_GROUPS, 6, {"groups": ["no-kind", "short"]}),
@@ -116,6 +116,7 @@ def leave(group: str, *members: tuple[str, str | None]) -> Request:
     return ApiKey.LEAVE_GROUP, 5, {"group_id": group, "members": [{"member_id": m, "group_instance_id": i} for m, i in members]}
 
 
+MALFORMED: Final = ("(a", "[a", "*", "a**", "a{1001}", "(?=a)", "(a)\\1", "a\\", "[b-a]", "(?P<>a)")
 CONSUMER_GROUPS: Final[tuple[Request, ...]] = (
     # Invalid requests.
     enter(""),
@@ -126,6 +127,7 @@ CONSUMER_GROUPS: Final[tuple[Request, ...]] = (
     enter("m", topic_partitions=None),
     enter("m", subscribed_topic_names=None),
     enter("m", server_assignor="sticky"),
+    *(enter("m", group="regex", subscribed_topic_regex=regex) for regex in MALFORMED),
     *(beat("m", epoch) for epoch in (-3, -2, -1, 1)),
     describe("new", ""),
     # One member, then two.
@@ -206,6 +208,7 @@ MIGRATION: Final[tuple[Request, ...]] = (
     commit(9, member="old", generation=3, group="mixed"),
     commit(9, member="old", generation=2, group="mixed"),
     beat("new", -1, group="mixed"),
+    *(beat(member, epoch, group="mixed") for member in ("new", "old") for epoch in (3, -1)),
     describe("mixed"),
     groups(),
     classic(ApiKey.HEARTBEAT, 3),

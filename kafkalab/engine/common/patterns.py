@@ -16,6 +16,17 @@ MEMORY_BYTES_MAX: Final = 1 << 20
 """For one compiled expression."""
 PROGRAM_SIZE_MAX: Final = 10_000
 """Instructions of a compiled expression. With more, a single name can take longer than 100 ms."""
+_KAFKAS_REASONS: Final = {
+    "missing )": "missing closing )",
+    "missing ]": "missing closing ]",
+    "no argument for repetition operator": "missing argument to repetition operator",
+    "bad repetition operator": "invalid nested repetition operator",
+    "invalid repetition size": "invalid repeat count",
+    "invalid perl operator": "invalid or unsupported Perl syntax",
+    "trailing \\": "trailing backslash at end of expression",
+    "invalid named capture group": "invalid named capture",
+}
+"""RE2's reasons, where RE2/J, which Kafka uses, words them differently."""
 
 
 def pattern(text: str) -> Callable[[str], bool]:
@@ -38,4 +49,5 @@ def pattern(text: str) -> Callable[[str], bool]:
 
 def _reason(error: Exception) -> str:
     (reason,) = error.args[:1] or ("",)
-    return reason.decode(errors="replace") if isinstance(reason, bytes) else str(error)
+    kind = reason.decode(errors="replace").partition(": ")[0] if isinstance(reason, bytes) else str(error)
+    return _KAFKAS_REASONS.get(kind, kind)
