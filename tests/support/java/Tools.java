@@ -4,10 +4,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
-import org.apache.kafka.common.utils.Exit;
 
 /**
  * Runs Kafka's tools one after the other in one process, which spares each its start.
@@ -35,12 +35,7 @@ public class Tools {
         // Set once: some of the tools keep the first streams that they see.
         System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
-        Exit.Procedure exit = (code, message) -> {
-            firstCode = firstCode < 0 ? code : firstCode;
-            throw new Ended(firstCode);
-        };
-        Exit.setExitProcedure(exit);
-        Exit.setHaltProcedure(exit);
+        catchExits();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             String[] parts = Arrays.stream(line.split(" ", -1)).map(Tools::decode).toArray(String[]::new);
             out.reset();
@@ -53,6 +48,23 @@ public class Tools {
             answers.println(code + " " + encode(out) + " " + encode(err));
             answers.flush();
         }
+    }
+
+    /** By reflection, because Kafka 4.4 has moved the class. */
+    private static void catchExits() throws ReflectiveOperationException {
+        Class<?> exit;
+        try {
+            exit = Class.forName("org.apache.kafka.common.utils.Exit");
+        } catch (ClassNotFoundException e) {
+            exit = Class.forName("org.apache.kafka.common.utils.internals.Exit");
+        }
+        Class<?> procedure = Class.forName(exit.getName() + "$Procedure");
+        Object end = Proxy.newProxyInstance(exit.getClassLoader(), new Class<?>[] {procedure}, (proxy, method, arguments) -> {
+            firstCode = firstCode < 0 ? (int) arguments[0] : firstCode;
+            throw new Ended(firstCode);
+        });
+        exit.getMethod("setExitProcedure", procedure).invoke(null, end);
+        exit.getMethod("setHaltProcedure", procedure).invoke(null, end);
     }
 
     private static int run(String mainClass, String[] arguments) {
