@@ -18,6 +18,18 @@ FAST_FAILOVER = {
 PATIENT_SESSION_MS = 6_000
 PATIENT_FAILOVER = {**FAST_FAILOVER, "broker.session.timeout.ms": str(PATIENT_SESSION_MS)}
 """Where live brokers must not be fenced: on a busy machine a whole process may have no turn for two seconds."""
+SHORT_SESSIONS = {
+    **FAST_FAILOVER,
+    "min.insync.replicas": "2",
+    "offsets.topic.num.partitions": "3",
+    "transaction.state.log.num.partitions": "3",
+    "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1000",
+    "group.consumer.min.session.timeout.ms": "6000",
+    "group.consumer.session.timeout.ms": "6000",
+    "group.consumer.min.heartbeat.interval.ms": "500",
+    "group.consumer.heartbeat.interval.ms": "500",
+}
+"""Where members of groups and transactional producers are killed too."""
 _numbers = itertools.count()
 
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import subprocess
 from collections import Counter
 from collections.abc import Callable
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -14,16 +14,18 @@ from kafkalab import Lab
 from kafkalab.engine.protocol.apis import ApiKey
 from tests.support import apache_kafka
 from tests.support.consuming import read_to_end
+from tests.support.program import Program
 from tests.support.raw_client import RawClient
 from tests.support.steady_load import WAIT_S
 from tests.support.thorough import thorough
 from tests.support.waiting import wait_for
 
-from .conftest import FAST_FAILOVER
+from .conftest import FAST_FAILOVER, SHORT_SESSIONS
 
 PARTITIONS = 3
 TOPIC = "orders"
 PRODUCER = "copier"
+GROUP_KEY, TRANSACTION_KEY = 0, 1
 COPIER = "org.apache.kafka.tools.TransactionalMessageCopier"
 
 
@@ -104,19 +106,19 @@ def persist(call: Callable[[], None]) -> None:
     raise AssertionError("the error does not pass")
 
 
-def coordinator(lab: Lab) -> int:
+def coordinator(lab: Lab, key: str = PRODUCER, key_type: int = TRANSACTION_KEY) -> int:
     def found() -> int | None:
         for server in lab.bootstrap_servers.split(","):
             try:
                 with RawClient(server) as client:
-                    answer = client.ask(ApiKey.FIND_COORDINATOR, 4, {"key_type": 1, "coordinator_keys": [PRODUCER]}).coordinators[0]
+                    answer = client.ask(ApiKey.FIND_COORDINATOR, 4, {"key_type": key_type, "coordinator_keys": [key]}).coordinators[0]
             except OSError:
                 continue
             if not answer.error_code:
                 return int(answer.node_id)
         return None
 
-    return wait_for(found, "the producer's coordinator")
+    return wait_for(found, f"the coordinator of {key}")
 
 
 def check(lab: Lab, writer: Writer) -> None:
@@ -161,45 +163,18 @@ COPIER_TIMEOUT_MS = 20_000
 only when that transaction has timed out."""
 
 
-class Copier:
+def copier_command(lab: Lab, size: int, *flags: str) -> list[str]:
     """Apache Kafka's own program for this: it commits the offsets that it has read together with what it has written."""
-
-    def __init__(self, lab: Lab, *flags: str) -> None:
-        command = ["java", "-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp", apache_kafka.classpath(), COPIER]
-        command += ["--broker-list", lab.bootstrap_servers, "--input-topic", "input", "--input-partition", "0", "--output-topic", "output"]
-        command += ["--consumer-group", "copiers", "--transactional-id", PRODUCER, "--transaction-size", "25", "--enable-random-aborts"]
-        command += ["--transaction-timeout", str(COPIER_TIMEOUT_MS)]
-        self._command = [*command, *flags]
-        self._start()
-
-    def _start(self) -> None:
-        self._process = subprocess.Popen(self._command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
-
-    def restart(self) -> None:
-        """Kill it, and start another one with the same transactional id."""
-        self.kill()
-        self._start()
-
-    def kill(self) -> None:
-        self._process.kill()
-        self._process.communicate()
-
-    def check_busy(self) -> None:
-        """It has neither failed nor finished."""
-        if self._process.poll() is not None:
-            raise AssertionError(f"the copier ended with {self._process.returncode}: {self._process.communicate()[1][-3_000:]}")
-
-    def finish(self) -> None:
-        """It ends when it has copied everything."""
-        _, said = self._process.communicate(timeout=2 * WAIT_S)
-        assert self._process.returncode == 0, said[-3_000:]
+    words = ["--broker-list", lab.bootstrap_servers, "--input-topic", "input", "--input-partition", "0", "--output-topic", "output"]
+    words += ["--consumer-group", "copiers", "--transactional-id", PRODUCER, "--transaction-size", str(size), "--enable-random-aborts"]
+    return apache_kafka.java_client(COPIER, *words, "--transaction-timeout", str(COPIER_TIMEOUT_MS), *flags)
 
 
-def wait_for_copies(lab: Lab, copier: Copier, more: int) -> None:
+def wait_for_copies(lab: Lab, copier: Program, more: int) -> None:
     """Until the output has grown by so much, markers included."""
 
     def end() -> int | None:
-        copier.check_busy()
+        assert copier.is_running, "the copier has neither failed nor finished"
         ends = [lab.describe().partition("output", partition).high_watermark for partition in range(PARTITIONS)]
         return None if min(ends) < 0 else sum(ends)
 
@@ -212,25 +187,27 @@ def wait_for_copies(lab: Lab, copier: Copier, more: int) -> None:
 @pytest.mark.oracle
 @pytest.mark.skipif(apache_kafka.missing() is not None, reason=f"Apache Kafka's copier cannot be run: {apache_kafka.missing()}")
 @pytest.mark.parametrize("flags", [(), ("--group-mode", "--use-group-metadata")], ids=["assigned", "subscribed"])
-def test_every_record_is_copied_once(flags: tuple[str, ...]) -> None:
-    with Lab(config={**FAST_FAILOVER, "transaction.abort.timed.out.transaction.cleanup.interval.ms": 1_000}) as lab:
+def test_every_record_is_copied_once(tmp_path: Path, flags: tuple[str, ...]) -> None:
+    with Lab(config=SHORT_SESSIONS) as lab:
         lab.create_topic("input", partitions=1, replication_factor=3)
         lab.create_topic("output", partitions=PARTITIONS, replication_factor=3, config={"min.insync.replicas": 2})
         producer = Producer({"bootstrap.servers": lab.bootstrap_servers, "enable.idempotence": True})
         for number in range(RECORDS):
             producer.produce("input", str(number), key=str(number))
         assert producer.flush(WAIT_S) == 0
-        copier = Copier(lab, *flags)
-        try:
-            for broker_id in lab.broker_ids:
+        # Each broker in turn, and thus both coordinators. Each copier but the last is killed, at the end of its block.
+        for broker_id in lab.broker_ids:
+            with Program(copier_command(lab, 25, *flags), tmp_path / "copier.log") as copier:
+                lab.wait_until_healthy(WAIT_S)
                 wait_for_copies(lab, copier, 200)
                 lab.kill(broker_id)
                 wait_for_copies(lab, copier, 100)
-                copier.restart()
-                lab.restart(broker_id)
-                lab.wait_until_healthy(WAIT_S)
+            lab.restart(broker_id)
+        with Program(copier_command(lab, 2_000, *flags), tmp_path / "copier.log") as copier:
             copier.finish()
-        finally:
-            copier.kill()
-        read = Counter(int(value) for partition in range(PARTITIONS) for value in read_to_end(lab.bootstrap_servers, "output", partition))
-        assert read == dict.fromkeys(range(RECORDS), 1)
+
+        def read() -> Counter[int]:
+            return Counter(int(value) for index in range(PARTITIONS) for value in read_to_end(lab.bootstrap_servers, "output", index))
+
+        wait_for(lambda: len(read()) >= RECORDS, "the markers of the last commit")
+        assert read() == dict.fromkeys(range(RECORDS), 1)

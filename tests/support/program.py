@@ -1,0 +1,53 @@
+"""A client program in a process of its own, which tests kill and start again."""
+
+from __future__ import annotations
+
+import subprocess
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Self
+
+from tests.support.waiting import WAIT_S
+
+
+class Program:
+    """Runs inside a ``with`` block. All its processes print into one file, whose end is added to a failure's report."""
+
+    def __init__(self, command: Sequence[str], output: Path) -> None:
+        self._command = command
+        self._output = output
+
+    def __enter__(self) -> Self:
+        self.start()
+        return self
+
+    def __exit__(self, kind: object, error: BaseException | None, trace: object) -> None:
+        self.kill()
+        if error is not None:
+            error.add_note(f"{self._output.name} ends with:\n{self.said[-3_000:]}")
+
+    def start(self) -> None:
+        with self._output.open("ab") as output:
+            self._process = subprocess.Popen(self._command, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
+
+    def kill(self) -> None:
+        self._process.kill()
+        self._process.wait()
+
+    def restart(self) -> None:
+        """Kill it, and start it again."""
+        self.kill()
+        self.start()
+
+    def finish(self, timeout: float = 4 * WAIT_S) -> None:
+        """Wait until it has ended by itself, without an error."""
+        assert self._process.wait(timeout) == 0
+
+    @property
+    def is_running(self) -> bool:
+        return self._process.poll() is None
+
+    @property
+    def said(self) -> str:
+        """The complete lines that it has printed."""
+        return self._output.read_text(errors="replace").rpartition("\n")[0]
