@@ -34,7 +34,6 @@ STDLIB_LEFT_OUT: Final = (
     "ensurepip",
     "pip",
     "pydoc_data",
-    "_pyrepl",
     "lib2to3",
     "site-packages",
     "config-*",
