@@ -60,6 +60,7 @@ def install(setup: Path) -> Path:
     require(status == 0 and len(found) == 1 and (found[0] / "KafkaLab.exe").exists(), f"the setup ended with {status}")
     require(bool(list(wine.PREFIX.rglob("KafkaLab.lnk"))), "the start menu has no entry")
     done("the setup ran silently")
+    wine.adapt_numpy(found[0] / "python")
     return found[0]
 
 

@@ -17,6 +17,7 @@ from queue import Empty, SimpleQueue
 from typing import Final
 
 import bundle
+import lief
 from trial import STEP_TIMEOUT_S, require
 from windows import build
 
@@ -30,6 +31,14 @@ PROCESS_PRNG: Final = """
 BOOLEAN NTAPI SystemFunction036(PVOID, ULONG);
 __declspec(dllexport) BOOL WINAPI ProcessPrng(PBYTE data, SIZE_T size) { return SystemFunction036(data, (ULONG)size); }
 """
+MATH_LIBRARY: Final = "api-ms-win-crt-math-l1-1-0.dll"
+MATH_STAND_IN: Final = "stand-in-for-the-math-lib0.dll"
+"""As long as the name that it replaces in a binary."""
+COMPLEX_PARTS: Final = {
+    f"{name}{suffix}": f"{kind} {name}{suffix}({kind} _Complex z) {{ return {operator} z; }}\n"
+    for name, operator in (("creal", "__real__"), ("cimag", "__imag__"))
+    for suffix, kind in (("f", "float"), ("", "double"), ("l", "double"))
+}
 
 
 class Program:
@@ -129,11 +138,29 @@ def _make_stand_ins(python: Path) -> None:
     bundle.run(build.GCC, "-shared", "-o", SYSTEM / "bcryptprimitives.dll", source, "-ladvapi32")
     qt = python / "Lib" / "site-packages" / "PySide6"
     for user, library in ((qt / "Qt6Core.dll", "icuuc.dll"), (qt / "plugins" / "platforms" / "qwindows.dll", "mscms.dll")):
-        listed = subprocess.run([build.OBJDUMP, "-p", user], check=True, capture_output=True, text=True).stdout
-        imported = re.search(rf"DLL Name: {re.escape(library)}\n(.*?)(?:\n\s*\n|DLL Name|\Z)", listed, re.DOTALL | re.IGNORECASE)
-        require(imported is not None, f"{user.name} takes nothing from {library}")
-        assert imported is not None
-        names = sorted(set(re.findall(r"\s([A-Za-z_]\w+)$", imported[1], re.MULTILINE)) - {"Name"})
+        names = _imported(user, library)
         source.write_text("".join(f"__declspec(dllexport) void *{name}(void) {{ return 0; }}\n" for name in names))
         (SYSTEM / library).unlink(missing_ok=True)
         bundle.run(build.GCC, "-w", "-shared", "-o", SYSTEM / library, source)
+
+
+def adapt_numpy(python: Path) -> None:
+    """Let an installed NumPy load: it takes the parts of complex numbers, for which the C library of Wine 8 has no functions.
+
+    Wine resolves the name of that library itself, so NumPy is pointed at a stand-in, which passes all other functions on.
+    """
+    (user,) = python.glob("Lib/site-packages/numpy/_core/_multiarray_umath.*.pyd")
+    source, exports = FOLDER / "library.c", FOLDER / "library.def"
+    source.write_text("".join(COMPLEX_PARTS.values()))
+    lines = [name if name in COMPLEX_PARTS else f"{name} = ucrtbase.{name}" for name in _imported(user, MATH_LIBRARY)]
+    exports.write_text("\n".join(["EXPORTS", *lines, ""]))
+    bundle.run(build.GCC, "-fno-builtin", "-shared", "-o", SYSTEM / MATH_STAND_IN, source, exports)
+    user.write_bytes(user.read_bytes().replace(MATH_LIBRARY.encode(), MATH_STAND_IN.encode()))
+
+
+def _imported(user: Path, library: str) -> list[str]:
+    """The functions that a binary takes from a library."""
+    binary = lief.PE.parse(str(user))
+    imports = [one for one in (*binary.imports, *binary.delay_imports) if one.name.lower() == library]
+    require(bool(imports), f"{user.name} takes nothing from {library}")
+    return sorted({entry.name for one in imports for entry in one.entries})
