@@ -1,0 +1,43 @@
+"""The real window in Korean, over a real cluster."""
+
+import re
+
+import pytest
+
+from kafkalab import Lab
+from kafkalab.engine.common.config.topic_definitions import TOPIC_DEFINITIONS
+from kafkalab.ui.model.links import Link
+from tests.support.live_window import open_window
+from tests.support.shown_texts import painted_texts, tour, written_texts
+
+ENGLISH_PHRASE = re.compile(r"(?<![\w.=-])[A-Za-z][a-z]+ (?:a |[a-z]{2,}\b)")
+STAYS_ENGLISH = re.compile(r"kafka(?:lab |-).*|\{\{.*\}\}|(?:Preparing|Completing) \w+")
+"""Command lines, generators in templates, and Kafka's names of states."""
+
+
+@pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
+def test_no_view_or_dialog_shows_an_english_phrase(korean, tmp_path):
+    with painted_texts() as painted, Lab(brokers=2, controllers=1, port=0) as lab, open_window(lab, tmp_path) as live:
+        lab.create_topic("orders", partitions=2)
+        lab.set_offsets("billing", {"orders-0": 0})
+        lab.delay(1, 2, 1)
+        model = live.context.cluster
+        live.wait(lambda: "orders" in model.topics and "billing" in model.groups and model.faults)
+        links = [
+            Link.node(1),
+            Link.quorum(),
+            Link.between(1, 2),
+            Link.group("billing"),
+            Link.of_partition("orders", 0),
+            Link.topic("orders"),
+        ]
+        places = {}
+        for place, widget in tour(live, links):
+            widget.grab()
+            places = dict.fromkeys(written_texts(widget) | painted, place) | places
+
+    assert {"토픽 생성", "취소"} <= places.keys(), "our own texts and Qt's were read"
+    assert "브로커 1" in painted
+    documentation = "\n".join(one.doc for one in TOPIC_DEFINITIONS)
+    english = {text: place for text, place in places.items() if ENGLISH_PHRASE.search(STAYS_ENGLISH.sub("", text))}
+    assert {text: place for text, place in english.items() if text.partition("…")[0].strip() not in documentation} == {}
