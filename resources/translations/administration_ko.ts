@@ -1437,7 +1437,7 @@
     </message>
     <message>
       <source>loss</source>
-      <translation>손실</translation>
+      <translation>유실</translation>
     </message>
     <message>
       <source>because</source>

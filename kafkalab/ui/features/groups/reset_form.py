@@ -77,6 +77,7 @@ class ResetForm(QWidget):
         exclusive.buttonToggled.connect(self._show_kind)
         exclusive.buttonClicked.connect(lambda _: self.field.setFocus() if self.underMouse() else None)
         row = padded_row(*self.kinds.values(), self.field, self._browse, self.scope)
+        row.setStretchFactor(self.field, 100)
         row.addStretch(1)
         self.setLayout(row)
         self.field.textChanged.connect(self.changed)

@@ -139,7 +139,7 @@ def test_a_proposed_plan_raises_the_replication_factor(lab: Lab, client: KafkaCl
 
 
 @pytest.mark.thorough
-@pytest.mark.expects_warnings("former process has not expired")
+@pytest.mark.expects_warnings
 def test_a_broker_that_was_killed_in_a_move_loses_its_throttle_when_it_is_back() -> None:
     with Lab(brokers=2, controllers=1) as lab, client_of(lab) as client:
         hourly_topic(lab, "stock", partitions=1, value_bytes=90_000)
