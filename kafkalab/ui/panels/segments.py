@@ -21,7 +21,7 @@ from kafkalab.ui.theme.formats import format_bytes, format_offset
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel
 
-WIDTHS: Final = (112, 76, 96, 110, 200, 76, 206)
+WIDTHS: Final = (112, 76, 132, 110, 200, 76, 206)
 HEIGHT_MIN: Final = 120
 TABLE_HEIGHT_MIN: Final = 78
 """The header and two rows."""
