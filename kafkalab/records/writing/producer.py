@@ -62,6 +62,9 @@ class Producer:
         self.on_retry: Callable[[ClientError], object] = lambda error: None
         self._codec = codec
         self._identity: tuple[int, int] | None = None
+        """The producer id and epoch with which a partition begins."""
+        self._identities: dict[int, tuple[int, int]] = {}
+        """A partition keeps its own: under a new id its broker would not recognise a batch that is sent again."""
         self._sequences: defaultdict[int, int] = defaultdict(int)
         self._queues: dict[int, list[_Batch]] = {}
         self._turn = random.randrange(2**16)
@@ -112,14 +115,15 @@ class Producer:
             given = client.send(None, ApiKey.INIT_PRODUCER_ID, {"transactional_id": None, "producer_id": -1, "producer_epoch": -1})
             check(given.error_code)
             self._identity = given.producer_id, given.producer_epoch
-            self._sequences.clear()
+        for index in self._queues:
+            self._identities.setdefault(index, self._identity)
         for leader, partitions in client.by_leader([TopicPartition(self.topic, index) for index in self._queues]).items():
             answers = self._produce(client, leader, {each.partition: self._queues[each.partition][0] for each in partitions})
             if refusals := [refusal for answer in answers if (refusal := self._settle(answer)) is not None]:
                 raise min(refusals, key=lambda refusal: refusal.error.retriable)
 
     def _produce(self, client: KafkaClient, leader: int, batches: dict[int, _Batch]) -> Any:
-        data = [{"index": index, "records": self._encode(batch, self._sequences[index])} for index, batch in batches.items()]
+        data = [{"index": index, "records": self._encode(batch, index)} for index, batch in batches.items()]
         # The broker gives up before the client does, so that its reason is heard.
         body = {"acks": -1, "timeout": int(client.request_timeout_s * 800), "topic_data": [{"name": self.topic, "partition_data": data}]}
         client.pause(0)
@@ -132,9 +136,8 @@ class Producer:
                 batch.open_attempts -= 1
             raise
 
-    def _encode(self, batch: _Batch, sequence: int) -> bytes:
-        assert self._identity is not None
-        producer_id, epoch = self._identity
+    def _encode(self, batch: _Batch, partition: int) -> bytes:
+        (producer_id, epoch), sequence = self._identities[partition], self._sequences[partition]
         return build_batch(batch.records, codec=self._codec, producer_id=producer_id, producer_epoch=epoch, base_sequence=sequence)
 
     def _settle(self, answer: Any) -> BrokerError | None:
@@ -156,5 +159,6 @@ class Producer:
         if error in _STATE_LOST:
             # The partition has lost this producer's records, as after an unclean election. Only a new id can go on.
             self._identity = None
+            del self._identities[answer.index], self._sequences[answer.index]
         reasons = (each.batch_index_error_message for each in answer.record_errors)
         return BrokerError(error, next(reasons, None) or answer.error_message)

@@ -1,15 +1,20 @@
 """The producer on a real cluster. librdkafka reads what it wrote."""
 
+from types import SimpleNamespace
+
 import pytest
 
 from kafkalab import Lab
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, Cancelled
+from kafkalab.engine.client.offsets import LATEST, list_offsets, partitions_of
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.formats import FormatChoice, FormatError, Kind
 from kafkalab.records.writing.drafts import Draft, Typed
+from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import ROUND_RECORDS_MAX, Sending
 from tests.support.consuming import read_to_end
 
@@ -73,6 +78,28 @@ def test_continuing_after_an_unheard_answer_stores_nothing_twice(lab, client):
     assert (sending.producer.acknowledged, sending.producer.in_doubt) == (0, 5)
     sending.run(client)
     assert (sending.producer.last_written, numbers(lab, "unheard")) == ((0, 4), list(range(5)))
+
+
+def test_a_partition_that_has_forgotten_the_producer_doubles_nothing_in_another(lab, client):
+    class Unlucky(KafkaClient):
+        """Partition 0 stores its batch but times out, and partition 1 refuses its batch."""
+
+        def send(self, node_id, api_key, body, **options):
+            if api_key is not ApiKey.PRODUCE:
+                return super().send(node_id, api_key, body, **options)
+            del body["topic_data"][0]["partition_data"][1]
+            super().send(node_id, api_key, body, **options)
+            errors = enumerate((Errors.REQUEST_TIMED_OUT, Errors.UNKNOWN_PRODUCER_ID))
+            answers = [SimpleNamespace(index=index, error_code=error, record_errors=(), error_message="") for index, error in errors]
+            return SimpleNamespace(responses=[SimpleNamespace(partition_responses=answers)])
+
+    lab.create_topic("forgotten", 2, 1)
+    sending = Sending("forgotten", (NewRecord(None, b"%d" % index, partition=index) for index in range(2)), 2)
+    with Unlucky(lab.bootstrap_servers, "test", timeout_s=60) as unlucky, pytest.raises(BrokerError, match="UNKNOWN_PRODUCER_ID"):
+        sending.run(unlucky)
+    sending.run(client)
+    ends = list_offsets(client, dict.fromkeys(partitions_of(client, "forgotten"), LATEST))
+    assert [end.offset for end in ends.values()] == [1, 1]
 
 
 def test_the_leader_dies_in_the_middle():
