@@ -146,6 +146,10 @@
       <translation>{name} 참조를 찾을 수 없습니다. 자동으로 내려받지 않으므로 해당 스키마를 같은 폴더에 두세요.</translation>
     </message>
     <message>
+      <source>The data cannot be checked, because the schema's pattern {pattern} takes too long. Simplify it.</source>
+      <translation>스키마의 패턴({pattern})을 검사하는 데 너무 오래 걸려 데이터를 확인할 수 없습니다. 패턴을 단순하게 바꾸세요.</translation>
+    </message>
+    <message>
       <source>{field} violates the schema: {reason}</source>
       <translation>{field} 필드가 스키마를 위반합니다: {reason}</translation>
     </message>
@@ -266,6 +270,10 @@
     <message>
       <source>The registry has no subject {subject} (version {version}).</source>
       <translation>레지스트리에 {subject} 서브젝트(버전 {version})가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The certificate of {url} is not trusted ({reason}). Check the address, or add its authority to the system's certificates.</source>
+      <translation>{url}의 인증서를 신뢰할 수 없습니다({reason}). 주소를 확인하거나 해당 인증 기관을 시스템 인증서에 추가하세요.</translation>
     </message>
     <message>
       <source>The registry at {url} does not answer ({reason}). Check its address, and that it runs.</source>

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import base64
 import json
+import socket
+import ssl
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler
@@ -24,7 +26,17 @@ class FakeRegistry(ThreadingTCPServer):
         self.entries: list[dict[str, Any]] = []
         self.requests: list[str] = []
         self.credentials = ""
+        self.tls: ssl.SSLContext | None = None
         self.fixed_answer: tuple[int, bytes] | None = None
+
+    def get_request(self) -> tuple[socket.socket, Any]:
+        connection, address = super().get_request()
+        return (self.tls.wrap_socket(connection, server_side=True) if self.tls else connection), address
+
+    def handle_error(self, request: Any, client_address: Any) -> None:
+        # On Windows and macOS a client refuses a certificate after the handshake, by closing the connection.
+        if self.tls is None:
+            super().handle_error(request, client_address)
 
     def add(self, subject: str, schema: Any, language: str = "AVRO", references: dict[str, str] | None = None) -> int:
         """``references`` maps names to subjects. Returns the id."""

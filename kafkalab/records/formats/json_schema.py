@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import posixpath
-import re
-from collections.abc import Callable, Iterator, Mapping
-from functools import cache, lru_cache
+from collections.abc import Callable, Mapping
+from functools import cache
 from pathlib import Path
 from typing import Any, Final
 from urllib.parse import unquote, urlsplit
 
-import re2
-from jsonschema import Draft7Validator, SchemaError, ValidationError, validators
+from jsonschema import Draft7Validator, SchemaError, validators
 from jsonschema.exceptions import UnknownType, best_match
 from referencing import Registry, Resource
 from referencing.exceptions import Unresolvable
@@ -19,11 +17,14 @@ from referencing.jsonschema import DRAFT7
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.json_patterns import use_in_jsonschema
 from kafkalab.records.formats.plain import JSON, parse_json
 from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, invalid_schema
 
 _ZEROS: Final = {"string": "", "integer": 0, "number": 0.0, "boolean": False, "array": [], "object": {}}
 _EXAMPLE_DEPTH_MAX: Final = 6
+
+use_in_jsonschema()
 
 
 class JsonSchema(Schema):
@@ -45,23 +46,17 @@ class JsonSchema(Schema):
 
         @cache
         def retrieve(uri: str) -> Resource[Any]:
-            return resource_of(parse_json(source_of(_relative(uri, base))))
+            return Resource.from_contents(parse_json(source_of(_relative(uri, base))), DRAFT7)
 
-        def resource_of(contents: Any) -> Resource[Any]:
-            resource = Resource.from_contents(contents, DRAFT7)
-            # On meeting "$schema" the library would return to its own validator, which matches patterns by backtracking.
-            if isinstance(contents, dict) and validators.validator_for(contents, draft) is draft:
-                contents.pop("$schema", None)
-            return resource
-
-        registry: Registry[Any] = Registry(retrieve=retrieve).with_resource(base, resource_of(document)).crawl()  # type: ignore[call-arg]
+        registry: Registry[Any] = Registry(retrieve=retrieve).with_resource(base, root).crawl()  # type: ignore[call-arg]
         self._resolver = registry.resolver(base)
-        extend: Any = validators.extend
-        self._validator = extend(draft, {"pattern": _check_pattern})({"$ref": base}, registry=registry)
+        self._validator = draft({"$ref": base}, registry=registry)
+        self._too_slow = ""
+        """Set when a pattern has timed out. Reading checks no more then, or each row of a list would wait as long."""
 
     def read(self, payload: bytes, message: str, *, is_framed: bool) -> Reading:
         decoded = JSON.decode(payload)
-        return Reading(decoded.data, decoded.text, problem=self._violation(decoded.data))
+        return Reading(decoded.data, decoded.text, problem=self._too_slow or self._violation(decoded.data))
 
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
         if violation := self._violation(parse_json(text)):
@@ -77,11 +72,17 @@ class JsonSchema(Schema):
         except Unresolvable as error:
             message = translatable("The reference {name} cannot be resolved. Nothing is downloaded: put that schema beside this one.")
             return message.format(name=error.ref)
-        except (RecursionError, re.error, UnknownType, TypeError, AttributeError, ValueError, ArithmeticError) as error:
+        except TimeoutError as error:
+            message = translatable("The data cannot be checked, because the schema's pattern {pattern} takes too long. Simplify it.")
+            self._too_slow = message.format(pattern=brief(error, 60))
+            return self._too_slow
+        except (RecursionError, UnknownType, TypeError, AttributeError, ValueError, ArithmeticError) as error:
             return str(invalid_schema(self.title, error))
         if violation is None:
             return ""
-        return translatable("{field} violates the schema: {reason}").format(field=violation.json_path, reason=brief(violation.message))
+        # The library's message begins with the data, which must not crowd out the reason.
+        reason = violation.message.replace(repr(violation.instance), brief(repr(violation.instance), 40), 1)
+        return translatable("{field} violates the schema: {reason}").format(field=violation.json_path, reason=brief(reason))
 
 
 def from_file(path: Path) -> Schema:
@@ -106,22 +107,6 @@ def _relative(uri: str, base: str) -> str:
     if target[:2] != origin[:2] or not target.path.startswith("/"):
         return target.geturl()
     return posixpath.relpath(target.path, posixpath.dirname(origin.path) or "/")
-
-
-@lru_cache(maxsize=256)
-def _compiled(pattern: str) -> Any:
-    """RE2 takes linear time. It lacks look-around and back-references, which are left to Python's engine."""
-    options = re2.Options()
-    options.log_errors = False
-    try:
-        return re2.compile(pattern, options)
-    except re2.error:
-        return re.compile(pattern)
-
-
-def _check_pattern(validator: Any, pattern: str, instance: Any, schema: Any) -> Iterator[ValidationError]:
-    if isinstance(instance, str) and not _compiled(pattern).search(instance):
-        yield ValidationError(f"{brief(instance, 40)!r} does not match {pattern!r}")
 
 
 def _example(schema: Any, resolver: Any, depth: int) -> Any:

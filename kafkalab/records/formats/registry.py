@@ -5,6 +5,8 @@ from __future__ import annotations
 import base64
 import http.client
 import json
+import os
+import ssl
 import threading
 import time
 from contextlib import closing
@@ -124,6 +126,11 @@ class SchemaRegistry:
         url = self._address.url
         try:
             status, body = self._exchange(path)
+        except ssl.SSLCertVerificationError as error:
+            message = translatable(
+                "The certificate of {url} is not trusted ({reason}). Check the address, or add its authority to the system's certificates."
+            )
+            raise RegistryUnavailable(message.format(url=url, reason=brief(getattr(error, "verify_message", error)))) from None
         except (OSError, UnicodeError) as error:
             message = translatable("The registry at {url} does not answer ({reason}). Check its address, and that it runs.")
             raise RegistryUnavailable(message.format(url=url, reason=brief(getattr(error, "strerror", None) or error))) from None
@@ -148,8 +155,12 @@ class SchemaRegistry:
         headers = {"Accept": "application/vnd.schemaregistry.v1+json, application/json"}
         if address.user:
             headers["Authorization"] = "Basic " + base64.b64encode(f"{address.user}:{address.password}".encode()).decode()
-        connect = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
-        with closing(connect(parts.netloc, timeout=self._timeout_s)) as connection:
+        connection: http.client.HTTPConnection
+        if parts.scheme == "https":
+            connection = http.client.HTTPSConnection(parts.netloc, timeout=self._timeout_s, context=_tls_context())
+        else:
+            connection = http.client.HTTPConnection(parts.netloc, timeout=self._timeout_s)
+        with closing(connection):
             connection.request("GET", parts.path + path, headers=headers)
             with connection.getresponse() as response:
                 deadline_s = time.monotonic() + self._timeout_s
@@ -166,6 +177,15 @@ class SchemaRegistry:
         return RegistryUnavailable(
             translatable("{url} does not answer like a schema registry. Check the address.").format(url=self._address.url)
         )
+
+
+def _tls_context() -> ssl.SSLContext:
+    """Trusts what the system trusts. A bundled Python's OpenSSL looks for authorities where the machine that built it had them."""
+    if os.path.isfile(authorities := os.environ.get("SSL_CERT_FILE", "")):
+        return ssl.create_default_context(cafile=authorities)
+    import truststore
+
+    return truststore.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
 
 @lru_cache(maxsize=8)

@@ -2,8 +2,11 @@
 
 import json
 import socket
+import ssl
+import sys
 
 import pytest
+import trustme
 from confluent_kafka.schema_registry import SchemaRegistryClient, topic_subject_name_strategy
 from confluent_kafka.schema_registry.avro import AvroSerializer
 from confluent_kafka.schema_registry.json_schema import JSONSerializer
@@ -123,3 +126,30 @@ def test_binary_data_does_not_flood_the_registry(registry):
 def test_a_silent_registry_times_out():
     with socket.create_server(("127.0.0.1", 0)) as silent, pytest.raises(FormatError, match="does not answer"):
         SchemaRegistry(parse_address(f"127.0.0.1:{silent.getsockname()[1]}"), timeout_s=0.05).schema(1)
+
+
+def test_https_needs_a_trusted_certificate_for_the_address(registry, tmp_path, monkeypatch):
+    def subjects(certified):
+        registry.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        authority.issue_cert(certified).configure_cert(registry.tls)
+        return SchemaRegistry(RegistryAddress(registry.url.replace("http", "https")), timeout_s=60).subjects()
+
+    def check_trust():
+        assert subjects("127.0.0.1") == ["orders-value"]
+        with pytest.raises(FormatError, match="is not trusted"):
+            subjects("other.invalid")
+
+    registry.add("orders-value", AVRO)
+    authority, bundle = trustme.CA(), str(tmp_path / "authority.pem")
+    authority.cert_pem.write_to_path(bundle)
+    # As in a Python that was built on another system, OpenSSL's own places do not exist.
+    for name in ("SSL_CERT_FILE", "SSL_CERT_DIR"):
+        monkeypatch.setenv(name, str(tmp_path / "missing"))
+    with pytest.raises(FormatError, match="is not trusted"):
+        subjects("127.0.0.1")
+    if sys.platform == "linux":
+        with monkeypatch.context() as patch:
+            patch.setattr("truststore._openssl._CA_FILE_CANDIDATES", [bundle])
+            check_trust()
+    monkeypatch.setenv("SSL_CERT_FILE", bundle)
+    check_trust()

@@ -227,3 +227,23 @@ def test_the_example_fits_and_damaged_bytes_give_a_reason(schema, files):
 def test_a_bad_schema_is_explained(schema, files, reason):
     with pytest.raises(FormatError, match=reason):
         schema(files).encode("{}")
+
+
+@pytest.mark.parametrize(
+    ("draft", "keywords"),
+    [
+        ("2020-12", {}),
+        ("2020-12", {"additionalProperties": False}),
+        ("2020-12", {"unevaluatedProperties": False}),
+        ("2019-09", {"unevaluatedProperties": False}),
+        ("2020-12", {"propertyNames": {"pattern": "^(?!b)(a|aa)+$"}}),
+    ],
+)
+def test_a_pattern_that_would_backtrack_for_ever_is_given_up(schema, draft, keywords):
+    head = {"$schema": f"https://json-schema.org/draft/{draft}/schema"}
+    checked = schema({"slow.json": head | keywords | {"patternProperties": {"^(?!b)(a|aa)+$": {"type": "integer"}}}})
+    assert "violates" in checked.decode(b'{"aa": "x"}').problem
+    with pytest.raises(FormatError, match="takes too long"):
+        checked.encode(json.dumps({"a" * 80 + "!": 1}))
+    assert "takes too long" in checked.decode(b'{"aa": 1}').problem
+    assert checked.encode('{"aa": 1}') == b'{"aa": 1}'
