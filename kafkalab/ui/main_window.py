@@ -30,6 +30,7 @@ from kafkalab.ui.panels.exports import Exports
 from kafkalab.ui.panels.help import TITLE, Help
 from kafkalab.ui.panels.icon import window_icon
 from kafkalab.ui.panels.layouts import Layouts
+from kafkalab.ui.panels.leaving import ask_to_leave
 from kafkalab.ui.panels.menus import MenuBar
 from kafkalab.ui.panels.navigation import Navigation
 from kafkalab.ui.panels.row_table import RowTable
@@ -355,8 +356,14 @@ class MainWindow(QMainWindow):
     # --- leaving -----------------------------------------------------------------------------------
 
     def leave(self) -> None:
-        """Quit, as if the user closed the window."""
-        self.close()
+        """Begin to close, without asking about unfinished work."""
+        if not self._is_closing:
+            self._is_closing = True
+            self.context.closing.emit()
+            self.save_settings()
+            if self.cluster.attachment is None:
+                self._closing_overlay.begin()
+            self.closing.emit()
 
     def save_settings(self) -> None:
         """Save layout and choices."""
@@ -369,13 +376,7 @@ class MainWindow(QMainWindow):
             event.accept()
             return
         event.ignore()
-        if not self._is_closing:
-            self._is_closing = True
-            self.context.closing.emit()
-            self.save_settings()
-            if self.cluster.attachment is None:
-                self._closing_overlay.begin()
-            self.closing.emit()
+        ask_to_leave(self.context, self.leave)
 
     def finish_closing(self) -> None:
         """The cluster has stopped: close the window."""

@@ -60,6 +60,7 @@ class Programs(QObject):
         self._due: list[Program] = []  # started as soon as their topic exists and their earlier process has ended
         self._creating: set[str] = set()
         self._removed: list[Program] = []  # until they have stopped
+        self._is_closed = False
         self._timer = QTimer(self)
         self._timer.setInterval(REPORT_INTERVAL_MS)
         self._timer.timeout.connect(self._advance)
@@ -99,6 +100,8 @@ class Programs(QObject):
 
     def start(self, program: Program) -> None:
         """Start a program. A missing topic is created first, except on an attached cluster."""
+        if self._is_closed:
+            return  # A dialog or a shortcut still works while the cluster shuts down.
         topic = program.spec.topic
         if topic not in self._cluster.topics and topic not in self._creating and self._cluster.attachment is None:
             self._creating.add(topic)
@@ -135,6 +138,7 @@ class Programs(QObject):
 
     def close(self) -> None:
         """End all processes."""
+        self._is_closed = True
         self._timer.stop()
         self._due.clear()
         for end in (Program.crash, Program.close):

@@ -78,3 +78,11 @@ def test_no_program_is_added_to_a_read_only_cluster(live: LiveWindow) -> None:
     live.context.cluster.attachment = Attachment(live.lab.bootstrap_servers, is_read_only=True)
     live.context.registry.refresh()
     assert [one.name for one in live.context.registry if one.name.startswith("programs.") and one.action.isEnabled()] == []
+
+
+def test_no_program_starts_while_the_window_closes(live: LiveWindow) -> None:
+    dialog = dialog_of(live, "programs.add_producer", {"topic": "late"})
+    programs = live.context.services["programs"]
+    live.window.leave()
+    dialog.start_button.click()
+    assert [programs.state_of(one) for one in programs.all] == [ProgramState.STOPPED]

@@ -8,7 +8,7 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt, QUrl
 from PySide6.QtGui import QDragEnterEvent, QDropEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication, QMessageBox, QPushButton
 
 from kafkalab import Lab
 from kafkalab.records.formats import FormatChoice, Kind
@@ -234,6 +234,20 @@ def test_generating_is_stopped_and_continued(live):
 
     live.context.cluster.attachment = Attachment(live.lab.bootstrap_servers, is_read_only=True)
     assert "read-only" in submit(live, dialog)
+
+
+@pytest.mark.parametrize(("answer", "leaves"), [("Keep working", False), ("Stop and leave", True)])
+def test_quitting_asks_before_it_stops_the_sending(live, answer, leaves):
+    select_new_topic(live, f"quit-{leaves}")
+    dialog = opened(live, "records.generate", GenerateDialog)
+    dialog.rate.setValue(0.01)
+    click(live, dialog.submit_button)
+    (job,) = (job for job in live.context.jobs.running if job.text)
+    live.trigger("app.quit")
+    question = shown(live, QMessageBox)
+    assert f"Writing to quit-{leaves}" in question.text() and not job.cancelled.is_set()
+    click(live, next(button for button in question.buttons() if button.text() == answer))
+    assert job.cancelled.is_set() == leaves
 
 
 @pytest.mark.expects_warnings
