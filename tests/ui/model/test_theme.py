@@ -86,7 +86,7 @@ def test_topics_beyond_seven_repeat_and_internal_ones_are_muted() -> None:
         (formats.format_ago(4_100), "4 s ago"),
         (trn("{n} partition", "{n} partitions", 1), "1 partition"),
         (trn("{n} partition", "{n} partitions", 1_000), "1\u2009000 partitions"),
-        (formats.plural(2, "replica is", "replicas are"), "2 replicas are"),
+        (trn("{n} replica is", "{n} replicas are", 2), "2 replicas are"),
         (formats.join_names(["a", "b"]), "a, b"),
         (formats.join_names([str(at) for at in range(9)]), "0, 1, 2, 3 and 5 more"),
         (formats.and_list([1]), "1"),
