@@ -42,9 +42,16 @@ class Decoder:
         self._is_internal = topic == METADATA_TOPIC or topic in _COORDINATOR_RECORDS
 
     def is_verbatim(self, side: Side) -> bool:
-        """Whether a text that is shown is also in the record's bytes, so that these can be searched without decoding."""
+        """Whether a text that is shown is also in the record's bytes, so that these can be searched without decoding.
+
+        Where :meth:`may_be_framed`, bytes in the registry's wire format are an exception.
+        """
         choice = self._formats[side].choice
-        return choice.kind in (Kind.TEXT, Kind.JSON) or (choice.kind is Kind.AUTO and not choice.may_block and not self._is_internal)
+        return choice.kind in (Kind.TEXT, Kind.JSON) or (choice.kind is Kind.AUTO and not self._is_internal)
+
+    def may_be_framed(self, side: Side) -> bool:
+        """Whether the automatic format has a schema registry to decode with."""
+        return self.is_verbatim(side) and self._formats[side].choice.may_block
 
     def decode(self, record: TopicRecord, side: Side) -> Decoded | None:
         """None for null. Bytes that do not fit are shown as what they look like, with the reason."""

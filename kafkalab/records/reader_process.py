@@ -16,7 +16,7 @@ from kafkalab.engine.cluster.parent_link import parent_link
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Side
 from kafkalab.records.reading.listing import Listing
-from kafkalab.records.reading.previews import detail_of, json_of, row_of
+from kafkalab.records.reading.previews import detail_of, field_names_of, json_of, row_of
 from kafkalab.records.reading.query import Query
 from kafkalab.records.reading.shown import Detail, Row
 from kafkalab.records.record import TopicRecord
@@ -26,6 +26,7 @@ SWITCH_INTERVAL_S: Final = 0.0005
 ORDERED_CALLS: Final = frozenset({"open", "want", "follow", "close"})
 """These return at once. The others may wait for a schema registry or work on a huge record, so each gets a thread."""
 ANSWER_BYTES: Final = 4 << 20
+SAMPLED_ROWS: Final = 50
 
 
 class Reader:
@@ -71,6 +72,11 @@ class Reader:
     def json_lines(self, number: int, rows: Sequence[int]) -> list[str]:
         """For the clipboard: as many of the rows as :meth:`records` returns."""
         return [json_of(record, self._listing(number).decoder) for record in self.records(number, rows)]
+
+    def field_names(self, number: int, rows: Sequence[int]) -> list[str]:
+        """For completion: the fields that the first of these rows have."""
+        decoder = self._listing(number).decoder
+        return list({name for record in self.records(number, rows[:SAMPLED_ROWS]) for name in field_names_of(record, decoder)})
 
     def records(self, number: int, rows: Sequence[int]) -> list[TopicRecord]:
         """The first of these rows' records: as many as make an answer of moderate size."""

@@ -14,6 +14,10 @@ Headers = tuple[tuple[str, bytes | None], ...]
 """In the order of writing. A name may occur several times, and a value may be null."""
 
 
+def size_of_headers(headers: Headers) -> int:
+    return sum(len(name.encode()) + len(content or b"") for name, content in headers)
+
+
 class Standing(IntEnum):
     """What a record is to a consumer."""
 
@@ -44,7 +48,7 @@ class TopicRecord(NamedTuple):
 
     @property
     def headers_size_bytes(self) -> int:
-        return sum(len(name.encode()) + len(content or b"") for name, content in self.headers)
+        return size_of_headers(self.headers)
 
     @property
     def size_bytes(self) -> int:

@@ -28,7 +28,7 @@ from tests.support.sample_records import produce
 
 TOPICS = {"100B": (1_000_000, 100, "none"), "100B-lz4": (500_000, 100, "lz4"), "1kB": (200_000, 1000, "none")}
 FILTERS = ("order-0001234", "key = order-0001234", r"/order-0+12\d4$/", "value.customer = c001234", "value.amount > 9998")
-UNSIEVED_FILTER = "value.currency != EUR"
+UNSIEVED_FILTERS = ("offset = 1234", "timestamp < -2h", "size > 5000", 'not "EUR"', "value.currency != EUR")
 FRAMES = 300
 
 
@@ -123,7 +123,7 @@ def main() -> None:
             for topic in reversed(TOPICS):
                 print(f"{topic}, {TOPICS[topic][0]:,} records")
                 show_records(live.context, topic)
-                for text in (*FILTERS, UNSIEVED_FILTER) if topic == "1kB" else FILTERS:
+                for text in (*FILTERS, *UNSIEVED_FILTERS) if topic == "100B" else FILTERS:
                     search(live, view, reader, text)
                 first_page(live, view)
             scroll(live, view, reader)

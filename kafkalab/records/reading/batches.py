@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import struct
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
@@ -23,6 +24,8 @@ from kafkalab.engine.record.batch import (
     validate,
 )
 from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.search.columns import Columns, read_field, read_headers
+from kafkalab.records.search.screens import Screen, survivors
 from kafkalab.records.search.sieves import NOWHERE, Finder, Sieve
 
 _OUTLINE: Final = struct.Struct(">qi9xhi8xqq6xi")
@@ -92,17 +95,17 @@ class Chunk:
         self.last_timestamp_ms = timestamp_ms
         self.first_timestamp_ms = read_header(data).base_timestamp if position else -1
 
-    def records(self, *, backwards: bool) -> Iterator[TopicRecord]:
-        """The records that pass the sieve. A damaged batch is one record with the standing UNREADABLE."""
+    def records(self, *, backwards: bool, screen: Screen | None = None) -> Iterator[TopicRecord]:
+        """The records that pass the sieve and the screen. A damaged batch is one record with the standing UNREADABLE."""
         for position, standing, starts in reversed(self._promising) if backwards else self._promising:
             header = read_header(self._data, position)
-            payload = self._data
             try:
-                validate(payload, position, header)
-                if starts is None:
-                    payload = bytes(records_payload(payload, position, header))
-                    find = None if self._sieve is None or header.is_control else self._sieve(payload)
-                    starts, _ = _locate(payload, 0, len(payload), find)
+                validate(self._data, position, header)
+                locate = partial(self._located, position, header, starts)
+                if screen is None or header.is_control:
+                    payload, starts = locate()
+                else:
+                    payload, starts = survivors(screen, Columns(self._partition, header, standing, locate))
                 for start in reversed(starts) if backwards else starts:
                     yield self._record(payload, start, header, standing)
             except (ApiError, IndexError) as error:
@@ -110,21 +113,22 @@ class Chunk:
                 place = (self._topic, self._partition, header.last_offset, header.max_timestamp)
                 yield TopicRecord(*place, None, reason, (), header, Standing.UNREADABLE)
 
+    def _located(self, position: int, header: BatchHeader, starts: list[int] | None) -> tuple[bytes, list[int]]:
+        if starts is not None:
+            return self._data, starts
+        payload = bytes(records_payload(self._data, position, header))
+        find = None if self._sieve is None or header.is_control else self._sieve(payload)
+        return payload, _locate(payload, 0, len(payload), find)[0]
+
     def _record(self, payload: bytes, at: int, header: BatchHeader, standing: Standing) -> TopicRecord:
         timestamp_delta, at = read_varint(payload, at + 1, VARLONG_BYTES_MAX)
         offset_delta, at = read_varint(payload, at)
-        key, at = _field(payload, at)
-        value, at = _field(payload, at)
-        headers = []
-        if payload[at]:
-            count, at = read_varint(payload, at)
-            for _ in range(count):
-                name, at = _field(payload, at)
-                content, at = _field(payload, at)
-                headers.append(((name or b"").decode(errors="replace"), content))
+        key, at = read_field(payload, at)
+        value, at = read_field(payload, at)
+        headers = read_headers(payload, at) if payload[at] else ()
         timestamp_ms = header.max_timestamp if header.is_log_append_time else header.base_timestamp + timestamp_delta
         offset = header.base_offset + offset_delta
-        return TopicRecord(self._topic, self._partition, offset, timestamp_ms, key, value, tuple(headers), header, standing)
+        return TopicRecord(self._topic, self._partition, offset, timestamp_ms, key, value, headers, header, standing)
 
     def _note_holes(self, position: int) -> None:
         header = read_header(self._data, position)
@@ -164,8 +168,3 @@ def _locate(payload: bytes, at: int, end: int, find: Finder | None, place: int =
             if find is not None:
                 place = find(at)
     return starts, place
-
-
-def _field(payload: bytes, at: int) -> tuple[bytes | None, int]:
-    size, at = read_varint(payload, at)
-    return (None, at) if size < 0 else (payload[at : at + size], at + size)

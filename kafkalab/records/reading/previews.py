@@ -14,6 +14,7 @@ from kafkalab.records.formats import guess
 from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Cell, Content, Detail, Node, Row
 from kafkalab.records.record import TopicRecord
 from kafkalab.records.search.filters import unescaped
+from kafkalab.records.search.syntax import member_path
 
 MARKED_CHARACTERS: Final = 1_000_000
 LEAD_CHARACTERS: Final = 12
@@ -56,6 +57,18 @@ def json_of(record: TopicRecord, decoder: Decoder) -> str:
     return compact_json({**place, "key": key and key.data, "value": value and value.data, "headers": headers})
 
 
+def field_names_of(record: TopicRecord, decoder: Decoder) -> list[str]:
+    """The paths by which a filter names the record's headers and the members of its key and value, outer ones first."""
+    key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
+    found: list[tuple[str, Any]] = [("key", key and key.data), ("value", value and value.data), ("headers", dict(record.headers))]
+    for path, data in islice(found, TREE_CHILDREN):
+        if isinstance(data, dict):
+            found += [(member_path(path, name), child) for name, child in islice(data.items(), TREE_CHILDREN)]
+        elif isinstance(data, list) and data:
+            found.append((f"{path}[*]", data[0]))
+    return [path for path, _ in found[:TREE_CHILDREN] if len(path) <= CELL_CHARACTERS and not path.endswith("[*]")]
+
+
 def _header_texts(record: TopicRecord) -> tuple[tuple[str, str | None], ...]:
     return tuple(
         (name[:CELL_CHARACTERS], None if content is None else guess(content).text[: CELL_CHARACTERS + 1])
@@ -66,7 +79,7 @@ def _header_texts(record: TopicRecord) -> tuple[tuple[str, str | None], ...]:
 def _cell(text: str, field: str, marks: Marks) -> Cell:
     patterns = [pattern for root, pattern in marks if root in ("", field)]
     data = text[: MARKED_CHARACTERS if patterns else 6 * CELL_CHARACTERS].encode(errors="replace")
-    if data.startswith((b"{", b"[")) and b"\\\\u" not in data:
+    if data.startswith((b"{", b"[")):
         data = unescaped(data)
     start, end = next((match.span() for pattern in patterns if (match := pattern.search(data))), (0, 0))
     if start == end:

@@ -43,6 +43,7 @@ class PartitionScan:
     def steps(self) -> Iterator[Step]:
         """Steps without a match let the caller stop, and let other partitions' matches out of the merge."""
         test, backwards = self._wanted and self._wanted.test, self._backwards
+        screen = self._wanted.screen if self._wanted else None
         start, stop = self.offsets.start, self.offsets.stop
         timestamp_ms = 0
         try:
@@ -53,7 +54,7 @@ class PartitionScan:
                 self.size_bytes += chunk.size_bytes
                 holes = [(low, chunk.first_offset), *chunk.holes] if chunk.size_bytes else [(low, high)]
                 self.compacted += sum(max(0, min(last, high) - max(first, low)) for first, last in holes)
-                for count, record in enumerate(chunk.records(backwards=backwards), 1):
+                for count, record in enumerate(chunk.records(backwards=backwards, screen=screen), 1):
                     is_damaged = record.standing is Standing.UNREADABLE
                     if low <= record.offset < high or is_damaged:
                         is_match = test is None or is_damaged or test(record)

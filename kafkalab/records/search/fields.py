@@ -12,6 +12,7 @@ from typing import Any, Final
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder, Side, compact_json
 from kafkalab.records.formats import guess
+from kafkalab.records.formats.schema import schema_id_of
 from kafkalab.records.record import Standing, TopicRecord
 from kafkalab.records.search.syntax import FIELDS, QUOTED, FilterError, quote
 
@@ -40,6 +41,7 @@ class Fields:
     def __init__(self, decoder: Decoder) -> None:
         self._decoder = decoder
         self.is_verbatim = {"key": decoder.is_verbatim("key"), "value": decoder.is_verbatim("value"), "headers": True}
+        self.may_be_framed = {"key": decoder.may_be_framed("key"), "value": decoder.may_be_framed("value")}
         self._last: dict[Side, tuple[TopicRecord | None, Any]] = {"key": (None, None), "value": (None, None)}
         self._roots: dict[str, Getter] = {
             "key": partial(self._data, "key"),
@@ -105,7 +107,9 @@ class Fields:
 
     def _content(self, side: Side, record: TopicRecord) -> bytes | None:
         if self.is_verbatim[side] and record.standing is not Standing.CONTROL:
-            return record.key if side == "key" else record.value
+            content = record.key if side == "key" else record.value
+            if not (self.may_be_framed[side] and content and schema_id_of(content)):
+                return content
         decoded = self._decoder.decode(record, side)
         return None if decoded is None else decoded.text.encode(errors="replace")
 

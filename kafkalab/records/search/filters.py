@@ -1,4 +1,4 @@
-"""Compiles a filter into a test of records and, where its conditions allow, a sieve for their bytes."""
+"""Compiles a filter into a test of records and, where its conditions allow, a sieve for their bytes and a screen for their batches."""
 
 from __future__ import annotations
 
@@ -12,16 +12,20 @@ import re2
 from kafkalab.engine.common.patterns import PROGRAM_SIZE_MAX
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
+from kafkalab.records.formats import guess
 from kafkalab.records.record import TopicRecord
-from kafkalab.records.search import sieves
+from kafkalab.records.search import screens, sieves
 from kafkalab.records.search.fields import MEMBERS_ONLY, NUMBERS, TRANSACTION_WORDS, Fields, elements, text_of
+from kafkalab.records.search.screens import Screen
 from kafkalab.records.search.sieves import Sieve
 from kafkalab.records.search.syntax import Comparison, FilterError, Junction, parse
 from kafkalab.records.times import TimeError, parse_time
 
 _ORDERS: Final = {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 _NUMBER: Final = re.compile(r"-?(?:0|[1-9][0-9]{0,99})(\.[0-9]+)?")
-_ESCAPE: Final = re.compile(rb"(?:\\u[0-9a-fA-F]{4})+")
+_ESCAPE: Final = re.compile(rb"\\\\|((?:\\u[0-9a-fA-F]{4})+)")
+_MAY_MATCH_ESCAPED: Final = re.compile(r"""[^ -~]|[.<>&='"`]|\[[:^]|\[[^]]*\+|\\[DPSWpx+]""")
+"""The parts of a regular expression that can match a character which JSON writers escape by its number."""
 _PLAIN_PATH: Final = re.compile(r"(\w*)(?:\.[\w-]+|\[(?:-?\d+|\*)?\])*")
 """A path that only selects. A function may compute a text that is not in the record."""
 
@@ -31,6 +35,7 @@ class Filter(NamedTuple):
     sieve: Sieve | None = None
     marks: tuple[tuple[str, Any], ...] = ()
     """What to emphasise in a match: key, value, headers or "" for all three, and an RE2 expression for bytes."""
+    screen: Screen | None = None
 
 
 def compile_filter(text: str, decoder: Decoder, now_ms: int) -> Filter | None:
@@ -38,7 +43,19 @@ def compile_filter(text: str, decoder: Decoder, now_ms: int) -> Filter | None:
 
     :raises FilterError: for a mistake in the text.
     """
-    return _compile(parse(text), Fields(decoder), now_ms) if text.strip() else None
+    if not text.strip():
+        return None
+    node, fields = parse(text), Fields(decoder)
+    made = _compile(node, fields, now_ms)
+    if framed := [side for side, may_be in fields.may_be_framed.items() if may_be and _reads(node, side)]:
+        screen = made.screen if made.sieve is None else screens.of_sieve(made.sieve)
+        return made._replace(sieve=None, screen=None if screen is None else screens.unless_framed(screen, framed))
+    # What the sieve of a single condition finds is likely to match, so a screen would only repeat the test.
+    return made._replace(screen=None) if made.sieve and isinstance(node, Comparison) else made
+
+
+def _reads(node: Comparison | Junction, side: str) -> bool:
+    return any(_reads(part, side) for part in node.parts) if isinstance(node, Junction) else not node.field or node.field.startswith(side)
 
 
 def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter:
@@ -51,53 +68,69 @@ def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter
     else:
         made = _matches(node.field, node.text, fields) if node.operator == "~" else _contains(node.field, node.text, fields)
     can_sieve = fields.is_verbatim.get(root, False) if root else all(fields.is_verbatim.values())
-    return Filter(made.test, made.sieve if can_sieve else None, tuple((root, mark) for _, mark in made.marks))
+    screen = made.screen if can_sieve or root in (*NUMBERS, "transaction") else None
+    return Filter(made.test, made.sieve if can_sieve else None, tuple((root, mark) for _, mark in made.marks), screen)
 
 
 def _junction(kind: str, parts: list[Filter]) -> Filter:
     tests = [part.test for part in parts]
     found = [part.sieve for part in parts if part.sieve is not None]
     marks = tuple(mark for part in parts for mark in part.marks)
+    part_screens = [part.screen for part in parts]
     if kind == "all_of":
-        return Filter(lambda record: all(test(record) for test in tests), sieves.rarest(found) if found else None, marks)
+        sieve = sieves.rarest(found) if found else None
+        return Filter(lambda record: all(test(record) for test in tests), sieve, marks, screens.all_of(part_screens))
     if kind == "any_of":
-        return Filter(lambda record: any(test(record) for test in tests), sieves.either(found) if len(found) == len(parts) else None, marks)
-    return Filter(lambda record: not tests[0](record))
+        sieve = sieves.either(found) if len(found) == len(parts) else None
+        return Filter(lambda record: any(test(record) for test in tests), sieve, marks, screens.any_of(part_screens))
+    return Filter(lambda record: not tests[0](record), screen=screens.negated(part_screens[0]))
+
+
+def _on_contents(field: str, fits: Callable[[bytes | None], bool], fields: Fields) -> Filter:
+    contents = fields.contents(field)
+    return Filter(lambda record: any(map(fits, contents(record))), screen=screens.of_contents(field, fits))
+
+
+def _on_data(field: str, fits: Callable[[Any], bool], fields: Fields) -> Filter:
+    get, (root, *names) = fields.getter(field), field.split(".")
+    screen = None
+    if root in ("key", "value") and names and MEMBERS_ONLY.fullmatch(field):
+        screen = screens.of_member(root, names, fits)
+    elif field == "transaction":
+        screen = screens.of_batch(lambda columns: fits(TRANSACTION_WORDS.get(columns.standing)))
+    return Filter(lambda record: fits(get(record)), screen=screen)
 
 
 def _contains(field: str, text: str, fields: Fields) -> Filter:
     if any(not letter.isascii() and letter.lower() != letter.upper() for letter in text):
         return _matches(field, "(?i)" + _escaped(text), fields)
-    contents = fields.contents(field)
     needles, binary = {spelling.lower() for spelling in sieves.spellings(text)}, _binary_forms(text)
+    # Two digits alone are rather a number or a word than a part of binary data.
+    piece = _hex_bytes(text.lower()) if len(text) > 2 else b""
 
-    def test(record: TopicRecord) -> bool:
-        for content in contents(record):
-            if content is not None:
-                lowered = content.lower()
-                for needle in needles:
-                    if needle in lowered:
-                        return True
-                if content in binary:
-                    return True
-        return False
+    def fits(content: bytes | None) -> bool:
+        if content is None:
+            return False
+        lowered = content.lower()
+        for needle in needles:
+            if lowered.find(needle) >= 0:
+                return True
+        return content in binary or (bool(piece) and piece in content and text.lower() in guess(content).text)
 
     if _is_whole(field):
-        sieve = sieves.any_text(needles | binary)
+        sieve = sieves.any_text(needles | binary | ({piece} - {b""}))
     else:
         # Digits may be part of a number that is stored in another spelling, or in binary.
         sieve = _word_sieve(re.sub(r"\b[0-9a-fA-F]+\b", " ", text))
-    return Filter(test, sieve, _marking("(?i)" + _escaped(text[:200])))
+    return _on_contents(field, fits, fields)._replace(sieve=sieve, marks=_marking("(?i)" + _escaped(text[:200])))
 
 
 def _matches(field: str, expression: str, fields: Fields) -> Filter:
-    pattern, contents = _regular_expression(expression), fields.contents(field)
-    sees_escapes = not expression.isascii() or "\\p" in expression
+    pattern, sees_escapes = _regular_expression(expression), _MAY_MATCH_ESCAPED.search(expression) is not None
 
-    def test(record: TopicRecord) -> bool:
-        return any(
-            content is not None and (pattern.search(content) or (sees_escapes and pattern.search(unescaped(content))))
-            for content in contents(record)
+    def fits(content: bytes | None) -> bool:
+        return content is not None and bool(
+            pattern.search(content) or (sees_escapes and b"\\u" in content and pattern.search(unescaped(content)))
         )
 
     # In a batch a field has other bytes on both sides, so anchors would not hold there.
@@ -107,27 +140,28 @@ def _matches(field: str, expression: str, fields: Fields) -> Filter:
         sieve = sieves.matching(_regular_expression(loose))
         if sees_escapes:
             sieve = sieves.either([sieve, sieves.ESCAPES])
-    return Filter(test, sieve, (("", pattern),))
+    return _on_contents(field, fits, fields)._replace(sieve=sieve, marks=(("", pattern),))
 
 
 def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
-    get, holds, text = fields.getter(node.field), _ORDERS.get(node.operator, operator.eq), node.text
+    holds, text = _ORDERS.get(node.operator, operator.eq), node.text
     if node.field in NUMBERS:
-        limit = _limit(node, now_ms)
-        return Filter(lambda record: holds(get(record), limit))
+        get, limit = NUMBERS[node.field], _limit(node, now_ms)
+        return Filter(lambda record: holds(get(record), limit), screen=screens.of_number(node.field, holds, limit))
     if text == "null" and not node.is_quoted:
-        return Filter(lambda record: get(record) is None)
+        made = _on_data(node.field, lambda data: data is None, fields)
+        return made._replace(screen=screens.of_null(node.field)) if node.field in ("key", "value") else made
     if node.field == "transaction" and text not in TRANSACTION_WORDS.values():
         raise FilterError(translatable("A record's transaction is committed, aborted, undecided, control or null."))
     if node.operator == "=" and _is_whole(node.field):
-        contents, forms = fields.contents(node.field), {text.encode(errors="replace"), *_binary_forms(text)}
+        forms = {text.encode(errors="replace"), *_binary_forms(text)}
         sieve = sieves.either([sieves.exactly(form) for form in forms])
-        return Filter(lambda record: not forms.isdisjoint(contents(record)), sieve, _marking(_escaped(text[:200])))
+        return _on_contents(node.field, forms.__contains__, fields)._replace(sieve=sieve, marks=_marking(_escaped(text[:200])))
 
     number = None if node.is_quoted else _number(text)
 
-    def test(record: TopicRecord) -> bool:
-        for one in elements(get(record)):
+    def fits(data: Any) -> bool:
+        for one in elements(data):
             if number is None:
                 if one is not None and holds(text_of(one), text):
                     return True
@@ -138,9 +172,10 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
     root, _, name = node.field.rpartition(".")
     is_member = bool(root) and not root.startswith("headers") and MEMBERS_ONLY.fullmatch(name) is not None
     marks = _marking(rf'"{_escaped(name)}": ?("[^"]*"|[^,\]}}]*)' if is_member else _escaped(text[:200]))
+    made = _on_data(node.field, fits, fields)._replace(marks=marks)
     if number is not None:
-        return Filter(test, sieves.json_number(name, holds, number) if is_member and name.isascii() else None, marks)
-    return Filter(test, _word_sieve(text) if node.operator == "=" and not re.fullmatch(r"[-+.0-9e]+", text) else None, marks)
+        return made._replace(sieve=sieves.json_number(name, holds, number) if is_member and name.isascii() else None)
+    return made._replace(sieve=_word_sieve(text) if node.operator == "=" and not re.fullmatch(r"[-+.0-9e]+", text) else None)
 
 
 def _limit(node: Comparison, now_ms: int) -> float:
@@ -171,9 +206,14 @@ def _word_sieve(text: str) -> Sieve:
     return sieves.any_text(sieves.spellings(word) | _binary_forms(text))
 
 
+def _hex_bytes(text: str) -> bytes:
+    """Empty unless the text is spelled as the hex format shows bytes."""
+    return bytes.fromhex(text) if re.fullmatch(r"(?:[0-9a-f]{2}(?: |\Z))+", text) else b""
+
+
 def _binary_forms(text: str) -> set[bytes]:
     """The bytes that the automatic format shows as this text: integers and hex."""
-    forms = {bytes.fromhex(text)} if re.fullmatch(r"[0-9a-f]{2}(?: [0-9a-f]{2})+|[0189a-f][a-f]|[0a-f][0-9]", text) else set()
+    forms = {form} if (form := _hex_bytes(text)) and guess(form).text == text else set()
     if re.fullmatch(r"0|-?[1-9][0-9]{0,18}", text):
         number = int(text)
         forms |= {number.to_bytes(size, signed=True) for size in (4, 8) if number.bit_length() < 8 * size}
@@ -182,7 +222,11 @@ def _binary_forms(text: str) -> set[bytes]:
 
 def unescaped(content: bytes) -> bytes:
     """JSON's \\uXXXX escapes as UTF-8."""
-    return _ESCAPE.sub(lambda run: bytes.fromhex(run[0].decode().replace("\\u", "")).decode("utf-16-be", "replace").encode(), content)
+
+    def unescape(run: re.Match[bytes]) -> bytes:
+        return bytes.fromhex(run[1].decode().replace("\\u", "")).decode("utf-16-be", "replace").encode() if run[1] else run[0]
+
+    return _ESCAPE.sub(unescape, content)
 
 
 def _escaped(text: str) -> str:

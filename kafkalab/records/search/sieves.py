@@ -23,10 +23,14 @@ Sieve = Callable[[bytes], Finder]
 def spellings(text: str) -> set[bytes]:
     """A text in UTF-8, and as the common JSON writers escape it."""
     found = {text}
-    for escaped in (json.dumps(text)[1:-1], json.dumps(text, ensure_ascii=False)[1:-1]):
-        # PHP escapes slashes; Go and Gson escape characters that have a meaning in HTML.
+    in_utf8 = json.dumps(text, ensure_ascii=False)[1:-1]
+    # Jackson escapes only the characters beyond U+FFFF, such as emoji.
+    for escaped in (json.dumps(text)[1:-1], in_utf8, re.sub("[\U00010000-\U0010ffff]", lambda one: json.dumps(one[0])[1:-1], in_utf8)):
+        # PHP escapes slashes; Go, Gson and .NET escape characters that have a meaning in HTML.
         found |= {escaped, escaped.replace("/", "\\/")}
-        found |= {re.sub(signs, lambda sign: f"\\u{ord(sign[0]):04x}", escaped) for signs in ("[<>&]", "[<>&=']")}
+        found |= {
+            re.sub(signs, lambda sign: f"\\u{ord(sign[0][-1]):04x}", escaped) for signs in ("[<>&]", "[<>&=']", r"""[<>&'+`]|\\["]""")
+        }
     return {one.encode(errors="replace") for one in found}
 
 

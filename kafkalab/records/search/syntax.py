@@ -98,6 +98,14 @@ def member_path(path: str, name: str | int) -> str:
     return f"{path}.{name}" if re.fullmatch(r"[\w-]+", name) else f"{path}.{quote(name)}"
 
 
+def begun_field(text: str) -> str:
+    """The end of a half-typed filter, if it stands where the name of a field can."""
+    if len(text) > LENGTH_MAX or re.search("[\"']", re.sub(rf"{QUOTED}|'[^']*'", "", text)):
+        return ""
+    begun = re.search(r"(?:^|\b(?i:and|or|not)\s|&&|\|\||[(!])\s*([\w.*\[\]-]+)$", text)
+    return begun[1] if begun else ""
+
+
 def narrowed(text: str, condition: str) -> str:
     """The filter with one more condition."""
     text = text.strip()

@@ -1,3 +1,4 @@
+import itertools
 import json
 import operator
 
@@ -11,7 +12,8 @@ from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice, Kind
 from kafkalab.records.reading.batches import Chunk, Fetched
 from kafkalab.records.search.filters import compile_filter
-from kafkalab.records.search.syntax import FilterError, narrowed, quote
+from kafkalab.records.search.syntax import FilterError, begun_field, narrowed, quote
+from tests.support.schema_registry import registry as registry
 
 NOW_MS = 1_800_000_000_000
 RECORDS = [
@@ -24,14 +26,18 @@ RECORDS = [
 
 
 def found(text, records=RECORDS, decoder=None):
-    """The matches, which must be the same with and without the sieve, compressed or not."""
+    """The matches, which must be the same with and without sieve and screen, compressed or not."""
     wanted = compile_filter(text, decoder or Decoder("t"), NOW_MS)
     layouts = [build_batch(records), build_batch(records, codec=Codec.LZ4)]
     layouts.append(b"".join(build_batch([record], base_offset=offset) for offset, record in enumerate(records)))
     results = {
-        tuple(record.offset for record in Chunk("t", 0, Fetched(data), 99, sieve).records(backwards=False) if wanted.test(record))
+        tuple(
+            record.offset
+            for record in Chunk("t", 0, Fetched(data), 99, sieve).records(backwards=False, screen=screen)
+            if wanted.test(record)
+        )
         for data in layouts
-        for sieve in (None, wanted.sieve)
+        for sieve, screen in ((None, None), (wanted.sieve, wanted.screen))
     }
     assert len(results) == 1
     return list(results.pop())
@@ -152,3 +158,68 @@ def test_a_line_from_a_log_is_searched_as_text(text):
 @pytest.mark.parametrize(("text", "offsets"), [("", [1, 2, 3, 4]), ("rock and roll", [3]), ("key = eu-1 or key = eu-12", [1])])
 def test_a_condition_is_added_to_any_filter(text, offsets):
     assert found(narrowed(text, "offset > 0")) == offsets
+
+
+@pytest.mark.parametrize(
+    ("text", "stored"),
+    [
+        ("+82 10", r"\u002B82 10"),
+        ("""'say "hi"'""", r"say \u0022hi\u0022"),
+        ("서울😀", r"서울\uD83D\uDE00"),
+        ("value.x = 서울😀", r"서울\uD83D\uDE00"),
+        ("/M.ller/", r"M\u00fcller"),
+        ("/a&b/", r"a\u0026b"),
+        ("not /é/", r"\\u00e9"),
+    ],
+)
+def test_a_text_is_found_however_its_writer_escapes_it(text, stored):
+    assert found(text, [Record(0, 0, None, f'{{"x":"{stored}"}}'.encode())]) == [0]
+
+
+def built(text, records, decoder=None):
+    wanted = compile_filter(text, decoder or Decoder("t"), NOW_MS)
+    chunk = Chunk("t", 0, Fetched(build_batch(records)), 99, wanted.sieve)
+    return [record.offset for record in chunk.records(backwards=False, screen=wanted.screen)]
+
+
+SCREENED = (
+    *("partition = 1", "producer = 7", "offset > 3", "timestamp < -2h", f"timestamp > {NOW_MS}", "size > 80", "transaction = aborted"),
+    *("key != eu-1", "key !~ ^eu", 'not "city"', "value = null", "value.city != 서울", "value.paid = null", "value.amount != 7"),
+)
+
+
+@pytest.mark.parametrize("text", SCREENED)
+def test_a_screen_spares_the_building_of_other_records(text):
+    assert built(text, RECORDS[:3]) == found(text, RECORDS[:3]) != [0, 1, 2]
+
+
+@pytest.mark.parametrize("kind", [Kind.AUTO, Kind.JSON, Kind.HEX])
+def test_screens_lose_no_match_in_any_combination(kind):
+    odd = [b"", b" null", b'{"amount":7} x', b' {"amount":7}', b'{"amount":[7]}', b'{"amount":7,"amount":8}', b"{\xff", b"city" * 3000]
+    records = [*RECORDS, *(Record(0, NOW_MS - 9_000_003 + index, content, content) for index, content in enumerate(odd))]
+    for first, second in itertools.combinations([*SCREENED, "key:eu", "headers:try"], 2):
+        for text in (f"{first} and not {second}", f"not {first} or {second}"):
+            found(text, records, Decoder("t", value_format=FormatChoice(kind)))
+
+
+def test_with_a_registry_only_its_own_records_are_all_decoded(registry):
+    registry.add("t-value", {"type": "record", "name": "Order", "fields": [{"name": "amount", "type": "int"}]})
+    records, decoder = [*RECORDS, Record(5, 0, b"avro", b"\0\0\0\0\1\x0e")], Decoder("t", registry.choice(), registry.choice())
+    assert found("amount", records, decoder) == [0, 1, 2, 5]
+    assert found('not "amount"', records, decoder) == [3, 4]
+    assert found("value.amount = 7", records, decoder) == [1, 5]
+    assert built("lamp", records, decoder) == [0, 5]
+    assert built("key = eu-12", records, decoder) == [1]
+
+
+@pytest.mark.parametrize(
+    ("text", "begun"),
+    [("va", "va"), ('key = "a" AND value.i[*].s', "value.i[*].s"), ("length(va", "va"), ("key = va", ""), ('"a or va', "")],
+)
+def test_only_the_name_of_a_field_is_completed(text, begun):
+    assert begun_field(text) == begun
+
+
+@pytest.mark.parametrize(("text", "offsets"), [("key = 12", [0]), ('key contains "ff 41 "', [1]), ("41 4A", [1]), ('key = "41 4a"', [])])
+def test_a_binary_key_is_found_by_the_hex_that_is_shown(text, offsets):
+    assert found(text, [Record(0, 0, key, None) for key in (b"\x12", b"\xffAJ\0\1", b"AJ")]) == offsets

@@ -18,6 +18,7 @@ from kafkalab.records.record import Progress, RecordSource, TopicRecord
 from kafkalab.records.times import TimeError
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import wording
+from kafkalab.ui.features.records.completion import FieldCompleter
 from kafkalab.ui.features.records.focus import RecordsFocus
 from kafkalab.ui.features.records.model import ALL_ROWS, OFFSET, TIME, RecordsModel
 from kafkalab.ui.features.records.query_bar import QueryBar
@@ -51,6 +52,7 @@ class RecordsView(StageView):
         reader = RecordReader.of(context)
         self.records = RecordsModel(reader, self)
         self.bar = QueryBar(context)
+        self.completer = FieldCompleter(self.bar.search, self.records)
         self.table = RecordsTable(self.records)
         self.table.filter_field = self.bar.search
         self.table.keep_columns(context.settings, "records")

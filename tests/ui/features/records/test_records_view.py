@@ -5,7 +5,7 @@ import threading
 import time
 
 import pytest
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QInputDialog, QMenu, QTabBar, QTreeView
 
@@ -94,7 +94,7 @@ def test_a_key_is_found_in_three_clicks_from_the_start(qapp, lab, tmp_path):
         QTest.mouseClick(view.bar.search, LEFT)
         QTest.keyClicks(live.window.focusWidget(), "order-1234")
 
-        live.wait(lambda: view.selected.detail)
+        live.wait(lambda: view.selected.detail and view.records.listing.query.filter == "order-1234")
         assert texts(live, view) == ["order-1234"]
         assert view.selected.pane.isVisible() and view.selected.pane.title.whole_text() == "orders-1 @ 411"
         assert view.summary.whole_text().startswith("1 match · all 3\u2009000 offsets searched")
@@ -103,6 +103,20 @@ def test_a_key_is_found_in_three_clicks_from_the_start(qapp, lab, tmp_path):
         live.wait(lambda: "has ended" in view.message.text())
         live.trigger("records.reload")
         assert texts(live, view) == ["order-1234"], "a new process takes over"
+
+
+def test_the_name_of_a_field_is_completed(live, view):
+    field, popup = view.bar.search, view.completer.popup()
+    # On a slow machine the search for the half-typed text would replace the list before its names are known.
+    with QSignalBlocker(view.bar):
+        QTest.keyClicks(field, "offset < 9 and value.items[")
+        live.wait(lambda: popup.isVisible() and view.completer.currentCompletion() == "value.items[*].sku")
+        QTest.keyClick(popup, Qt.Key.Key_Down)
+        QTest.keyClick(popup, Qt.Key.Key_Return)
+        assert field.text() == "offset < 9 and value.items[*].sku" and not popup.isVisible()
+    QTest.keyClicks(field, " = SKU-7")
+    QTest.keyClick(field, Qt.Key.Key_Return)
+    assert texts(live, view) == ["order-7"]
 
 
 def test_scrolling_reads_on(live, view):
@@ -153,6 +167,9 @@ def test_a_field_of_the_tree_becomes_a_filter_that_can_be_saved(live, view):
 def test_selected_rows_and_matches_are_copied_and_offered_for_export(live, view):
     enter(view.bar.search, "value.amount < 3")
     assert len(texts(live, view)) == 3
+    live.window.activateWindow()
+    view.table.setFocus()
+    live.wait(view.table.hasFocus)
     view.table.selectAll()
     QApplication.clipboard().clear()
     QTest.keyClick(view.table, Qt.Key.Key_C, Qt.KeyboardModifier.ControlModifier)
@@ -225,7 +242,7 @@ def test_a_search_that_waits_for_a_broker_can_be_stopped_and_continued(live, vie
     live.lab.pause(1)
     try:
         enter(view.bar.search, "key = order-5")
-        live.wait(view.stop.isVisible)
+        live.wait(lambda: view.stop.isVisible() and view.records.listing.query.filter == "key = order-5")
         view.stop.click()
         live.wait(view.rest.isVisible)
         assert view.table.accessibleDescription() == "Reading was stopped before a record was found."

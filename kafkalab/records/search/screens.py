@@ -1,0 +1,162 @@
+"""Screens judge the records of a batch together, by its header or by columns, so that those which fail are never built.
+
+A screen is slower than a sieve, but it also knows for which records a condition surely holds, so it can be negated.
+"""
+
+from __future__ import annotations
+
+import operator
+from bisect import bisect_right
+from collections.abc import Callable, Iterable, Sequence
+from itertools import compress, repeat
+from typing import Any, Final
+
+from kafkalab.records.formats.schema import schema_id_of
+from kafkalab.records.search.columns import Columns
+from kafkalab.records.search.sieves import NOWHERE, Sieve
+
+Verdict = tuple[int, int]
+"""The records for which a condition surely holds, and those for which it surely fails. The others are left to the filter's test.
+
+Each is a mask in which the lowest bit of byte n stands for record n; -1 is all records.
+"""
+Screen = Callable[[Columns], Verdict]
+
+ALL: Final = -1
+HOLDS: Final = (ALL, 0)
+FAILS: Final = (0, ALL)
+UNKNOWN: Final = (0, 0)
+
+
+def survivors(screen: Screen, columns: Columns) -> tuple[bytes, list[int]]:
+    """The batch's bytes, and where the records begin that may match."""
+    _, fails = screen(columns)
+    if fails == ALL:
+        return b"", []
+    payload, starts = columns.located()
+    kept = ~fails & int.from_bytes(b"\1" * len(starts))
+    return payload, list(compress(starts, kept.to_bytes(len(starts), "little")))
+
+
+def of_batch(fits: Callable[[Columns], bool]) -> Screen:
+    """For what all records of a batch share."""
+    return lambda columns: HOLDS if fits(columns) else FAILS
+
+
+def of_number(field: str, holds: Callable[[float, float], bool], limit: float) -> Screen:
+    def by_offsets(columns: Columns) -> Verdict:
+        first, last = columns.header.base_offset, columns.header.last_offset
+        return UNKNOWN if first <= limit <= last else HOLDS if holds(first, limit) else FAILS
+
+    def by_timestamps(columns: Columns) -> Verdict:
+        # A header has the largest timestamp, but not the smallest. Some old producers leave it at -1.
+        if 0 <= (largest := columns.header.max_timestamp) < limit:
+            return HOLDS if holds(largest, limit) else FAILS
+        return _decided(map(holds, columns.timestamps(), repeat(limit)))
+
+    by_field: dict[str, Screen] = {
+        "partition": of_batch(lambda columns: holds(columns.partition, limit)),
+        "producer": of_batch(lambda columns: holds(columns.header.producer_id, limit)),
+        "offset": by_offsets,
+        "timestamp": by_timestamps,
+        "size": lambda columns: _decided(map(holds, columns.sizes(), repeat(limit))),
+    }
+    return by_field[field]
+
+
+def of_contents(field: str, fits: Callable[[bytes | None], bool]) -> Screen | None:
+    """For a test of the bytes of the key, the value, or with an empty ``field`` of any part."""
+    if not field:
+        return any_of([of_contents("value", fits), of_contents("key", fits), of_contents("headers", fits)])
+    return (lambda columns: _decided(map(fits, columns.contents(field)))) if field in ("key", "value") else None
+
+
+def of_null(side: str) -> Screen:
+    def screen(columns: Columns) -> Verdict:
+        contents = columns.contents(side)
+        # Whether the text "null" is null depends on the format.
+        return _nulls(contents), _mask([one is not None and one.strip() != b"null" for one in contents])
+
+    return screen
+
+
+def of_member(side: str, names: Sequence[str], fits: Callable[[Any], bool]) -> Screen:
+    """For a test of what a path of names leads to in JSON."""
+
+    def screen(columns: Columns) -> Verdict:
+        found = columns.documents(side)
+        unknown = _nulls(found)
+        for name in names:
+            found = [one.get(name) if type(one) is dict else None for one in found]
+        # The texts of a field, such as a state or a currency, tend to repeat.
+        by_text = {text: fits(text) for text in {one for one in found if type(one) is str}}
+        return _without(_decided([by_text[one] if type(one) is str else fits(one) for one in found]), unknown)
+
+    return screen
+
+
+def of_sieve(sieve: Sieve) -> Screen:
+    """For columns that have all records of their batch."""
+
+    def screen(columns: Columns) -> Verdict:
+        payload, starts = columns.located()
+        find, found, index = sieve(payload), [False] * len(starts), 0
+        while index < len(starts) and (place := find(starts[index])) != NOWHERE:
+            index = bisect_right(starts, place)
+            found[index - 1] = True
+        return 0, ~_mask(found)
+
+    return screen
+
+
+def unless_framed(screen: Screen, sides: Iterable[str]) -> Screen:
+    """Leaves open the records in a schema registry's wire format, whose bytes are not what is shown."""
+
+    def guarded(columns: Columns) -> Verdict:
+        framed = 0
+        for side in sides:
+            framed |= _mask([schema_id_of(one) is not None if one and not one[0] else False for one in columns.contents(side)])
+        return _without(screen(columns), framed)
+
+    return guarded
+
+
+def negated(screen: Screen | None) -> Screen | None:
+    return None if screen is None else lambda columns: screen(columns)[::-1]
+
+
+def all_of(parts: Sequence[Screen | None]) -> Screen | None:
+    """None stands for a condition without a screen."""
+
+    def screen(columns: Columns) -> Verdict:
+        holds, fails = HOLDS
+        for part in parts:
+            part_holds, part_fails = UNKNOWN if part is None else part(columns)
+            holds, fails = holds & part_holds, fails | part_fails
+            if fails == ALL:
+                return FAILS
+        return holds, fails
+
+    return screen if any(parts) else None
+
+
+def any_of(parts: Sequence[Screen | None]) -> Screen | None:
+    return negated(all_of([negated(part) for part in parts]))
+
+
+def _mask(flags: Iterable[bool]) -> int:
+    packed = bytes(flags)
+    return int.from_bytes(packed, "little") if 0 in packed else ALL
+
+
+def _nulls(column: Iterable[object]) -> int:
+    return _mask(map(operator.is_, column, repeat(None)))
+
+
+def _decided(flags: Iterable[bool]) -> Verdict:
+    holds = _mask(flags)
+    return holds, ~holds
+
+
+def _without(verdict: Verdict, unknown: int) -> Verdict:
+    return verdict[0] & ~unknown, verdict[1] & ~unknown
