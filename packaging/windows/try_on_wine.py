@@ -357,8 +357,9 @@ class Window:
         windows: list[str] = []
 
         def is_asked() -> bool:
+            # The title of the first window also names its cluster.
             windows[:] = self.use("search", "--onlyvisible", "--name", "^KafkaLab$").split()
-            return len(windows) > 1
+            return bool(windows)
 
         until(is_asked, "a second start asks nothing")
         self.use("windowfocus", windows[-1], "sleep", 1, "key", "Return")
@@ -372,6 +373,7 @@ def try_window(program: Path, picture: Path) -> None:
     with Screen() as screen:
         window = Window(screen, "en")
         until(window.kill_broker_2, "broker 2 was not killed by mouse", interval_s=0)
+        until(lambda: window.said("broker 2 is fenced"), "broker 2 is not fenced")
         screen.picture().save(picture)
         done(f"the window stood, and a broker was killed by mouse: {picture}")
         wine.end_session(screen.display)
