@@ -26,6 +26,7 @@ from kafkalab.ui.features.clusters.switching import install_switching
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.panels.leaving import ask_to_leave
 
 _log = logging.getLogger(__name__)
 
@@ -56,7 +57,7 @@ class Session(QObject):
         self.pump.changed.connect(self.window.apply)
         self.window.closing.connect(self._begin_closing)
         self.window.quit_now.connect(self._quit_now)
-        switcher.switch_asked.connect(self._switch_to)
+        switcher.switch_asked.connect(self._ask_to_switch)
         self._switch: Switch | None = None
         self._done = asyncio.Event()
         self._closing: asyncio.Task[None] | None = None
@@ -108,6 +109,9 @@ class Session(QObject):
         self.window.context.jobs.start(
             lambda _: library.note_opened(entry), on_error=lambda error: _log.warning("the cluster is not saved in the list: %s", error)
         )
+
+    def _ask_to_switch(self, switch: Switch) -> None:
+        ask_to_leave(self.window.context, partial(self._switch_to, switch))
 
     def _switch_to(self, switch: Switch) -> None:
         if self._closing is None:

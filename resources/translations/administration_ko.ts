@@ -142,6 +142,10 @@
       <source>A throttle must be at least 1 byte per second.</source>
       <translation>속도 제한은 초당 1바이트 이상이어야 합니다.</translation>
     </message>
+    <message>
+      <source>Broker {broker} hides the rate of its throttle, so it could not be restored. Move without a throttle.</source>
+      <translation>브로커 {broker}에서 속도 제한 값을 알려 주지 않아 나중에 복원할 수 없습니다. 속도 제한 없이 이동하세요.</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/engine/cluster/wire_commands.py</name>
@@ -786,14 +790,6 @@
   </context>
   <context>
     <name>kafkalab/ui/features/topics/forecast.py</name>
-    <message>
-      <source>Compaction deletes all but the latest record of each key.</source>
-      <translation>컴팩션은 키마다 최신 레코드만 남기고 삭제합니다.</translation>
-    </message>
-    <message>
-      <source>Records beyond the new limit are deleted at the next check.</source>
-      <translation>새 한도를 넘는 레코드는 다음 검사 때 삭제됩니다.</translation>
-    </message>
     <message numerus="yes">
       <source>{n} records ({size}) expire within five minutes.</source>
       <translation>
@@ -805,6 +801,14 @@
       <translation>
         <numerusform>다음 검사 때 레코드 {n}개({size})를 삭제합니다.</numerusform>
       </translation>
+    </message>
+    <message>
+      <source>Compaction deletes all but the latest record of each key.</source>
+      <translation>컴팩션은 키마다 최신 레코드만 남기고 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>Records beyond the new limit are deleted at the next check.</source>
+      <translation>새 한도를 넘는 레코드는 다음 검사 때 삭제됩니다.</translation>
     </message>
     <message>
       <source>Not yet read by {groups}.</source>
@@ -1708,10 +1712,6 @@
       <translation>원인</translation>
     </message>
     <message>
-      <source>Group</source>
-      <translation>그룹</translation>
-    </message>
-    <message>
       <source>Members by partitions</source>
       <translation>멤버별 파티션</translation>
     </message>
@@ -1734,6 +1734,10 @@
     <message>
       <source>State changes</source>
       <translation>상태 변경</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
     </message>
     <message>
       <source>Consumer groups appear here with their state, assignment and lag. There are none yet: connect a consumer, or start the sample traffic.</source>
@@ -1817,10 +1821,6 @@
   </context>
   <context>
     <name>kafkalab/ui/panels/topic.py</name>
-    <message>
-      <source>Topic</source>
-      <translation>토픽</translation>
-    </message>
     <message>
       <source>Tail</source>
       <translation>끝부분</translation>

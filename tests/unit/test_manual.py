@@ -18,8 +18,8 @@ README = (ROOT / "README.md").read_text(encoding="utf-8")
 PAGES = {path.name: path.read_text(encoding="utf-8") for path in sorted(MANUAL.glob("*.md"))}
 COMMANDS: dict[str, Any] = vars(typer.main.get_command(commands))["commands"]
 PAGE_OF = {
-    "serve.md": ("serve",),
-    "window.md": ("serve",),
+    "serve.md": ("serve", "app"),
+    "window.md": ("serve", "app"),
     "connecting.md": ("serve",),
     "files.md": ("dump-log", "format", "random-uuid", "serve"),
     "simulator.md": ("simulate",),
@@ -53,7 +53,7 @@ def test_options_that_are_named_exist(page: str) -> None:
 
 
 def test_every_command_has_a_page() -> None:
-    assert {command for commands_of_page in PAGE_OF.values() for command in commands_of_page} | {"app"} == set(COMMANDS)
+    assert {command for commands_of_page in PAGE_OF.values() for command in commands_of_page} == set(COMMANDS)
     assert all(re.search(rf"kafkalab {command}\b", "".join(PAGES.values())) for command in COMMANDS)
 
 

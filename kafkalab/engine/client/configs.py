@@ -60,6 +60,19 @@ def topic_values(client: KafkaClient, topics: Collection[str], names: Sequence[s
     return {one.resource_name: {config.name: config.value or "" for config in one.configs} for one in results if not one.error_code}
 
 
+def own_values(client: KafkaClient, owner: str | int, names: Sequence[str]) -> dict[str, str | None]:
+    """Those of some settings that are set on a topic (by name) or a broker (by id) itself. None is a value that the broker hides."""
+    broker = owner if isinstance(owner, int) else None
+    kind, source = (TOPIC_RESOURCE, ConfigSource.TOPIC_CONFIG) if broker is None else (BROKER_RESOURCE, ConfigSource.DYNAMIC_BROKER_CONFIG)
+
+    def attempt() -> dict[str, str | None]:
+        result = client.send(broker, ApiKey.DESCRIBE_CONFIGS, {"resources": [_resource(kind, str(owner), names)]}).results[0]
+        check(result.error_code, result.error_message)
+        return {config.name: config.value for config in result.configs if config.config_source == source}
+
+    return client.retry(attempt)
+
+
 def alter_request(resource_type: int, changes: Mapping[str, Changes]) -> Body:
     """The body of IncrementalAlterConfigs for changes by the name of the resource."""
     resources = [

@@ -1,4 +1,4 @@
-"""Starts moves of replicas, and removes their throttles when they end.
+"""Starts moves of replicas, and puts the throttle settings back as they were when the moves end.
 
 Kafka never removes a throttle by itself, and one that is forgotten slows every later recovery of these replicas.
 """
@@ -7,13 +7,13 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from typing import Final
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.configs import alter_broker, alter_topics, topic_values
+from kafkalab.engine.client.configs import Changes, alter_broker, alter_topics, own_values, topic_values
 from kafkalab.engine.client.errors import Cancelled, ClientError, ConnectionFailed
 from kafkalab.engine.client.placement import Plan
 from kafkalab.engine.client.reassignments import (
@@ -30,6 +30,8 @@ from kafkalab.engine.common.texts import translatable
 
 WAIT_INTERVAL_S: Final = 0.1
 WATCH_INTERVAL_S: Final = 0.5
+STALE_S: Final = 5.0
+"""For this long after a setting has changed, a broker is expected to describe it with either value."""
 
 
 class ReplicaMoves:
@@ -39,8 +41,11 @@ class ReplicaMoves:
         self._connect = connect
         self._lock = threading.Lock()
         """Held from setting a throttle until its move has started, so that the watcher does not take it for a leftover."""
-        self._topics: set[str] = set()
-        self._brokers: set[int] = set()
+        self._topics: dict[str, Changes] = {}
+        self._brokers: dict[int, Changes] = {}
+        """The throttled topics and brokers, with the settings to restore."""
+        self._restored: dict[str | int, tuple[float, Changes]] = {}
+        """When each was last restored, and to what."""
         self._is_watched = False
 
     def start(self, client: KafkaClient, plan: Plan, bytes_per_second: int | None) -> None:
@@ -72,10 +77,9 @@ class ReplicaMoves:
         with self._lock:
             if bytes_per_second is None:
                 metadata = client.retry(client.metadata)
-                self._topics |= {
-                    topic for topic, own in topic_values(client, metadata.topics, THROTTLED_REPLICAS).items() if any(own.values())
-                }
-                self._brokers |= metadata.brokers.keys()
+                throttled = [topic for topic, own in topic_values(client, metadata.topics, THROTTLED_REPLICAS).items() if any(own.values())]
+                self._topics = {topic: dict.fromkeys(THROTTLED_REPLICAS) for topic in (*self._topics, *throttled)}
+                self._brokers = {broker: dict.fromkeys(THROTTLED_RATES) for broker in (*self._brokers, *metadata.brokers)}
                 client.retry(lambda: self._remove(client, moving=set()))
             elif moves := list_moves(client):
                 self._throttle(client, moves, bytes_per_second)
@@ -88,8 +92,9 @@ class ReplicaMoves:
         in_service = client.retry(lambda: client.metadata(())).brokers.keys()
         brokers = in_service & {broker for move in moves.values() for broker in (*move.sources, *move.adding)}
         settings = throttled_replicas(moves)
-        self._topics |= settings.keys()
-        self._brokers |= brokers
+        rates = {broker: self._present(client, broker, THROTTLED_RATES) for broker in brokers - self._brokers.keys()}
+        self._topics |= {topic: self._present(client, topic, THROTTLED_REPLICAS) for topic in settings.keys() - self._topics.keys()}
+        self._brokers |= rates
         if not self._is_watched:
             self._is_watched = True
             threading.Thread(target=self._watch, name="kafkalab-throttles", daemon=True).start()
@@ -97,22 +102,39 @@ class ReplicaMoves:
             client.retry(partial(alter_broker, client, broker, dict.fromkeys(THROTTLED_RATES, str(bytes_per_second))))
         client.retry(lambda: alter_topics(client, settings))
 
+    def _present(self, client: KafkaClient, owner: str | int, names: Sequence[str]) -> Changes:
+        """The changes that bring these settings of a topic or broker back to what they are now."""
+        restored_at, restored = self._restored.pop(owner, (0.0, None))
+        while True:
+            own = own_values(client, owner, names)
+            present = {name: own.get(name) for name in names}
+            is_hidden = None in own.values()
+            # The throttle of the previous move must not be taken for the cluster's own: it would stay for good.
+            if restored is None or (present == restored and not is_hidden) or time.monotonic() >= restored_at + STALE_S:
+                break
+            client.pause(WAIT_INTERVAL_S)
+        if is_hidden:
+            text = translatable("Broker {broker} hides the rate of its throttle, so it could not be restored. Move without a throttle.")
+            raise ClientError(text.format(broker=owner))
+        return present
+
     def _remove_ended(self, client: KafkaClient) -> None:
         with self._lock:
             if self._topics or self._brokers:
                 client.retry(partial(self._remove, client, moving={partition.topic for partition in list_moves(client)}))
 
     def _remove(self, client: KafkaClient, *, moving: set[str]) -> None:
-        if ended := self._topics - moving:
+        if ended := self._topics.keys() - moving:
             existing = topic_values(client, ended, THROTTLED_REPLICAS)
-            alter_topics(client, {topic: dict.fromkeys(THROTTLED_REPLICAS) for topic in existing})
-            self._topics -= ended
+            alter_topics(client, {topic: self._topics[topic] for topic in existing})
+            for topic in ended:
+                self._restored[topic] = time.monotonic(), self._topics.pop(topic)
         # A broker has one rate for all moves, also for those that another program has started.
         for broker in () if moving else sorted(self._brokers):
             # Only the broker itself accepts the change. If it is down, the watcher tries again.
             with suppress(ConnectionFailed):
-                alter_broker(client, broker, dict.fromkeys(THROTTLED_RATES))
-                self._brokers.remove(broker)
+                alter_broker(client, broker, self._brokers[broker])
+                self._restored[broker] = time.monotonic(), self._brokers.pop(broker)
 
     def _watch(self) -> None:
         with self._connect() as client, suppress(Cancelled):

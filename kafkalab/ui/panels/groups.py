@@ -40,7 +40,7 @@ from kafkalab.ui.theme.formats import (
 )
 from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.actions import ActionRegistry
-from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, ElidedLabel, EmptyState, label, segment_button
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label, segment_button
 
 if TYPE_CHECKING:
     from kafkalab.ui.plots.lag import LagPlot
@@ -73,13 +73,9 @@ class GroupsView(StageView):
         self._diagrams: dict[str, StateDiagram] = {}
         """By the type of the group."""
 
-        self._chooser = Chooser(tr("Group"))
-        self._chooser.currentIndexChanged.connect(self._chosen)
         self._facts = ElidedLabel("", "muted", fit_facts)
         head = QHBoxLayout()
         head.setContentsMargins(DOCK_PADDING, 5, DOCK_PADDING, 0)
-        head.setSpacing(10)
-        head.addWidget(self._chooser)
         head.addWidget(self._facts, 1)
 
         self._diagram_place = QVBoxLayout()
@@ -212,14 +208,12 @@ class GroupsView(StageView):
     def refresh(self) -> None:
         """Show the present state of the group."""
         super().refresh()
-        names = sorted(self._cluster.groups)
-        self._group_id = self._selected_id if self._selected_id in self._cluster.groups else next(iter(names), "")
-        self._chooser.offer(names, self._group_id)
+        self._group_id = self._selected_id if self._selected_id in self._cluster.groups else min(self._cluster.groups, default="")
         group = self._cluster.groups.get(self._group_id)
         self._stack.setCurrentWidget(self._empty if group is None else self._page)
         if group is None:
             return
-        self._facts.set_text(group_line(group, self._cluster.now_ms))
+        self._facts.set_text(f"{group.group_id} · {group_line(group, self._cluster.now_ms)}")
         if self._lag is not None:
             self._show_diagram(group)
         self._matrix.set_group(group, {topic.name: topic.colour for topic in self._cluster.topics.values()})
@@ -275,12 +269,6 @@ class GroupsView(StageView):
 
             self._lag.set_unit(LagUnit.RECORDS if self._records.isChecked() else LagUnit.SECONDS)
             self._lag.set_group(self._cluster.groups.get(self._group_id), self._cluster.now_ms)
-
-    def _chosen(self, index: int) -> None:
-        if index >= 0:
-            self._group_id = self._selected_id = self._chooser.itemText(index)
-            self._selection.select(Link.group(self._group_id))
-            self.refresh()
 
     def follow(self, link: Link | None) -> None:
         """Show the group of a link, if it has one."""

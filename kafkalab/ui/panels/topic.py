@@ -22,9 +22,8 @@ from kafkalab.ui.theme.eliding import fit_facts
 from kafkalab.ui.theme.formats import format_byte_rate, format_offset, format_rate
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
-from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, ElidedLabel, EmptyState, segment_button
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, segment_button
 
-FACTS_FROM: Final = 760
 BOTH_FROM: Final = 440
 """The height from which bars and segments are shown together."""
 
@@ -38,10 +37,8 @@ class TopicView(StageView):
         super().__init__(parent)
         self._cluster = cluster
         self._selection = selection
-        self._name = ""
+        self._name = self._selected_name = ""
 
-        self._chooser = Chooser(tr("Topic"))
-        self._chooser.currentIndexChanged.connect(self._chosen)
         self._facts = ElidedLabel("", "muted", fit_facts)
         self._tail = segment_button(tr("Tail"), tr("Records behind the leader's log end"))
         self._whole = segment_button(tr("Whole log"), tr("Offsets from the beginning of the log"))
@@ -55,7 +52,6 @@ class TopicView(StageView):
         head = QHBoxLayout()
         head.setContentsMargins(DOCK_PADDING, 5, DOCK_PADDING, 4)
         head.setSpacing(8)
-        head.addWidget(self._chooser)
         head.addWidget(self._facts, 1)
         head.addWidget(self._tail)
         head.addWidget(self._whole)
@@ -131,8 +127,6 @@ class TopicView(StageView):
         return self._segments
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Hide the figures when the view is narrow: the inspector has them too."""
-        self._facts.setVisible(self.width() >= FACTS_FROM)
         self._arrange()
         super().resizeEvent(event)
 
@@ -151,16 +145,14 @@ class TopicView(StageView):
     def refresh(self) -> None:
         """Show the present state of the topic."""
         super().refresh()
-        topics = self._cluster.sorted_topics
-        names = [topic.name for topic in topics]
-        if self._name not in self._cluster.topics:
-            self._name = names[0] if names else ""
-        self._chooser.offer(names, self._name)
+        # The same rule as WindowContext.topic, on which the actions work.
+        is_there = self._selected_name in self._cluster.topics
+        self._name = self._selected_name if is_there else next((topic.name for topic in self._cluster.sorted_topics), "")
         topic = self._cluster.topics.get(self._name)
         self._stack.setCurrentWidget(self._empty if topic is None else self._page)
         self._bars.set_topic(topic)
         if topic is not None:
-            self._facts.set_text(topic_line(topic))
+            self._facts.set_text(f"{topic.name} · {topic_line(topic)}")
         self._show_segments(topic)
 
     def _show_segments(self, topic: Topic | None) -> None:
@@ -173,17 +165,11 @@ class TopicView(StageView):
                 shown = next(iter(topic.sorted_partitions), None)
         self._segments.show_partition(shown, topic.colour if topic is not None else 0, self._cluster.now_ms)
 
-    def _chosen(self, index: int) -> None:
-        if index >= 0:
-            self._name = self._chooser.itemText(index)
-            self._selection.select(Link.topic(self._name))
-            self.refresh()
-
     def follow(self, link: Link | None) -> None:
         """Show the topic of a link, if it has one."""
         self._bars.set_selected(link)
-        if link is not None and link.kind in (LinkKind.TOPIC, LinkKind.PARTITION, LinkKind.REPLICA) and link.name != self._name:
-            self._name = link.name
+        if link is not None and link.kind in (LinkKind.TOPIC, LinkKind.PARTITION, LinkKind.REPLICA) and link.name != self._selected_name:
+            self._name = self._selected_name = link.name
             self._refresh_when_seen()
         elif self.isVisible():
             self._show_segments(self._cluster.topics.get(self._name))

@@ -34,7 +34,9 @@ MARGIN: Final = 16
 LABEL_WIDTH: Final = 44
 FIGURES_HEIGHT: Final = 50
 """Three lines of figures are drawn beside the bars, however few replicas there are."""
-TAIL_SPAN_MIN: Final = 1_000
+TAIL_SPAN: Final = 1_000
+"""In records, unless the logs are shorter or a replica is further behind."""
+TAIL_SPAN_MIN: Final = 10
 WIDE: Final = 360
 
 
@@ -55,7 +57,8 @@ def tail_span(partitions: Sequence[Partition]) -> int:
                 lag = max(lag, end - replica.log_end_offset)
         if partition.high_watermark >= 0:
             lag = max(lag, end - partition.high_watermark)
-    return round_up(max(TAIL_SPAN_MIN, int(lag * 1.6)))
+    longest = max((one.log_end_offset - max(0, one.log_start_offset) for one in partitions), default=0)
+    return round_up(max(TAIL_SPAN_MIN, min(TAIL_SPAN, longest), int(lag * 1.6)))
 
 
 def round_up(value: int) -> int:
@@ -101,6 +104,8 @@ class ReplicaBars(QWidget):
 
     def set_topic(self, topic: Topic | None) -> None:
         """Show a topic; called again whenever its numbers change."""
+        if topic is not self._topic:
+            self._span = TAIL_SPAN_MIN
         self._topic = topic
         self._partitions = [] if topic is None else topic.sorted_partitions
         self._tops = []
@@ -154,7 +159,7 @@ class ReplicaBars(QWidget):
         left, right = self._bars_area()
         theme = self._theme
         painter.setFont(mono_font(10))
-        steps = 4 if right - left > WIDE else 2
+        steps = 2 if right - left <= WIDE else 5 if self._scale is Scale.TAIL and self._span % 4 else 4
         for step in range(steps + 1):
             x = left + (right - left) * step / steps
             painter.setPen(QPen(QColor(theme.line), 1))

@@ -25,6 +25,7 @@ from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage_view import StageView
@@ -134,6 +135,9 @@ class OffsetsTab(StageView):
             sorted(name for name, one in self._context.cluster.topics.items() if not one.internal),
         )
         if (group_id := group.group_id if group else "") != self._group_id:
+            if self._group_id and self._context.selection.latest(LinkKind.GROUP) != Link.group(group_id):
+                # A group has come or gone. What was typed is not meant for the one that has taken its place.
+                self.form.clear()
             self._group_id = group_id
             self.form.scope.setCurrentIndex(0)
             self._read_form()
@@ -214,7 +218,7 @@ class OffsetsTab(StageView):
         if self._waiting.pop(self._group_id, None) is not None:
             self._read_form()
         elif self._reset is not None:
-            self._waiting[self._group_id] = self._reset
+            self._waiting[self._group_id] = self._reset = self._reset.as_previewed(self._changes)
             self._start_waiting()
             self._show()
 

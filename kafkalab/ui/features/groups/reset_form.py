@@ -44,8 +44,14 @@ class Reset(NamedTuple):
 
     def plan(self, client: KafkaClient) -> list[OffsetChange]:
         """What it would change now."""
-        target = self.target if self.path is None else Target("each", offsets=read_offsets(self.path, self.group))
+        target = self.target
+        if self.path is not None and not target.offsets:
+            target = Target("each", offsets=read_offsets(self.path, self.group))
         return plan_reset(client, self.group, target, self.topic, self.numbers)
+
+    def as_previewed(self, changes: Sequence[OffsetChange]) -> Reset:
+        """The reset that no longer depends on its file, which may change while the reset waits."""
+        return self if self.path is None else self._replace(target=Target("each", offsets={one.partition: one.wanted for one in changes}))
 
     @property
     def tool(self) -> list[str]:
@@ -96,8 +102,11 @@ class ResetForm(QWidget):
         scopes |= {topic: (topic, ()) for topic, _ in partitions}
         scopes |= {f"{topic}:{number}": (topic, (number,)) for topic, number in partitions}
         scopes |= {topic: (topic, ()) for topic in other_topics}
+        # The choice stays even if its topic is deleted: falling back to the first entry would reset all the other topics.
+        if (chosen := self.scope.currentText()) in self._scopes:
+            scopes.setdefault(chosen, self._scopes[chosen])
         if scopes != self._scopes:
-            self._scopes, chosen = scopes, self.scope.currentText()
+            self._scopes = scopes
             self.scope.offer(list(scopes), chosen)
             if chosen != self.scope.currentText():
                 self.changed.emit()

@@ -59,11 +59,10 @@ def forecast(topic: Topic, changes: Mapping[str, str], now_ms: float) -> list[Se
 
 def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[Group], name: str, old: str, new: str) -> str:
     """What changing a setting from ``old`` to ``new`` destroys; empty if nothing. ``rows`` is the forecast with the change."""
-    if name == "cleanup.policy" and "compact" in new and "compact" not in old:
-        return tr("Compaction deletes all but the latest record of each key.")
     leaders = [partition.leader_replica for partition in topic.partitions.values()]
-    if not all(leader is not None and 0 < leader.segments <= len(leader.segment_list) for leader in leaders):
-        return tr("Records beyond the new limit are deleted at the next check.") if _is_stricter(name, old, new) else ""
+    are_segments_known = all(leader is not None and 0 < leader.segments <= len(leader.segment_list) for leader in leaders)
+    if _begins_compaction(name, old, new) or not are_segments_known:
+        return risk_words(name, old, new)
     lost = [row for row in rows if row.changed.due_ms < min(SOON_MS, row.present.due_ms)]
     if not lost:
         return ""
@@ -77,12 +76,23 @@ def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[G
     return f"{words} {unread_words(groups, {row.partition: row.segment.end_offset for row in lost})}".strip()
 
 
+def risk_words(name: str, old: str, new: str) -> str:
+    """What changing a setting can destroy, whatever the topic holds; empty if nothing."""
+    if _begins_compaction(name, old, new):
+        return tr("Compaction deletes all but the latest record of each key.")
+    return tr("Records beyond the new limit are deleted at the next check.") if _is_stricter(name, old, new) else ""
+
+
 def unread_words(groups: Iterable[Group], before: Mapping[TopicPartition, int]) -> str:
     """Which groups have not read all records before these offsets; empty if none."""
     behind = [
         group.group_id for group in groups if any(tp in before and place.committed < before[tp] for tp, place in group.partitions.items())
     ]
     return tr("Not yet read by {groups}.").format(groups=join_names(sorted(behind))) if behind else ""
+
+
+def _begins_compaction(name: str, old: str, new: str) -> bool:
+    return name == "cleanup.policy" and "compact" in new and "compact" not in old
 
 
 def _is_stricter(name: str, old: str, new: str) -> bool:

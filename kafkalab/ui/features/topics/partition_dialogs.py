@@ -91,6 +91,8 @@ class DeleteRecordsDialog(ChangeDialog):
         super().__init__(context, title.format(topic=topic), tr("Delete records"), note, confirm=topic)
         self._topic, self._everything = topic, everything
         self._failure = ""
+        self._keeps_counting = everything
+        """Emptying also deletes what is written while the dialog is open."""
         self._query = Query(context, self, lambda reason: self._show([], reason))
         self.before = text_field(tr("Delete before"), tr("an offset, or a time such as 2 h ago"), 300)
         self.partition = Chooser(tr("Partition"))
@@ -115,13 +117,20 @@ class DeleteRecordsDialog(ChangeDialog):
             raise ValueError(self._failure)
         return call("empty_topic", self._topic) if self._everything else call("delete_records", before)
 
+    def refused(self, reason: str) -> None:
+        if self._keeps_counting:
+            # A new count would clear the reason from the dialog.
+            self._keeps_counting = False
+            self._query.cancel()
+        super().refused(reason)
+
     def _edited(self) -> None:
         self._query.cancel()
         self._show([])
         self._ask()
 
     def _ask_again(self) -> None:
-        if self._failure and self._query.is_due(ASK_AGAIN_S):
+        if (self._failure or self._keeps_counting) and self._query.is_due(ASK_AGAIN_S):
             self._ask()
 
     def _ask(self) -> None:

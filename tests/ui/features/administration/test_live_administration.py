@@ -14,13 +14,16 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog, QTableView, QTabWidget, QWidget
 
 from kafkalab import Lab
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.record.batch import Record
 from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
 from kafkalab.ui.features.groups.dialogs import RemoveMembersDialog
 from kafkalab.ui.features.topics.move_dialogs import MoveDialog, PlanDialog, ThrottleDialog
 from kafkalab.ui.features.topics.partition_dialogs import AddPartitionsDialog, DeleteRecordsDialog
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
-from tests.support.administration import CONFIG, HOUR_MS, client_of, consumer, hourly_topic, offsets_of
+from kafkalab.ui.plots.replica_bars import tail_span
+from tests.support.administration import CONFIG, HOUR_MS, client_of, consumer, hourly_topic, offsets_of, write
 from tests.support.live_window import LiveWindow, open_window
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
@@ -129,6 +132,49 @@ def test_a_wrong_value_is_explained_and_kept(live: LiveWindow) -> None:
     live.wait(lambda: tab.field.text() == "30 d")
 
 
+def test_undo_asks_before_it_shortens_retention(live: LiveWindow) -> None:
+    live.lab.create_topic("archive", 1, 1)
+    tab = three_clicks(live, TOPIC, "archive", "settings")
+    live.wait(lambda: tab.field.text() == "7 d")
+    type_in(live.window, "30 days", enter=True)
+    live.wait(lambda: tab.field.text() == "30 d")
+    settle(live)
+    live.context.undo.undo()
+    assert not live.context.gateway.under_way
+    type_in(dialog(live, ConfirmDialog), "archive", enter=True)
+    live.wait(lambda: tab.field.text() == "7 d")
+
+
+def test_actions_work_on_the_topic_shown_after_it_was_created_again(live: LiveWindow) -> None:
+    live.lab.create_topic("again", 1, 1)
+    tab = three_clicks(live, TOPIC, "again", "partitions")
+    live.lab.delete_topic("again")
+    live.wait(lambda: tab.topic_name == live.context.topic != "again")
+    live.lab.create_topic("again", 1, 1)
+    live.wait(lambda: "again" in live.context.cluster.topics and tab.topic_name == live.context.topic)
+
+
+def test_the_tail_axis_fits_a_short_log(live: LiveWindow) -> None:
+    live.wait(lambda: (topic := live.context.cluster.topics.get("orders")) and tail_span(topic.sorted_partitions) == 50)
+
+
+def test_a_typed_reset_does_not_pass_to_other_topics_or_groups(live: LiveWindow) -> None:
+    live.lab.create_topic("brief", 1, 1)
+    for group in ("leaving", "staying"):
+        live.lab.set_offsets(group, {"orders-0": 5})
+    tab = three_clicks(live, GROUPS, "leaving", "offsets")
+    live.wait(lambda: tab.form.scope.findText("brief") >= 0 and "staying" in live.context.cluster.groups)
+    tab.form.scope.setCurrentText("brief")
+    tab.form.kinds["latest"].click()
+    live.lab.delete_topic("brief")
+    live.wait(lambda: "brief" not in live.context.cluster.topics)
+    tab.refresh()
+    assert "--topic brief" in tab.tool_line.words()
+    live.lab.delete_group("leaving")
+    live.wait(lambda: "Choose new offsets" in tab.status.whole_text())
+    assert not tab.button.isEnabled()
+
+
 def test_partitions_are_added_and_records_deleted(live: LiveWindow) -> None:
     hourly_topic(live.lab, "carts")
     three_clicks(live, TOPIC, "carts", "replicas")
@@ -153,6 +199,9 @@ def test_partitions_are_added_and_records_deleted(live: LiveWindow) -> None:
     live.trigger("topics.empty")
     emptying = dialog(live, DeleteRecordsDialog)
     live.wait(lambda: "Deletes 40 records" in emptying.effect.text())
+    with client_of(live.lab) as client:
+        write(client, TopicPartition("carts", 0), [Record(0, int(live.context.cluster.now_ms), b"key", b"late")])
+    live.wait(lambda: "Deletes 41 records" in emptying.effect.text())
     type_in(emptying, "carts", enter=True)
     live.wait(lambda: ("carts", "4", "0") in cells(table, 0, 1, 3))
 
@@ -215,6 +264,7 @@ def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWi
         live.wait(lambda: tab.button.isEnabled() and tab.button.text() == "Reset once it is empty")
         tab.button.click()
         assert "Waiting for 1 member" in tab.status.whole_text()
+        (tmp_path / "offsets.csv").write_text("orders,1,9")  # too late: 7 was previewed
         live.trigger("groups.remove_members")
         dialog(live, RemoveMembersDialog).submit()
         live.wait(lambda: "was reset" in tab.status.whole_text() and cells(tab.table, 0, 1) == [("orders-1", "7")])

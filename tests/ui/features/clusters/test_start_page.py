@@ -51,7 +51,7 @@ def test_clusters_are_changed_copied_made_renamed_and_deleted(home: Path) -> Non
         page.duplicate_button.click()
         user.dialog(DuplicateForm).confirm.click()
         yield user.sees("Default 2")
-        assert set(user.session.cluster.nodes) == {2, 101} and "orders" in user.session.cluster.topics
+        yield lambda: set(user.session.cluster.nodes) == {2, 101} and "orders" in user.session.cluster.topics
         yield lambda: not isValid(first)
         copy = user.session.window.data_folder
         assert copy is not None

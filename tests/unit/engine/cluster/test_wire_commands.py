@@ -9,7 +9,7 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.configs import BROKER_RESOURCE, topic_values
+from kafkalab.engine.client.configs import BROKER_RESOURCE, alter_broker, topic_values
 from kafkalab.engine.client.groups import members_of
 from kafkalab.engine.client.offsets import log_ranges
 from kafkalab.engine.client.reassignments import THROTTLED_RATES, THROTTLED_REPLICAS, list_moves
@@ -129,6 +129,23 @@ def test_throttles_go_however_a_move_ends(lab: Lab, client: KafkaClient, ending:
     assert list(list_moves(client)) == [(topic, 0)]
     parse_order(ending.format(topic)).carry_out(lab)
     until(lambda: not list_moves(client) and not throttles(client, topic), client)
+
+
+def test_earlier_throttles_are_restored() -> None:
+    with Lab(brokers=2, controllers=1, config=CONFIG) as lab, client_of(lab) as client:
+        hourly_topic(lab, "stock", partitions=1, value_bytes=90_000)
+        target = 3 - lab.describe().leader("stock", 0)
+        lab.alter_topic("stock", {THROTTLED_REPLICAS[0]: "*"})
+        # A broker that describes its rate has also learned of the topic's setting, which came first.
+        for broker in (1, 2):
+            alter_broker(client, broker, {THROTTLED_RATES[0]: f"{broker}000"})
+        until(lambda: throttles(client, "stock") == {"*", "1000", "2000"}, client)
+        for rate in (100, 200):
+            lab.move_replicas({"stock-0": [target]}, throttle=rate, background=True)
+            lab.throttle_moves(rate + 1)
+            until(lambda: throttles(client, "stock") == {"0:1", "0:2", str(rate + 1)}, client)  # noqa: B023
+            lab.cancel_moves()
+        until(lambda: throttles(client, "stock") == {"*", "1000", "2000"}, client)
 
 
 def test_a_proposed_plan_raises_the_replication_factor(lab: Lab, client: KafkaClient) -> None:
