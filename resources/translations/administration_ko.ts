@@ -1280,6 +1280,10 @@
       <translation>복제 부족 {count}개</translation>
     </message>
     <message>
+      <source>acks=all waits</source>
+      <translation>acks=all 대기</translation>
+    </message>
+    <message>
       <source>in sync</source>
       <translation>동기화됨</translation>
     </message>

@@ -1261,6 +1261,14 @@
       <translation>{node}을(를) 다른 브로커로부터 격리</translation>
     </message>
     <message>
+      <source>Delete</source>
+      <translation>삭제</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
       <source>{node} is not running.</source>
       <translation>{node}이(가) 실행 중이 아닙니다.</translation>
     </message>

@@ -45,6 +45,8 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
         )
     elif under:
         shown.badge, shown.badge_tone = "▲ " + tr("{count} under-replicated").format(count=format_count(under)), Tone.WARN
+    elif any(one.silent for one in partitions):
+        shown.badge, shown.badge_tone = "▲ " + tr("acks=all waits"), Tone.WARN
     else:
         shown.badge, shown.badge_tone = "● " + tr("in sync"), Tone.OK
     shown.facts = [
@@ -209,11 +211,13 @@ def _isr_facts(partition: Partition, now_ms: float, *, is_starting: bool) -> lis
     """The ISR as committed by the controller, the members that do not answer, and the latest one that left."""
     facts = [Fact("ISR", ", ".join(map(str, partition.isr)) or tr("none"), Tone.WARN if partition.is_under_replicated else Tone.TEXT)]
     if partition.silent and not is_starting:
-        since_ms = min(partition.replicas[node_id].offline_since_ms for node_id in partition.silent if node_id in partition.replicas)
-        silent = ", ".join(map(str, partition.silent))
-        span = " " + tr("for {span}").format(span=_short_span(now_ms - since_ms)) if since_ms >= 0 else ""
+        silent = []
+        for node_id in partition.silent:
+            since_ms = partition.replicas[node_id].offline_since_ms if node_id in partition.replicas else -1
+            span = " " + tr("for {span}").format(span=_short_span(now_ms - since_ms)) if since_ms >= 0 else ""
+            silent.append(f"{node_id}{span}")
         tip = tr("acks=all waits until each of them answers or is removed from the ISR")
-        facts.append(Fact(tr("no answer from"), f"{silent}{span}", Tone.WARN, tip=tip))
+        facts.append(Fact(tr("no answer from"), ", ".join(silent), Tone.WARN, tip=tip, prose=len(silent) > 1))
     left = [one for one in partition.replicas.values() if not one.in_isr and one.left_isr_at_ms >= 0]
     if left:
         latest = max(left, key=lambda one: one.left_isr_at_ms)

@@ -238,7 +238,14 @@ def _lag(place: GroupPartition, watermarks: _Watermarks | None, now_ms: float) -
     return lag, max(now_ms - watermarks.passed_at(place.committed), 0.0)
 
 
+def has_offsets(group: Group) -> bool:
+    """Whether a group has committed an offset. Without one its lag is unknown, not 0."""
+    return any(place.committed >= 0 for place in group.partitions.values())
+
+
 def group_words(group: Group) -> str:
     """The second line of a group's card."""
     first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.standing
+    if not has_offsets(group):
+        return first
     return " · ".join((first, tr("lag {lag}").format(lag=format_count(group.lag)), group.lag_time_words))

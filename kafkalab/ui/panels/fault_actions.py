@@ -6,8 +6,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QWidget
+from PySide6.QtCore import QObject, Qt
+from PySide6.QtWidgets import QMessageBox, QWidget
 
 from kafkalab.ui.bridge.calls import COMMANDS, PYTHON_PREFIX, Call, Command, Kind, Several, call, link_of, parse_order, party
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
@@ -46,6 +46,7 @@ OFFERED: Final = frozenset(
     }
 )
 """Commands with an action written here. All others get an action that asks for their arguments."""
+_DELETE_RECORDS: Final = ("delete_records", "empty_topic", "delete_topic")
 SELECT_NODE: Final = translatable("Select a broker, a controller or a link first.")
 SELECT_PARTITION: Final = translatable("Select a partition first.")
 PAIRS_OFFERED_MAX: Final = 8
@@ -231,7 +232,17 @@ class FaultActions(QObject):
             typed = parse_order(text)
         except ValueError:
             return None
-        return PaletteEntry(tr_message(typed.text(self._cluster.node_name)), typed.python, lambda: self.do(typed))
+        run = self._confirm_deletion if typed.name in _DELETE_RECORDS else self.do
+        return PaletteEntry(tr_message(typed.text(self._cluster.node_name)), typed.python, partial(run, typed))
+
+    def _confirm_deletion(self, asked: Call) -> None:
+        box = QMessageBox(QMessageBox.Icon.Warning, "KafkaLab", tr_message(asked.text()), parent=self._window)
+        box.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        box.setTextFormat(Qt.TextFormat.PlainText)
+        box.setInformativeText(_tip(asked.name, asked.python))
+        box.addButton(tr("Delete"), QMessageBox.ButtonRole.DestructiveRole).clicked.connect(lambda: self.do(asked))
+        box.setDefaultButton(box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole))
+        box.open()
 
     # --- execution -----------------------------------------------------------------------------------------
 

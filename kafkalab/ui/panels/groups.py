@@ -23,6 +23,7 @@ from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.groups import has_offsets
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.model.timeline.rows import TimelineRow
@@ -222,6 +223,8 @@ class GroupsView(StageView):
         self._arrange()
         self._lag_title.set_text(
             tr("Lag, last two minutes · now {lag} records · {span}").format(lag=format_count(group.lag), span=group.lag_time_words)
+            if has_offsets(group)
+            else tr("Lag, last two minutes")
         )
         if self._lag is not None:
             self._lag.set_group(group, self._cluster.now_ms)

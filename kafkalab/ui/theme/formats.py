@@ -128,11 +128,6 @@ def format_date(at_ms: float) -> str:
     return time.strftime("%Y-%m-%d ", time.localtime(int(at_ms) // 1000)) + format_clock(at_ms)
 
 
-def plural(count: int, noun: str, nouns: str | None = None) -> str:
-    """``1 broker``, ``3 brokers``."""
-    return f"{format_count(count)} {noun if count == 1 else (nouns or noun + 's')}"
-
-
 def join_names(names: list[str], shown_max: int = 4) -> str:
     """``a, b, c, d and 3 more``."""
     if len(names) <= shown_max:

@@ -47,6 +47,8 @@ def test_writes_wait_for_a_killed_follower_until_it_leaves_the_isr() -> None:
     cluster.run(model, 2_000)
     assert notice_of(model) == "Broker 3 is down. acks=all writes to 2 partitions wait until broker 3 answers or leaves the ISR."
     assert (model.health.level, model.health.text) == (HealthLevel.DEGRADED, "Degraded · acks=all waits for broker 3")
+    topic = inspect(model, Link.topic("orders"), model.now_ms)
+    assert topic is not None and topic.badge == "▲ acks=all waits"
     cluster.run(model, samples.SESSION_TIMEOUT_MS)
     assert notice_of(model) == "Broker 3 is down. Every partition has a leader: writes continue."
     assert model.health.text == "Degraded · 2 under-replicated"
@@ -160,6 +162,9 @@ def test_a_leader_that_was_paused_just_now_is_in_the_isr_and_silent_since_then()
     cluster.run(model, 3_000)
     assert 2 in partition.isr
     assert fact(model, partition.link, "no answer from") == "2 for 3.0 s"
+    cluster.pause(1)
+    cluster.run(model, 1_000)
+    assert sorted(fact(model, partition.link, "no answer from").split(", ")) == ["1 for 1.0 s", "2 for 4.0 s"]
     assert fact(model, partition.link, "left the ISR") == ""
 
 

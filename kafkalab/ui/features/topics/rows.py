@@ -76,7 +76,7 @@ def _health(row: TopicRow) -> str:
     return f"▲ {row.under_replicated} / {len(row.topic.partitions)}" if row.under_replicated else "0"
 
 
-WIDTHS: Final = (150, 76, 68, 92, 76, 76, 86, 112, 100)
+WIDTHS: Final = (144, 76, 68, 86, 76, 76, 86, 124, 100)
 COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
     Column(translatable("Topic"), lambda row: row.topic.name, name=True, colour=lambda row: row.topic.colour),
     Column(

@@ -20,6 +20,7 @@ from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
 from kafkalab.ui.features.groups.dialogs import RemoveMembersDialog
 from kafkalab.ui.features.topics.move_dialogs import MoveDialog, PlanDialog, ThrottleDialog
 from kafkalab.ui.features.topics.partition_dialogs import AddPartitionsDialog, DeleteRecordsDialog
+from kafkalab.ui.model.groups import group_words
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
 from kafkalab.ui.plots.replica_bars import tail_span
@@ -259,6 +260,7 @@ def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWi
     with closing(consumer(live.lab, "mailer", "orders", "reader")) as reader:
         live.wait(lambda: reader.poll(0) or reader.assignment())
         tab = three_clicks(live, GROUPS, "mailer", "offsets")
+        assert "lag" not in group_words(live.context.cluster.groups["mailer"]), "nothing is committed"
         tab.form.kinds["each"].click()
         tab.form.field.setText(str(tmp_path / "offsets.csv"))
         live.wait(lambda: tab.button.isEnabled() and tab.button.text() == "Reset once it is empty")
