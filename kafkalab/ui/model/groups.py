@@ -89,6 +89,9 @@ class Groups:
         """Apply a change of state. Returns the length of the rebalance that ended with it, -1 if none did."""
         group = self.groups.get(event.group_id)
         if group is None:
+            if event.new_state == "Dead":
+                # The level may be removed before the tombstone is committed. Nothing would remove the group a second time.
+                return -1.0
             group = self.groups[event.group_id] = Group(event.group_id)
         _enter(group, event.new_state, event.at_ms)
         group.since_ms, group.cause, group.generation = event.at_ms, event.cause, event.generation

@@ -171,6 +171,20 @@ def test_a_leader_that_was_paused_just_now_is_in_the_isr_and_silent_since_then()
 # --- groups: coordinators that move, members that leave ------------------------------------------------
 
 
+def test_a_deleted_group_stays_away_when_its_event_comes_last() -> None:
+    model = ClusterModel()
+    now_ms = samples.running(model).now_ms
+    name = min(model.groups)
+    node_id, epoch = model.groups[name].coordinator_id, model.groups[name].coordinator_epoch
+    model.apply([], {lv.GroupKey(name): None}, 0, now_ms)
+    event = ev.GroupStateChanged(
+        at_ms=now_ms, node_id=node_id, group_id=name, old_state="Empty", new_state="Dead", generation=1, members=0, cause="deleted",
+        coordinator_epoch=epoch,
+    )  # fmt: skip
+    model.apply([event], {}, 0, now_ms)
+    assert name not in model.groups and "Empty → Dead" in model.timeline[-1].headline
+
+
 def group_level(coordinator_id: int, state: str, *client_ids: str) -> lv.GroupLevel:
     members = tuple(
         lv.GroupMemberLevel(member_id=f"{one}-6f1c", instance_id=None, client_id=one, client_host="127.0.0.1", assignment=())
