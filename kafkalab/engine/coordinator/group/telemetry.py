@@ -162,6 +162,9 @@ class GroupTelemetry:
     def touch_offset(self, group_id: str, tp: TopicPartition) -> None:
         """Report the offset's level soon, because it has changed."""
         self._changed_offsets.add((group_id, tp))
+        if (group := self._groups.get(group_id)) is not None and not group.generation:
+            # A group that only commits offsets has no change of state that would report it.
+            self._changed_groups.add(group_id)
         if self._timer is None and self._context.is_active:
             self._arm()
 
