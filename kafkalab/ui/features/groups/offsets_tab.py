@@ -25,7 +25,6 @@ from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.entities import Group
-from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage_view import StageView
@@ -135,8 +134,8 @@ class OffsetsTab(StageView):
             sorted(name for name, one in self._context.cluster.topics.items() if not one.internal),
         )
         if (group_id := group.group_id if group else "") != self._group_id:
-            if self._group_id and self._context.selection.latest(LinkKind.GROUP) != Link.group(group_id):
-                # A group has come or gone. What was typed is not meant for the one that has taken its place.
+            if self._group_id:
+                # The group also changes when it is deleted, and Return must not reset the one that takes its place.
                 self.form.clear()
             self._group_id = group_id
             self.form.scope.setCurrentIndex(0)
