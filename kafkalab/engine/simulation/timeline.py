@@ -18,6 +18,7 @@ from kafkalab.engine.simulation.nemesis import Episode
 from kafkalab.engine.simulation.run import Outcomes, RunSettings
 from kafkalab.engine.telemetry import events as event_types
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 
 FORMAT: Final = "kafkalab-timeline"
 VERSION: Final = 1
@@ -106,10 +107,13 @@ def _sentence(event: Event) -> str:
 
 
 def _event(entry: dict[str, Any]) -> Event:
+    fields = {key: _tuples(value) for key, value in entry.items() if key not in ("event", "time_ms")}
+    if entry["event"] == RebalanceStepped.__name__:
+        fields["members"] = tuple(MemberStep(*member) for member in fields["members"])
+        return RebalanceStepped(**fields)
     kind = getattr(event_types, str(entry["event"]), None)
     if not isinstance(kind, type) or not issubclass(kind, Event):
         raise ValueError(f"unknown event {entry['event']}")
-    fields = {key: _tuples(value) for key, value in entry.items() if key not in ("event", "time_ms")}
     return kind(**fields)
 
 
