@@ -283,7 +283,7 @@ class SimCluster(SimEnvironment):
             node.start()
         self.run_until(self.is_ready, within_ms, "a cluster in service")
 
-    def add_broker(self, node_id: int) -> None:
+    def admit_broker(self, node_id: int) -> None:
         """Start another broker with empty disks and the settings of the first. It is not among the clients' bootstrap
         addresses.
 
@@ -308,7 +308,7 @@ class SimCluster(SimEnvironment):
         self.nodes[node_id] = node
         node.start()
 
-    def remove_broker(self, node_id: int) -> None:
+    def dismiss_broker(self, node_id: int) -> None:
         """Remove a broker that is down, so that checks do not wait for it."""
         node = self.nodes.pop(node_id)
         assert not node.is_alive, f"node {node_id} still runs"

@@ -60,7 +60,7 @@ class Newcomer:
         if self._stage is not _Stage.AWAY or NEWCOMER_ID in self._founders:
             return None
         self._stage = _Stage.HERE
-        self._world.add_broker(NEWCOMER_ID)
+        self._world.admit_broker(NEWCOMER_ID)
         self._repeat(lambda: self._take_over(rng))
 
         def leave() -> None:
@@ -122,7 +122,7 @@ class Newcomer:
                     world.restart(NEWCOMER_ID)
                 else:
                     self._stage = _Stage.LEFT
-                    world.remove_broker(NEWCOMER_ID)
+                    world.dismiss_broker(NEWCOMER_ID)
                     self._unregister()
         return self._stage in (_Stage.AWAY, _Stage.HERE, _Stage.LEFT)
 
