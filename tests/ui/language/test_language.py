@@ -1,5 +1,7 @@
 """Choosing a language, and looking texts up."""
 
+import os
+
 import pytest
 from PySide6.QtGui import QTextLayout
 from PySide6.QtWidgets import QDialogButtonBox, QLabel
@@ -31,7 +33,8 @@ def test_the_preference_comes_before_the_system(preference, system, expected):
 
 @pytest.mark.parametrize(("code", "cancel"), [("ko", "취소"), ("en", "Cancel")])
 def test_qt_follows_the_language_of_the_environment(qapp, monkeypatch, code, cancel):
-    monkeypatch.setenv("LANGUAGE", code)
+    # Not in the real environment: the C library would keep its Korean error messages for all later tests.
+    monkeypatch.setattr("os.environ", {**os.environ, "LANGUAGE": code})
     apply_language(qapp, SYSTEM)
     box = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
     assert current_language() == code
