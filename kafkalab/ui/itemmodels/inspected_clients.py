@@ -9,6 +9,7 @@ from kafkalab.ui.model.client_entries import newest_error
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Client, Connection, Group
 from kafkalab.ui.model.error_rules import advice_of, reason_of
+from kafkalab.ui.model.groups import has_offsets
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import (
@@ -44,7 +45,7 @@ def inspect_group(group: Group, now_ms: float) -> Inspection:
             Tone.WARN if group.is_orphaned else Tone.TEXT,
             link=Link.node(group.coordinator_id) if group.coordinator_id >= 0 else None,
         ),
-        Fact(tr("lag"), f"{format_count(group.lag)} · {group.lag_time_words}"),
+        Fact(tr("lag"), f"{format_count(group.lag)} · {group.lag_time_words}" if has_offsets(group) else UNKNOWN),
     ]
     if group.is_rebalancing and not group.is_orphaned:
         facts.append(Fact(tr("rebalancing for"), format_ms(now_ms - group.rebalance_began_ms), Tone.WARN))
