@@ -82,6 +82,8 @@ class ExplorerPanel(QWidget):
         self._topics_seen = False
         self._model = ExplorerModel(cluster, self)
         self._tree = _Tree()
+        # Before the tree connects its own slots.
+        self._model.rowsAboutToBeRemoved.connect(self._leave_rows)
         self._tree.setModel(self._model)
         self._delegate = RowDelegate(self._tree, padding=2 + SHIFT, height=ROW_HEIGHT, bands=False)
         self._tree.setItemDelegate(self._delegate)
@@ -172,6 +174,14 @@ class ExplorerPanel(QWidget):
         if not self._topics_seen and first.isValid():
             self._topics_seen = True
             self._tree.setExpanded(first, True)
+
+    def _leave_rows(self, parent: QModelIndex, first: int, last: int) -> None:
+        """Qt would make a neighbour of a removed row current, and the next action would work on that."""
+        index = self._tree.currentIndex()
+        while index.isValid() and index.parent() != parent:
+            index = index.parent()
+        if first <= index.row() <= last:
+            self._follow(None)
 
     def _current_changed(self, current: QModelIndex) -> None:
         link = current.data(LinkRole)

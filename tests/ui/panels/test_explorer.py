@@ -112,3 +112,15 @@ def test_a_broker_that_opens_its_logs_tells_how_many_are_open(model: ClusterMode
     said = inspect(model, Link.node(2), model.now_ms)
     assert said is not None
     assert [fact.value for fact in said.facts if fact.label == "logs"] == ["150 of 200 logs recovered"]
+
+
+def test_the_neighbour_of_a_deleted_topic_is_not_selected(qtbot: QtBot, model: ClusterModel, healthy: SampleCluster) -> None:
+    selection = Selection()
+    panel = ExplorerPanel(model, selection)
+    qtbot.addWidget(panel)
+    panel.refresh(model.now_ms)
+    for link in (Link.topic("payments"), Link.of_partition("orders", 1)):
+        selection.select(link)
+        healthy.delete_topic(link.name)
+        panel.apply(healthy.feed(model), model.now_ms)
+        assert selection.link == link and not panel.tree.selectedIndexes()
