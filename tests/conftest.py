@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import gc
 import logging
 import os
 import shutil
 import tempfile
 import threading
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
 
 import pytest
+
+from kafkalab.engine.cluster.collector import collect_rarely
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
 # Tests read the English texts, also those of child processes, whatever the language of the machine.
@@ -47,6 +50,17 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "slow: not in make quick")
     config.addinivalue_line("markers", "thorough: more seeds and the slowest variants, only in make thorough")
     config.addinivalue_line("markers", "expects_warnings: the test makes the program warn in its log, and looks at it")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Modules and tests stay to the end, so the garbage collector need not visit them: that took a seventh of the time."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        collect_rarely()
+        gc.enable()
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
