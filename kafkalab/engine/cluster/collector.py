@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import gc
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -19,6 +20,8 @@ def collect_rarely() -> None:
     """
     gc.freeze()
     gc.set_threshold(*THRESHOLDS)
+    # The last collection would free the objects of 9,000 replicas one by one, which delays the exit by more than a second.
+    atexit.register(gc.freeze)
 
 
 @contextmanager
