@@ -38,6 +38,7 @@ def run(options: ClusterOptions, *, takes_orders: bool = False) -> int:
     """
     started_at = time.monotonic() - _process_age_s()
     host = ClusterHost(options)
+    host.has_own_process = True
     collect_rarely()
     ends: queue.SimpleQueue[int | None] = queue.SimpleQueue()
     signals: list[int] = []

@@ -74,8 +74,10 @@ MANY_LOGS: Final = 200
 """With this many logs, opening them takes brokers longer than an election takes controllers."""
 ACTIVE_CONTROLLER_WAIT_S: Final = 3.0
 SWITCH_INTERVAL_S: Final = 0.0001
-"""How long a thread may hold Python's global lock while others wait. With the default of 5 ms, requests through two nodes had a
-p99 of 2.9 ms instead of 1.1 ms, and frames of the window 33 ms instead of 17 ms."""
+"""How long a thread may hold Python's global lock while others wait. A node waits this long after each system call if a thread of
+the caller's program is computing."""
+OWN_PROCESS_SWITCH_INTERVAL_S: Final = 0.002
+"""Where only nodes run. Waiting threads wake up once in each interval: with 0.1 ms, offset commits under load took twice as long."""
 READY_TOPIC: Final = "__kafkalab_ready"
 """A topic that gets one record, as a test of the cluster, and is deleted."""
 RACK: Final = "broker.rack"
@@ -101,6 +103,8 @@ class ClusterHost(ClusterCommands):
         self._settings = node_settings(options.config, options.brokers)
         self.hub: Final = TelemetryHub()
         """The telemetry of all nodes."""
+        self.has_own_process = False
+        """Whether the process runs nothing but the cluster. Set before the start."""
         self.has_window = False
         """Whether a window shows this cluster. The lock on the data folder tells other processes."""
         self._rng = rng or SystemRandom()
@@ -450,9 +454,10 @@ class ClusterHost(ClusterCommands):
         )
         for node_plan in cluster.nodes:
             self._supervisor.add(node_plan, self._spec_of(cluster, node_plan))
-        if self.options.isolation == "thread" and sys.getswitchinterval() > SWITCH_INTERVAL_S:
+        interval_s = OWN_PROCESS_SWITCH_INTERVAL_S if self.has_own_process else SWITCH_INTERVAL_S
+        if self.options.isolation == "thread" and sys.getswitchinterval() > interval_s:
             self._old_switch_interval = sys.getswitchinterval()
-            sys.setswitchinterval(SWITCH_INTERVAL_S)
+            sys.setswitchinterval(interval_s)
         return cluster
 
     def _spec_of(self, cluster: ClusterPlan, node_plan: NodePlan) -> NodeSpec:
