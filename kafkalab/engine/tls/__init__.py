@@ -1,0 +1,1 @@
+"""Keys, certificates and TLS contexts, from Kafka's ``ssl.*`` settings."""

@@ -1,0 +1,112 @@
+"""TLS contexts for listeners and clients, from Kafka's ``ssl.*`` settings without a listener's prefix."""
+
+from __future__ import annotations
+
+import re
+import secrets
+import ssl
+import tempfile
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.config.definition import ConfigError
+from kafkalab.engine.tls.certificates import KeyEntry, to_pem
+from kafkalab.engine.tls.stores import read_key, read_trusted
+
+_VERSIONS: Final = {"TLSv1.2": ssl.TLSVersion.TLSv1_2, "TLSv1.3": ssl.TLSVersion.TLSv1_3}
+_CLIENT_AUTH: Final = {"none": ssl.CERT_NONE, "requested": ssl.CERT_OPTIONAL, "required": ssl.CERT_REQUIRED}
+_SYSTEM_BUNDLES: Final = ("/etc/ssl/cert.pem", "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt")
+"""A bundled Python's OpenSSL looks for authorities where the machine that built it had them."""
+
+
+def server_context(settings: Mapping[str, str]) -> ssl.SSLContext:
+    """The context of a listener.
+
+    :raises ConfigError: when a setting is missing or wrong.
+    """
+    entry = read_key(settings)
+    if entry is None:
+        raise ConfigError("ssl.keystore.location", None, "A TLS listener needs a key and a certificate. Set ssl.keystore.location.")
+    client_auth = (settings.get("ssl.client.auth") or "none").strip().lower()
+    if client_auth not in _CLIENT_AUTH:
+        raise ConfigError("ssl.client.auth", None, f"ssl.client.auth is {client_auth}; it can be required, requested or none.")
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.verify_mode = _CLIENT_AUTH[client_auth]
+    context.options |= ssl.OP_NO_RENEGOTIATION
+    _configure(context, settings, entry)
+    return context
+
+
+def client_context(settings: Mapping[str, str]) -> ssl.SSLContext:
+    """The context of a client. Without a trust store it trusts the system's authorities.
+
+    :raises ConfigError: when a setting is wrong.
+    """
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = checks_host_name(settings)
+    _configure(context, settings, read_key(settings))
+    if settings.get("ssl.protocol", "").strip() == "TLSv1.2":
+        context.maximum_version = ssl.TLSVersion.TLSv1_2
+    return context
+
+
+def checks_host_name(settings: Mapping[str, str]) -> bool:
+    """Whether a client compares the broker's certificate with the host. Java turns that off with an empty value, librdkafka with none."""
+    return settings.get("ssl.endpoint.identification.algorithm", "https").strip().lower() not in ("", "none")
+
+
+def _configure(context: ssl.SSLContext, settings: Mapping[str, str], entry: KeyEntry | None) -> None:
+    _limit_protocols(context, settings)
+    if entry is not None:
+        _load_key(context, entry)
+    # Java trusts every certificate of a trust store, not only those of root authorities.
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+    if trusted := read_trusted(settings):
+        context.load_verify_locations(cadata=to_pem(trusted))
+    elif context.verify_mode != ssl.CERT_NONE:
+        context.load_default_certs()
+        if not context.cert_store_stats()["x509"] and (bundle := next(filter(Path.is_file, map(Path, _SYSTEM_BUNDLES)), None)):
+            context.load_verify_locations(bundle)
+
+
+def _load_key(context: ssl.SSLContext, entry: KeyEntry) -> None:
+    # The ssl module reads keys only from files. The password of this one never leaves memory.
+    password = secrets.token_hex().encode()
+    try:
+        with tempfile.TemporaryDirectory(prefix="kafkalab-key-", ignore_cleanup_errors=True) as folder:
+            path = Path(folder, "key.pem")
+            path.write_bytes(entry.pem(password).encode())
+            context.load_cert_chain(path, password=password)
+    except ssl.SSLError as e:
+        subject = entry.chain[0].subject.rfc4514_string()
+        why = f"The key of {subject} cannot be used ({e.reason}). Use RSA with 2048 bits or more, or EC, signed with SHA-256."
+        raise ConfigError("ssl.keystore.location", None, why) from e
+
+
+def _limit_protocols(context: ssl.SSLContext, settings: Mapping[str, str]) -> None:
+    versions = {_VERSIONS[name] for name in _names(settings, "ssl.enabled.protocols") or _VERSIONS if name in _VERSIONS}
+    if not versions:
+        raise ConfigError("ssl.enabled.protocols", None, "ssl.enabled.protocols must have TLSv1.2 or TLSv1.3.")
+    if suites := _names(settings, "ssl.cipher.suites"):
+        known = {cipher["name"]: cipher["protocol"] for cipher in context.get_ciphers()}
+        chosen = [name for name in map(_openssl_name, suites) if name in known]
+        versions &= {_VERSIONS.get(known[name], ssl.TLSVersion.TLSv1_2) for name in chosen}
+        if not versions:
+            why = "ssl.cipher.suites has no supported suite for the enabled protocols, such as TLS_AES_256_GCM_SHA384 for TLSv1.3."
+            raise ConfigError("ssl.cipher.suites", None, why)
+        # The ssl module cannot choose among the suites of TLS 1.3.
+        if older := [name for name in chosen if known[name] != "TLSv1.3"]:
+            context.set_ciphers(":".join(older))
+    context.minimum_version, context.maximum_version = min(versions), max(versions)
+
+
+def _names(settings: Mapping[str, str], key: str) -> list[str]:
+    return settings.get(key, "").replace(",", " ").split()
+
+
+def _openssl_name(suite: str) -> str:
+    """ECDHE-RSA-AES128-GCM-SHA256 for TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256. Suites of TLS 1.3 have only one name."""
+    if "_WITH_" not in suite:
+        return suite
+    return re.sub(r"^TLS_|WITH_|CBC_|(?<=AES)_|(?<=POLY1305)_SHA256", "", suite).replace("_", "-")

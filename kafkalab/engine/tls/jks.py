@@ -1,0 +1,112 @@
+"""Java's key store format JKS, for which no maintained library exists. Keys are only read, never written.
+
+A file has a header, its entries, and a SHA-1 digest of the password and all bytes before it. Numbers are big-endian.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import io
+import struct
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Final
+
+MAGIC: Final = b"\xfe\xed\xfe\xed"
+_VERSION: Final = 2
+_KEY_ENTRY: Final = 1
+_TRUSTED_ENTRY: Final = 2
+_DIGEST_SIZE: Final = 20
+_DIGEST_SALT: Final = b"Mighty Aphrodite"
+
+
+class WrongPassword(Exception):
+    """A digest does not match the password."""
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A trusted certificate, or a protected key with its chain; all in DER."""
+
+    chain: tuple[bytes, ...]
+    protected_key: bytes | None = None
+
+
+def read_entries(data: bytes, password: str | None) -> list[Entry]:
+    """The entries of a file. Without a password its digest is not checked, as in Java.
+
+    :raises ValueError: when the file is damaged.
+    :raises WrongPassword: when the password is not that of the store.
+    """
+    stream = io.BytesIO(data)
+
+    def number(size: int) -> int:
+        return int.from_bytes(_take(stream, size))
+
+    def certificate() -> bytes:
+        _take(stream, number(2))  # its type, always X.509
+        return _take(stream, number(4))
+
+    if _take(stream, 4) != MAGIC or number(4) != _VERSION:
+        raise ValueError("unknown version")
+    entries = []
+    for _ in range(number(4)):
+        tag = number(4)
+        _take(stream, number(2) + 8)  # the alias and the time of creation
+        if tag == _TRUSTED_ENTRY:
+            entries.append(Entry((certificate(),)))
+        elif tag == _KEY_ENTRY:
+            key = _take(stream, number(4))
+            entries.append(Entry(tuple(certificate() for _ in range(number(4))), key))
+        else:
+            raise ValueError("unknown kind of entry")
+    content, digest = data[: stream.tell()], _take(stream, _DIGEST_SIZE)
+    if password is not None and not hmac.compare_digest(digest, _digest(password, _DIGEST_SALT + content)):
+        raise WrongPassword
+    return entries
+
+
+def recover_key(protected_key: bytes, password: str) -> bytes:
+    """The key of an entry in PKCS #8.
+
+    :raises ValueError: when the entry is damaged.
+    :raises WrongPassword: when the password is not that of the key.
+    """
+    fields = io.BytesIO(_der_content(io.BytesIO(protected_key)))
+    _der_content(fields)  # the algorithm, of which JKS has only one
+    content = _der_content(fields)
+    block, masked, digest = content[:_DIGEST_SIZE], content[_DIGEST_SIZE:-_DIGEST_SIZE], content[-_DIGEST_SIZE:]
+    mask = bytearray()
+    while len(mask) < len(masked):
+        block = _digest(password, block)
+        mask += block
+    key = bytes(a ^ b for a, b in zip(masked, mask, strict=False))
+    if not hmac.compare_digest(digest, _digest(password, key)):
+        raise WrongPassword
+    return key
+
+
+def write_trusted(certificates: Mapping[str, bytes], password: str, created_ms: int) -> bytes:
+    """A trust store with these certificates in DER, by their aliases in lower-case ASCII."""
+    content = MAGIC + struct.pack(">II", _VERSION, len(certificates))
+    for alias, der in certificates.items():
+        layout = f">IH{len(alias)}sqH5sI"
+        content += struct.pack(layout, _TRUSTED_ENTRY, len(alias), alias.encode("ascii"), created_ms, 5, b"X.509", len(der)) + der
+    return content + _digest(password, _DIGEST_SALT + content)
+
+
+def _digest(password: str, data: bytes) -> bytes:
+    return hashlib.sha1(password.encode("utf-16-be", "surrogatepass") + data).digest()
+
+
+def _take(stream: io.BytesIO, size: int) -> bytes:
+    data = stream.read(min(size, 2**31 - 1))
+    if len(data) < size:
+        raise ValueError("cut short")
+    return data
+
+
+def _der_content(stream: io.BytesIO) -> bytes:
+    _, length = _take(stream, 2)
+    return _take(stream, length if length < 0x80 else int.from_bytes(_take(stream, length - 0x80)))

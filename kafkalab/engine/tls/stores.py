@@ -1,0 +1,226 @@
+"""Reads the key store and the trust store that Kafka's ``ssl.*`` settings name: PEM, PKCS #12 or JKS.
+
+Errors name the setting to mend, and never contain a password or a key.
+"""
+
+from __future__ import annotations
+
+import codecs
+import re
+import textwrap
+import warnings
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Final
+
+from cryptography import x509
+from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
+from cryptography.hazmat.primitives.serialization import load_der_private_key, load_pem_private_key, pkcs12
+
+from kafkalab.engine.common.config.definition import ConfigError
+from kafkalab.engine.tls import jks
+from kafkalab.engine.tls.certificates import KeyEntry
+
+PEM: Final = "PEM"
+PKCS12: Final = "PKCS12"
+JKS: Final = "JKS"
+FILE_SIZE_MAX: Final = 4 << 20
+"""All public authorities together take 250 kB."""
+
+_KEYSTORE: Final = "ssl.keystore"
+_TRUSTSTORE: Final = "ssl.truststore"
+_KEY: Final = "ssl.keystore.key"
+_CHAIN: Final = "ssl.keystore.certificate.chain"
+_KEY_PASSWORD: Final = "ssl.key.password"
+_TRUSTED: Final = "ssl.truststore.certificates"
+_PEM_BLOCK: Final = re.compile(r"-----BEGIN ([A-Z0-9 ]{1,40})-----((?:[^-]++|-(?!-))*+)-----END \1-----")
+_PKCS12_HEAD: Final = re.compile(rb"\x30.{1,5}\x02\x01\x03\x30", re.DOTALL)
+"""A sequence that begins with the version, 3."""
+
+
+def read_key(settings: Mapping[str, str]) -> KeyEntry | None:
+    """The key and certificate of the settings; None if they name none.
+
+    :raises ConfigError: when they cannot be read, or do not belong together.
+    """
+    key_password = settings.get(_KEY_PASSWORD) or None
+    if settings.get(_KEY) or settings.get(_CHAIN):
+        for given, needed in ((_KEY, _CHAIN), (_CHAIN, _KEY)):
+            if not settings.get(needed):
+                raise ConfigError(needed, None, f"{given} is set, so {needed} is needed too.")
+        source = _Store.inline(settings, _KEYSTORE, _KEY)
+        entry = KeyEntry(source.pem_key(key_password), _Store.inline(settings, _KEYSTORE, _CHAIN).certificates())
+    elif settings.get(f"{_KEYSTORE}.location"):
+        source = _Store.of_file(settings, _KEYSTORE)
+        entry = source.key_entry(key_password)
+    else:
+        return None
+    with source.parsing():
+        if entry.fits:
+            return entry
+        subject = entry.chain[0].subject.rfc4514_string()
+        if any(KeyEntry(entry.key, (other,)).fits for other in entry.chain):
+            raise source.error(f"the chain begins with {subject}. Put the key's own certificate first, then its issuers")
+    raise source.error(f"the private key does not fit the certificate of {subject}. Use the key for which that certificate was issued")
+
+
+def read_trusted(settings: Mapping[str, str]) -> tuple[x509.Certificate, ...]:
+    """The trusted certificates of the settings; empty if they name no trust store.
+
+    :raises ConfigError: when they cannot be read.
+    """
+    if settings.get(_TRUSTED):
+        return _Store.inline(settings, _TRUSTSTORE, _TRUSTED).certificates()
+    return _Store.of_file(settings, _TRUSTSTORE).certificates() if settings.get(f"{_TRUSTSTORE}.location") else ()
+
+
+def read_file(setting: str, location: str) -> bytes:
+    """The content of the file that a setting names. Text in UTF-16, as PowerShell writes it, is converted to UTF-8.
+
+    :raises ConfigError: when the file cannot be read.
+    """
+    path = Path(location.strip())
+    try:
+        if not path.is_file():
+            hint = " In a properties file, write / for each backslash." if re.match(r"[A-Za-z]:[^/\\]", location) else ""
+            raise ConfigError(setting, None, f"{setting}: there is no file {path.absolute()}.{hint}")
+        with path.open("rb") as file:
+            data = file.read(FILE_SIZE_MAX + 1)
+    except OSError as e:
+        raise ConfigError(setting, None, f"{setting}: {path} cannot be read: {e.strerror}.") from e
+    if len(data) > FILE_SIZE_MAX:
+        raise ConfigError(setting, None, f"{setting}: {path} is larger than {FILE_SIZE_MAX >> 20} MB, too large for keys and certificates.")
+    return data.decode("utf-16", "replace").encode() if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else data
+
+
+class _Store:
+    """The content of a file or of a setting.
+
+    :param prefix: ``ssl.keystore`` or ``ssl.truststore``.
+    :param name: what messages call it.
+    """
+
+    def __init__(self, settings: Mapping[str, str], prefix: str, name: str, data: bytes) -> None:
+        self._name, self._data = name, data
+        self._password_setting = f"{prefix}.password"
+        self._password = settings.get(self._password_setting) or None
+        declared = (settings.get(f"{prefix}.type") or JKS).strip().upper()
+        if declared not in (JKS, PKCS12, PEM):
+            raise ConfigError(f"{prefix}.type", None, f"{prefix}.type is {declared}; it can be JKS, PKCS12 or PEM.")
+        self._type = self._detect_type()
+        # Java opens JKS and PKCS #12 under either name.
+        if (self._type == PEM) != (declared == PEM):
+            raise self.error(f"the content is {self._type}, but the type is {declared}. Set {prefix}.type={self._type}")
+
+    @classmethod
+    def of_file(cls, settings: Mapping[str, str], prefix: str) -> _Store:
+        setting = f"{prefix}.location"
+        return cls(settings, prefix, f"{setting}={settings[setting]}", read_file(setting, settings[setting]))
+
+    @classmethod
+    def inline(cls, settings: Mapping[str, str], prefix: str, setting: str) -> _Store:
+        if settings.get(f"{prefix}.location"):
+            raise ConfigError(setting, None, f"Only one of {setting} and {prefix}.location can be set.")
+        if "-----BEGIN " not in settings[setting]:
+            raise ConfigError(setting, None, f"{setting} takes PEM text, from -----BEGIN on. A file goes into {prefix}.location.")
+        return cls(settings, prefix, setting, settings[setting].encode(errors="replace"))
+
+    def error(self, why: str) -> ConfigError:
+        return ConfigError(self._name.partition("=")[0], None, f"{self._name}: {why}.")
+
+    @contextmanager
+    def parsing(self) -> Iterator[None]:
+        try:
+            yield
+        except (ValueError, x509.InvalidVersion):
+            raise self.error(f"the {self._type} content is damaged or cut short. Export it again") from None
+        except UnsupportedAlgorithm:
+            raise self.error("it uses an algorithm that is not supported. Use an RSA or EC key") from None
+
+    def _detect_type(self) -> str:
+        if self._data.startswith(jks.MAGIC):
+            return JKS
+        if _PKCS12_HEAD.match(self._data):
+            return PKCS12
+        if b"-----BEGIN " in self._data:
+            return PEM
+        if self._data.startswith(b"\x30\x82"):
+            raise self.error("this is a single certificate or key in DER. Convert it to PEM, as with: openssl x509 -inform der -in FILE")
+        raise self.error("the content is not JKS, PKCS12 or PEM" if self._data else "the file is empty")
+
+    def certificates(self) -> tuple[x509.Certificate, ...]:
+        with self.parsing():
+            if self._type == PEM:
+                found = [x509.load_pem_x509_certificate(block) for block in self._pem_blocks("CERTIFICATE")]
+            elif self._type == JKS:
+                found = [x509.load_der_x509_certificate(der) for entry in self._jks() for der in entry.chain[:1]]
+            else:
+                found = self._pkcs12()[1]
+        if not found:
+            raise self.error("it holds no certificate")
+        return tuple(found)
+
+    def key_entry(self, key_password: str | None) -> KeyEntry:
+        if self._type == PEM:
+            return KeyEntry(self.pem_key(key_password), self.certificates())
+        with self.parsing():
+            key, chain = self._jks_key(key_password) if self._type == JKS else self._pkcs12()
+        if key is None or not chain:
+            raise self.error("it holds no private key with a certificate. A trust store goes into ssl.truststore.location")
+        return KeyEntry(key, tuple(chain))
+
+    def pem_key(self, password: str | None) -> PrivateKeyTypes:
+        block = next(self._pem_blocks("PRIVATE KEY"), None)
+        if block is None:
+            raise self.error("it holds no private key. A PEM key store has the key and its certificates")
+        with self.parsing():
+            if b"ENCRYPTED" not in block:
+                return load_pem_private_key(block, None)
+            try:
+                return load_pem_private_key(block, (password or "").encode())
+            except (ValueError, TypeError):
+                raise self._password_error(_KEY_PASSWORD, password) from None
+
+    def _pem_blocks(self, kind: str) -> Iterator[bytes]:
+        for label, body in _PEM_BLOCK.findall(self._data.decode("latin-1")):
+            if label.endswith(kind):
+                # A properties file joins continued lines. Keys in OpenSSL's old encryption have headers, which need their lines.
+                lines = body.strip() if ":" in body else textwrap.fill("".join(body.split()), 64)
+                yield f"-----BEGIN {label}-----\n{lines}\n-----END {label}-----\n".encode()
+
+    def _password_error(self, setting: str, password: str | None) -> ConfigError:
+        if password is None:
+            return self.error(f"it is protected by a password. Set {setting}")
+        has_extras = password != password.strip(" \t\"'")
+        return self.error(f"{setting} is wrong" + (". Blanks and quotes around it count as part of it" if has_extras else ""))
+
+    def _jks(self) -> list[jks.Entry]:
+        try:
+            return jks.read_entries(self._data, self._password)
+        except jks.WrongPassword:
+            raise self._password_error(self._password_setting, self._password) from None
+
+    def _jks_key(self, key_password: str | None) -> tuple[PrivateKeyTypes | None, list[x509.Certificate]]:
+        for entry in self._jks():
+            if entry.protected_key is not None:
+                try:
+                    der = jks.recover_key(entry.protected_key, key_password or self._password or "")
+                except jks.WrongPassword:
+                    raise self._password_error(
+                        _KEY_PASSWORD if key_password or self._password else self._password_setting, key_password
+                    ) from None
+                return load_der_private_key(der, None), [x509.load_der_x509_certificate(one) for one in entry.chain]
+        return None, []
+
+    def _pkcs12(self) -> tuple[PrivateKeyTypes | None, list[x509.Certificate]]:
+        if self._data[1] == 0x82 and len(self._data) < 4 + int.from_bytes(self._data[2:4]):
+            raise ValueError("cut short")
+        try:
+            # The library warns of files in BER, which some Java versions write.
+            with warnings.catch_warnings(action="ignore", category=UserWarning):
+                key, own, others = pkcs12.load_key_and_certificates(self._data, self._password.encode() if self._password else None)
+        except ValueError:
+            raise self._password_error(self._password_setting, self._password) from None
+        return key, others if own is None else [own, *others]
