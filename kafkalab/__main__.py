@@ -1,6 +1,33 @@
-"""``python -m kafkalab``: the same as the console script."""
+"""The entry point of ``kafkalab``, ``python -m kafkalab`` and ``kafka-topics.sh`` with its family.
 
-from kafkalab.cli import main
+Kafka's tools are started from here, because typer alone would take longer to import than most of them take to run.
+"""
+
+import os
+import sys
+
+from kafkalab.tools.table import TOOLS, tool_of_program
+
+
+def main() -> None:
+    """Run what the program's name, or else its first argument, asks for."""
+    program, *words = sys.argv
+    # The launchers of a bin folder pass their name as the first argument.
+    if words and tool_of_program(words[0]) and not tool_of_program(program):
+        program = words.pop(0)
+    name = tool_of_program(program)
+    if name is None and words and words[0] in TOOLS and words[0] != "dump-log":
+        name = words.pop(0)
+        program = f"kafkalab {name}"
+    if name is None:
+        from kafkalab import cli
+
+        cli.main()
+    else:
+        from kafkalab.tools import launch
+
+        launch.main(name, words, os.path.basename(program))
+
 
 if __name__ == "__main__":
     main()

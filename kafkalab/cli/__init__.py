@@ -19,6 +19,7 @@ import typer
 
 from kafkalab import __version__
 from kafkalab.cli.cluster_options import Given, read_attachment, read_options, takes_cluster_options
+from kafkalab.cli.kafka_tools import add_tools
 
 LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
 EXIT_FAILED: Final = 1
@@ -266,6 +267,9 @@ def scenario(
     from kafkalab.cli.scenario import run
 
     raise typer.Exit(run(scenario_id, live=live, seed=seed, keep=keep, say=typer.echo))
+
+
+add_tools(commands)
 
 
 def main() -> None:

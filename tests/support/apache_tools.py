@@ -18,6 +18,7 @@ _SOURCE: Final = Path(__file__).with_name("java") / "Tools.java"
 _TOOLS: Final = "org.apache.kafka.tools."
 MAIN_CLASSES: Final[Mapping[str, str]] = MappingProxyType(
     {
+        "acls": _TOOLS + "AclCommand",
         "broker-api-versions": _TOOLS + "BrokerApiVersionsCommand",
         "client-metrics": _TOOLS + "ClientMetricsCommand",
         "cluster": _TOOLS + "ClusterTool",
@@ -25,8 +26,11 @@ MAIN_CLASSES: Final[Mapping[str, str]] = MappingProxyType(
         "console-consumer": _TOOLS + "consumer.ConsoleConsumer",
         "console-producer": _TOOLS + "ConsoleProducer",
         "consumer-groups": _TOOLS + "consumer.group.ConsumerGroupCommand",
+        "consumer-perf-test": _TOOLS + "ConsumerPerformance",
+        "delegation-tokens": _TOOLS + "DelegationTokenCommand",
         "delete-records": _TOOLS + "DeleteRecordsCommand",
         "dump-log": _TOOLS + "DumpLogSegments",
+        "e2e-latency": _TOOLS + "EndToEndLatency",
         "features": _TOOLS + "FeatureCommand",
         "get-offsets": _TOOLS + "GetOffsetShell",
         "groups": _TOOLS + "GroupsCommand",
@@ -34,11 +38,15 @@ MAIN_CLASSES: Final[Mapping[str, str]] = MappingProxyType(
         "log-dirs": _TOOLS + "LogDirsCommand",
         "metadata-quorum": _TOOLS + "MetadataQuorumCommand",
         "metadata-shell": "org.apache.kafka.shell.MetadataShell",
+        "producer-perf-test": _TOOLS + "ProducerPerformance",
         "reassign-partitions": _TOOLS + "reassign.ReassignPartitionsCommand",
         "replica-verification": _TOOLS + "ReplicaVerificationTool",
+        "share-groups": _TOOLS + "consumer.group.ShareGroupCommand",
         "storage": "kafka.tools.StorageTool",
+        "streams-groups": _TOOLS + "streams.StreamsGroupCommand",
         "topics": _TOOLS + "TopicCommand",
         "transactions": _TOOLS + "TransactionsCommand",
+        "verifiable-consumer": _TOOLS + "VerifiableConsumer",
         "verifiable-producer": _TOOLS + "VerifiableProducer",
     }
 )

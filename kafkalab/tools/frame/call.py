@@ -1,0 +1,125 @@
+"""One run of a tool: its arguments, its output and its client.
+
+Standard output is Kafka's, or with ``--json`` one object a line. All that Kafka would not say goes to standard error.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.options import Arguments
+from kafkalab.tools.frame.terminal import Style, Terminal
+
+if TYPE_CHECKING:
+    from kafkalab.tools.frame.client import ToolClient
+
+
+class Call(Arguments):
+    """What a tool's ``run`` gets."""
+
+    def __init__(self, program: str, *, argparse: bool = False) -> None:
+        super().__init__(argparse=argparse)
+        self.program = program
+        self.terminal = Terminal()
+        self._hints: set[str] = set()
+
+    def close(self) -> None:
+        """Close the client, if it was used, and end the progress line."""
+        if "client" in vars(self):
+            self.client.close()
+        self.terminal.close()
+
+    @cached_property
+    def is_json(self) -> bool:
+        """Whether results are printed as JSON."""
+        return self.has("json")
+
+    def print(self, text: str = "", data: Mapping[str, object] | None = None, *, style: Style | None = None, end: str = "\n") -> None:
+        """Print a line of Kafka's. With ``--json``, ``data`` takes its place, and a line without data goes to standard error."""
+        if not self.is_json:
+            self.terminal.write(sys.stdout, text, style, end)
+        elif data is not None:
+            self.data(data)
+        elif text.strip():
+            self.terminal.write(sys.stderr, text, style, end)
+
+    def layout(self, text: str = "", *, style: Style | None = "bold") -> None:
+        """Print a heading, or another line that ``--json`` has no use for."""
+        if not self.is_json:
+            self.print(text, style=style)
+
+    def data(self, data: Mapping[str, object]) -> None:
+        """Print a result only with ``--json``."""
+        if self.is_json:
+            import json
+
+            self.terminal.write(sys.stdout, json.dumps(data, default=str))
+
+    def table(
+        self, header: Sequence[str], rows: Sequence[Sequence[object]], *, widths: Sequence[int] = (), separator: str = " ", end: str = ""
+    ) -> None:
+        """Print left-aligned columns, by default as wide as their content; None is ``-``. ``end`` follows each line's last cell.
+
+        With ``--json`` each row is an object, and the titles LOG-END-OFFSET and LogEndOffset become ``log_end_offset``.
+        """
+        import re
+
+        cells = [header, *(["-" if value is None else str(value) for value in row] for row in rows)]
+        widths = widths or [max(map(len, column)) for column in zip(*cells, strict=True)]
+        title, *lines = (separator.join(map(str.ljust, row, widths)) + end for row in cells)
+        keys = [re.sub(r"\W+|(?<=[a-z])(?=[A-Z])", "_", one).strip("_").lower() for one in header]
+        self.layout(title)
+        for line, row in zip(lines, rows, strict=True):
+            self.print(line, dict(zip(keys, row, strict=True)))
+
+    def warn(self, text: str, *, style: Style | None = "bad") -> None:
+        """Print a line on standard error."""
+        self.terminal.write(sys.stderr, text, style)
+
+    def hint(self, text: str | None) -> None:
+        """Add a cause or a remedy that Kafka's tool does not give; each is printed once."""
+        if text and text not in self._hints:
+            self._hints.add(text)
+            self.warn(f"Hint: {text}", style="hint")
+
+    def progress(self, activity: str) -> None:
+        """Say what takes long; a terminal shows it after a second of silence."""
+        self.terminal.activity = activity
+
+    @cached_property
+    def properties(self) -> dict[str, str]:
+        """The client's settings, from ``--command-config``. A tool may change them before it first uses :attr:`client`."""
+        path = self.text("command-config")
+        return {} if path is None else load_properties(path)
+
+    @cached_property
+    def client(self) -> ToolClient:
+        """The client for ``--bootstrap-server`` or ``--bootstrap-controller``."""
+        from kafkalab.tools.frame.client import ControllerClient, ToolClient
+
+        brokers, controllers = self.text("bootstrap-server"), self.text("bootstrap-controller")
+        if brokers is not None and controllers is not None:
+            raise UsageError("You cannot specify both --bootstrap-controller and --bootstrap-server.")
+        if controllers:
+            return ControllerClient(controllers, self.properties, self.hint)
+        if brokers := self.properties.get("bootstrap.servers") if brokers is None else brokers:
+            return ToolClient(brokers, self.properties, self.hint)
+        hint = "The address is empty. Is a shell variable not set?" if "" in (brokers, controllers) else None
+        raise UsageError("You must specify either --bootstrap-controller or --bootstrap-server.", hint=hint)
+
+
+def load_properties(path: str) -> dict[str, str]:
+    """The content of a Java properties file."""
+    from pathlib import Path
+
+    from kafkalab.engine.common.config.definition import ConfigError
+    from kafkalab.engine.common.config.properties import read_properties
+
+    try:
+        return {key: value for key, value, _ in read_properties(Path(path))}
+    except ConfigError as e:
+        raise ToolError(str(e)) from e

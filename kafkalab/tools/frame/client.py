@@ -1,0 +1,90 @@
+"""The wire client with the settings and the patience of Kafka's admin client, for brokers or for controllers."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Collection, Iterable, Mapping
+from typing import Any, Final, TypeVar
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, ConnectionFailed, check
+from kafkalab.engine.client.metadata import BrokerMetadata, ClusterMetadata
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.codec import Body
+from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.frame.terminal import PROGRESS_AFTER_S
+
+T = TypeVar("T")
+CONTROLLER_ENDPOINTS: Final = 2
+"""The endpoint type of DescribeCluster (KIP-919)."""
+
+
+def _seconds(properties: Mapping[str, str], name: str, default_ms: int) -> float:
+    text = properties.get(name, str(default_ms)).strip()
+    if not text.isdecimal() or float(text) >= 2**31:
+        raise ToolError(f"Invalid value {text} for configuration {name}: Not a number of type INT")
+    return int(text) / 1000
+
+
+class ToolClient(KafkaClient):
+    """A client of brokers. Like Kafka's it tries for a minute, since scripts use a tool to wait for a starting cluster.
+
+    :param tell: gets the reason once attempts have failed for a second.
+    """
+
+    def __init__(self, bootstrap: str, properties: Mapping[str, str], tell: Callable[[str], None]) -> None:
+        timeout_s = _seconds(properties, "default.api.timeout.ms", 60_000)
+        request_timeout_s = min(timeout_s, _seconds(properties, "request.timeout.ms", 30_000))
+        client_id = properties.get("client.id", "adminclient-1")
+        super().__init__(bootstrap, client_id, timeout_s=timeout_s, request_timeout_s=request_timeout_s)
+        self._tell = tell
+
+    def retry(self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:
+        began = time.monotonic()
+
+        def telling() -> T:
+            try:
+                return attempt()
+            except ConnectionFailed as e:
+                if time.monotonic() - began >= PROGRESS_AFTER_S:
+                    self._tell(f"{e} Trying for up to {timeout_s or self.timeout_s:g} s.")
+                raise
+
+        return super().retry(telling, timeout_s=timeout_s, final=final)
+
+    def ask(self, api_key: ApiKey, body: Body, node_id: int | None = None) -> Any:
+        """Send a request until a response comes, and return that with whatever error codes it has."""
+        return self.retry(lambda: self.send(node_id, api_key, body))
+
+    def ask_controller(self, api_key: ApiKey, body: Body, results: str | None = None) -> Any:
+        """Like :meth:`ask`, for a request that the active controller serves; it is repeated after NOT_CONTROLLER.
+
+        :param results: the field of the response whose elements have error codes.
+        """
+
+        def attempt() -> Any:
+            response = self.send(self.controller(), api_key, body)
+            for one in (response, *(getattr(response, results) if results else ())):
+                if getattr(one, "error_code", 0) == Errors.NOT_CONTROLLER:
+                    raise BrokerError(Errors.NOT_CONTROLLER)
+            return response
+
+        return self.retry(attempt)
+
+
+class ControllerClient(ToolClient):
+    """A client of controllers: they take the place of the brokers in its metadata, which has no topics."""
+
+    def metadata(self, topics: Iterable[str] | None = None) -> ClusterMetadata:
+        response = self.send(None, ApiKey.DESCRIBE_CLUSTER, {"endpoint_type": CONTROLLER_ENDPOINTS})
+        check(response.error_code, response.error_message)
+        nodes = {one.broker_id: BrokerMetadata(one.broker_id, (one.host, one.port), one.rack) for one in response.brokers}
+        self._addresses = {node_id: node.address for node_id, node in nodes.items()}
+        return ClusterMetadata(response.cluster_id, response.controller_id, nodes, {})
+
+    def controller(self) -> int:
+        controller_id = self.metadata().controller_id
+        if controller_id < 0:
+            raise BrokerError(Errors.NOT_CONTROLLER, "The quorum has no leader.")
+        return controller_id

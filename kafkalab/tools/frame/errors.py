@@ -1,0 +1,64 @@
+"""Failures of tools: Kafka's message, which scripts look for, and a hint that gives people the cause."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from kafkalab.engine.client.errors import BrokerError, ClientError, TimedOut, Unsupported
+from kafkalab.engine.common.errors import Errors
+from kafkalab.tools.frame.error_texts import CAUSES, default_message, exception_name
+
+ILLEGAL_ARGUMENT: Final = "java.lang.IllegalArgumentException"
+
+
+class ToolError(Exception):
+    """A failure that ends a tool.
+
+    :param exception: the Java class that Kafka's tool names, if it names one.
+    """
+
+    def __init__(self, message: str, *, hint: str | None = None, exception: str = "", status: int = 1, error: Errors | None = None) -> None:
+        super().__init__(message)
+        self.message = message
+        self.hint = hint
+        self.exception = exception
+        self.status = status
+        self.error = error
+
+    @property
+    def java_text(self) -> str:
+        """The failure as Java prints an exception."""
+        return f"{self.exception}: {self.message}" if self.exception else self.message
+
+
+class UsageError(ToolError):
+    """A wrong command line."""
+
+
+def refusal(error_code: int, message: str | None = None, *, hint: str | None = None) -> ToolError:
+    """An error code of a response, as Kafka's admin client reports it."""
+    error = Errors.of(error_code)
+    return ToolError(message or default_message(error), hint=hint or CAUSES.get(error), exception=exception_name(error), error=error)
+
+
+def as_tool_error(failure: ToolError | ClientError) -> ToolError:
+    """A failure of the wire client, as Kafka's admin client reports it."""
+    if isinstance(failure, ToolError):
+        return failure
+    if isinstance(failure, BrokerError):
+        return refusal(failure.error, failure.message)
+    if isinstance(failure, TimedOut):
+        return refusal(Errors.REQUEST_TIMED_OUT, str(failure))
+    if isinstance(failure, Unsupported):
+        return refusal(Errors.UNSUPPORTED_VERSION, str(failure))
+    return ToolError(str(failure))
+
+
+def did_you_mean(word: str, known: Iterable[str], prefix: str = "") -> str | None:
+    """A hint with the known word that is nearest to a wrong one."""
+    from difflib import get_close_matches
+
+    by_lower = {one.lower(): one for one in known}
+    near = get_close_matches(word.lower(), by_lower, 1, 0.7)
+    return f"Did you mean {prefix}{by_lower[near[0]]}?" if near else None

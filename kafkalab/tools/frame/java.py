@@ -1,0 +1,73 @@
+"""The habits of Java that show in the input and output of Kafka's tools."""
+
+from __future__ import annotations
+
+import re
+import struct
+from collections.abc import Callable, Iterable
+from typing import Any, TypeVar
+
+from kafkalab.tools.frame.errors import ToolError
+
+T = TypeVar("T")
+
+
+def parse_int(text: str, bits: int = 32) -> int:
+    """``Integer.parseInt`` and its relatives, which take neither blanks nor underscores."""
+    limit = 1 << bits - 1
+    if re.fullmatch(r"[+-]?\d{1,30}", text) and -limit <= int(text) < limit:
+        return int(text)
+    hint = f"A whole number up to {limit - 1} is expected, in digits only."
+    raise ToolError(f'For input string: "{text}"', hint=hint, exception="java.lang.NumberFormatException")
+
+
+def split(text: str, separator: str = ",") -> list[str]:
+    """``String.split`` with a regular expression: empty parts at the end are dropped."""
+    parts = re.split(separator, text)
+    while text and parts and not parts[-1]:
+        parts.pop()
+    return parts
+
+
+def show(value: object) -> str:
+    """``String.valueOf``: null, true, 1.0E7, [1, 2]."""
+    if value is None:
+        return "null"
+    if isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, float):
+        return _show_double(value)
+    if isinstance(value, list):
+        return f"[{', '.join(map(show, value))}]"
+    return str(value)
+
+
+def _show_double(value: float) -> str:
+    if value == 0 or 1e-3 <= abs(value) < 1e7:
+        return repr(value)
+    from decimal import Decimal
+
+    digits, _, exponent = f"{Decimal(repr(value)).normalize():E}".partition("E")
+    return f"{digits}{'' if '.' in digits else '.0'}E{int(exponent)}" if exponent else digits
+
+
+def string_hash(text: str) -> int:
+    """``String.hashCode``, unsigned."""
+    code = 0
+    for (unit,) in struct.iter_unpack(">H", text.encode("utf-16-be", "surrogatepass")):
+        code = (31 * code + unit) & 0xFFFFFFFF
+    return code
+
+
+def hash_order(keys: Iterable[T], hash_code: Callable[[Any], int] = string_hash, *, capacity: int = 16) -> list[T]:
+    """The order in which a ``HashMap`` of this initial capacity gives back keys. Kafka's tools print many lists in it."""
+    unique = dict.fromkeys(keys)
+    buckets = 1
+    while buckets < capacity or len(unique) > buckets * 3 // 4:
+        buckets *= 2
+
+    def bucket(key: T) -> int:
+        code = hash_code(key) & 0xFFFFFFFF
+        return (code ^ code >> 16) % buckets
+
+    return sorted(unique, key=bucket)

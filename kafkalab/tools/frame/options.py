@@ -1,0 +1,105 @@
+"""Options, and the values that a command line gives them. Names are written without dashes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final, NamedTuple, overload
+
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.java import parse_int
+
+
+class Option(NamedTuple):
+    """An option of a tool."""
+
+    name: str
+    help: str
+    value: str = ""
+    """The placeholder of its value, empty for a flag. ``[X]`` may be left out, and ``X...`` takes one word or more.
+    The shell completes ``FILE``, ``TOPIC`` and ``GROUP``."""
+    aliases: Sequence[str] = ()
+    choices: Sequence[str] = ()
+    """For help and completion; the tool checks the value, in Kafka's words."""
+    required: bool = False
+
+
+BOOTSTRAP_SERVER: Final = Option("bootstrap-server", "Brokers to connect to, separated by commas.", "HOST:PORT")
+BOOTSTRAP_CONTROLLER: Final = Option("bootstrap-controller", "Controllers to connect to, in place of brokers.", "HOST:PORT")
+COMMAND_CONFIG: Final = Option("command-config", "A properties file with client settings, such as those of TLS and SASL.", "FILE")
+
+
+class Arguments:
+    """A parsed command line."""
+
+    def __init__(self, *, argparse: bool) -> None:
+        self.argparse = argparse
+        self.given: list[tuple[str, str | None]] = []
+        """Options and their values, in order."""
+        self.words: list[str] = []
+        """The words that belong to no option."""
+        self.subcommand = ""
+
+    def has(self, *names: str) -> bool:
+        """Whether any of these options is given."""
+        return any(name in names for name, _ in self.given)
+
+    def which(self, *names: str) -> list[str]:
+        """Those of these options that are given."""
+        return [name for name in names if self.has(name)]
+
+    def texts(self, name: str) -> list[str]:
+        """All values of an option that may be repeated."""
+        return [value for one, value in self.given if one == name and value is not None]
+
+    @overload
+    def text(self, name: str) -> str | None: ...
+    @overload
+    def text(self, name: str, default: str) -> str: ...
+    def text(self, name: str, default: str | None = None) -> str | None:
+        """The one value of an option."""
+        values = self.texts(name)
+        if len(values) > 1 and not self.argparse:
+            raise ToolError(f"Found multiple arguments for option {name}, but you asked for only one", hint=f"Give --{name} once.")
+        return values[-1] if values else default
+
+    @overload
+    def number(self, name: str, *, bits: int = 32) -> int | None: ...
+    @overload
+    def number(self, name: str, default: int, *, bits: int = 32) -> int: ...
+    def number(self, name: str, default: int | None = None, *, bits: int = 32) -> int | None:
+        """The one value of an option, as a signed integer of so many bits."""
+        text = self.text(name)
+        try:
+            return default if text is None else parse_int(text, bits)
+        except ToolError as e:
+            if self.argparse:
+                raise UsageError(f"argument --{name}: could not convert '{text}' to integer ({bits} bits)", hint=e.hint) from e
+            raise ToolError(f"Cannot parse argument '{text}' of option {name}", hint=e.hint) from e
+
+    def pairs(self, name: str) -> dict[str, str]:
+        """The values of a repeated ``KEY=VALUE`` option; a key alone has the empty value."""
+        return dict(text.partition("=")[::2] for text in self.texts(name))
+
+    def require(self, *names: str) -> None:
+        """Refuse the command line unless it has all these options."""
+        for name in names:
+            if not self.has(name):
+                raise UsageError(f"argument --{name} is required" if self.argparse else f'Missing required argument "[{name}]"')
+
+    def forbid(self, used: str, *others: str) -> None:
+        """Refuse the command line if it has the first option together with one of the others."""
+        if self.has(used) and (found := self.which(*others)):
+            if self.argparse:
+                raise UsageError(f"argument --{found[0]}: not allowed with argument --{used}")
+            raise UsageError(f'Option "[{used}]" can\'t be used with option "[{found[0]}]"')
+
+    def one_of(self, *names: str, message: str | None = None) -> str:
+        """The one of these options that is given; none or several are refused."""
+        found = self.which(*names)
+        if len(found) == 1:
+            return found[0]
+        if message is None and self.argparse:
+            if found:
+                self.forbid(*found)
+            message = f"one of the arguments {' '.join(f'--{name}' for name in names)} is required"
+        raise UsageError(message or f"Exactly one of the following arguments is required: {', '.join(f'[{name}]' for name in names)}")

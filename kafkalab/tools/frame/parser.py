@@ -1,0 +1,93 @@
+"""The two option grammars of Kafka's tools, jopt-simple's and argparse4j's, with their messages."""
+
+from __future__ import annotations
+
+import re
+from collections import deque
+from collections.abc import Sequence
+from typing import Final
+
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import UsageError, did_you_mean
+from kafkalab.tools.frame.options import Arguments, Option
+
+_RETIRED: Final = {
+    "zookeeper": "Kafka 4 has no ZooKeeper. Give a broker's address with --bootstrap-server.",
+    "authorizer-properties": "Kafka 4 has no ZooKeeper. Give a broker's address with --bootstrap-server.",
+    "broker-list": "Kafka 4 has replaced --broker-list with --bootstrap-server.",
+    "whitelist": "Kafka 4 has replaced --whitelist with --include.",
+    "new-consumer": "Kafka 2 has removed --new-consumer; leave it out.",
+}
+"""Options that old tutorials still show."""
+
+
+def parse(tool: Command, words: Sequence[str], arguments: Arguments) -> Command:
+    """Read a command line into ``arguments``, and return the tool or the subcommand that it names."""
+    command, options, rest = tool, tool.all_options, deque(words)
+    while rest:
+        word = rest.popleft()
+        if word == "--":
+            arguments.words += rest
+            break
+        if _is_option(word):
+            name, equals, value = word.removeprefix("-").removeprefix("-").partition("=")
+            option = _find(options, name, word.partition("=")[0], tool.argparse)
+            if equals and not option.value and tool.argparse:
+                raise UsageError(f"argument --{option.name}: ignore implicit argument '{value}'")
+            arguments.given += [(option.name, one) for one in ([value] if equals else _take_values(option, rest, tool.argparse))]
+        elif command.subcommands:
+            arguments.subcommand = _subcommand(command, word)
+            command = command.subcommands[arguments.subcommand]
+            # Kafka takes a tool's own options only before the subcommand, a frequent mistake that does no harm here.
+            options = [*command.options, *options]
+        else:
+            arguments.words.append(word)
+    return command
+
+
+def check_complete(tool: Command, command: Command, arguments: Arguments) -> None:
+    """Refuse a command line that lacks its subcommand or a required option, or has words left over."""
+    if command.subcommands:
+        raise UsageError("too few arguments", hint=f"Name one of: {', '.join(command.subcommands)}.")
+    if arguments.words and tool.argparse and not command.takes_words:
+        raise UsageError(f"unrecognized arguments: '{' '.join(arguments.words)}'")
+    arguments.require(*(option.name for option in (*tool.options, *command.options) if option.required))
+
+
+def _is_option(word: str) -> bool:
+    return re.match(r"-\D", word) is not None
+
+
+def _find(options: Sequence[Option], name: str, word: str, argparse: bool) -> Option:
+    for option in options:
+        if name == option.name or name in option.aliases:
+            return option
+    longer = {option.name: option for option in options if option.name.startswith(name)}
+    if argparse and longer and word.startswith("--"):
+        if len(longer) > 1:
+            raise UsageError(f"ambiguous option: {word} could match {', '.join(f'--{one}' for one in sorted(longer))}")
+        return longer.popitem()[1]
+    hint = _RETIRED.get(name) or did_you_mean(name, [option.name for option in options], "--")
+    raise UsageError(f"unrecognized arguments: '{word}'" if argparse else f"{name} is not a recognized option", hint=hint)
+
+
+def _take_values(option: Option, rest: deque[str], argparse: bool) -> list[str | None]:
+    value_follows = bool(rest) and not _is_option(rest[0])
+    if not option.value or (option.value.startswith("[") and not value_follows):
+        return [None]
+    if argparse and not value_follows:
+        raise UsageError(f"argument --{option.name}: expected one argument")
+    if not rest:
+        raise UsageError(f"Option {option.name} requires an argument")
+    values: list[str | None] = [rest.popleft()]
+    while option.value.endswith("...") and rest and not _is_option(rest[0]):
+        values.append(rest.popleft())
+    return values
+
+
+def _subcommand(command: Command, word: str) -> str:
+    names = [word] if word in command.subcommands else [name for name in command.subcommands if name.startswith(word)]
+    if len(names) != 1:
+        choices = ", ".join(f"'{name}'" for name in command.subcommands)
+        raise UsageError(f"invalid choice: '{word}' (choose from {choices})", hint=did_you_mean(word, command.subcommands))
+    return names[0]

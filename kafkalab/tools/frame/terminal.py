@@ -1,0 +1,91 @@
+"""Colours and the progress line, both only on a terminal."""
+
+from __future__ import annotations
+
+import os
+import sys
+import threading
+import time
+from typing import Final, Literal, TextIO
+
+Style = Literal["bold", "dim", "good", "warning", "bad", "hint"]
+_SGR: Final[dict[Style, int]] = {"bold": 1, "dim": 2, "bad": 31, "good": 32, "warning": 33, "hint": 36}
+PROGRESS_AFTER_S: Final = 1.0
+_REDRAW_S: Final = 0.1
+
+
+def has_colours(stream: TextIO) -> bool:
+    """Whether a stream is a terminal that takes colours (https://no-color.org)."""
+    if not stream.isatty() or os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb":
+        return False
+    if sys.platform == "win32":
+        import ctypes
+        import msvcrt
+
+        kernel, handle, mode = ctypes.windll.kernel32, ctypes.c_void_p(msvcrt.get_osfhandle(stream.fileno())), ctypes.c_ulong()
+        # 4 is ENABLE_VIRTUAL_TERMINAL_PROCESSING.
+        return bool(kernel.GetConsoleMode(handle, ctypes.byref(mode)) and kernel.SetConsoleMode(handle, mode.value | 4))
+    return True
+
+
+class Terminal:
+    """Standard output and standard error of one run of a tool."""
+
+    def __init__(self) -> None:
+        self.activity = "Waiting for the cluster"
+        """The text of the progress line."""
+        self._coloured = [stream for stream in (sys.stdout, sys.stderr) if has_colours(stream)]
+        self._lock = threading.RLock()
+        self._closed = threading.Event()
+        self._began = self._written_at = time.monotonic()
+        self._drawn_width = 0
+        self._is_line_open = False
+
+    def start_progress(self) -> None:
+        """Show a line on standard error whenever the tool has been silent for a second."""
+        if sys.stderr.isatty() and os.environ.get("TERM") != "dumb":
+            threading.Thread(target=self._draw_progress, name="progress", daemon=True).start()
+
+    def close(self) -> None:
+        """End the progress line and erase it."""
+        with self._lock:
+            self._closed.set()
+            self._erase()
+
+    def write(self, stream: TextIO, text: str, style: Style | None = None, end: str = "\n") -> None:
+        """Write to one of the two streams."""
+        with self._lock:
+            self._erase()
+            if stream is sys.stderr:
+                # Keeps the order of lines when both streams go to one file.
+                sys.stdout.flush()
+            stream.write(f"\x1b[{_SGR[style]}m{text}\x1b[0m{end}" if style and stream in self._coloured else text + end)
+            self._written_at, self._is_line_open = time.monotonic(), not (end or text).endswith("\n")
+
+    def read_line(self) -> str:
+        """A line of standard input; no progress is drawn over it."""
+        with self._lock:
+            sys.stdout.flush()
+            line = sys.stdin.readline()
+            self._written_at = time.monotonic()
+            return line
+
+    def _erase(self) -> None:
+        if self._drawn_width:
+            sys.stderr.write(f"\r{' ' * self._drawn_width}\r")
+            sys.stderr.flush()
+            self._drawn_width = 0
+
+    def _draw_progress(self) -> None:
+        while not self._closed.wait(_REDRAW_S):
+            with self._lock:
+                now = time.monotonic()
+                if self._closed.is_set() or self._is_line_open or now - self._written_at < PROGRESS_AFTER_S:
+                    continue
+                from shutil import get_terminal_size
+
+                spinner = "|/-\\"[int(now / _REDRAW_S) % 4]
+                line = f"{spinner} {self.activity} ({int(now - self._began)} s)"[: get_terminal_size().columns - 1]
+                self._drawn_width = max(self._drawn_width, len(line))
+                sys.stderr.write(f"\r{line:{self._drawn_width}}")
+                sys.stderr.flush()

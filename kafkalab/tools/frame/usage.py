@@ -1,0 +1,41 @@
+"""The help of a tool."""
+
+from __future__ import annotations
+
+import shutil
+import textwrap
+from collections.abc import Iterator
+from typing import Final
+
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.options import Option
+
+_INDENT: Final = 34
+
+
+def help_lines(program: str, summary: str, tool: Command, subcommand: str) -> Iterator[str]:
+    """The help of a tool or of one of its subcommands. Headings end with a colon."""
+    command = tool.subcommands.get(subcommand, tool)
+    yield f"Usage: {program} [OPTIONS]" + (f" {subcommand or 'COMMAND'} [OPTIONS]" if tool.subcommands else "")
+    yield f"\n{command.summary or summary}"
+    if command.subcommands:
+        yield "\nCommands:"
+        yield from (_entry(name, one.summary) for name, one in command.subcommands.items())
+    yield "\nOptions:"
+    yield from map(_option, [*(command.options if subcommand else ()), *tool.all_options])
+    if command.examples:
+        yield "\nExamples:"
+        yield from (f"  {program} {example}" for example in command.examples)
+
+
+def _option(option: Option) -> str:
+    names = ", ".join(f"-{name}" if len(name) == 1 else f"--{name}" for name in (option.name, *option.aliases))
+    choices = f" One of: {', '.join(option.choices)}." if option.choices else ""
+    return _entry(f"{names} {option.value}".rstrip(), option.help + choices + (" Required." if option.required else ""))
+
+
+def _entry(name: str, text: str) -> str:
+    width = max(70, min(120, shutil.get_terminal_size().columns - 1))
+    body = textwrap.indent(textwrap.fill(text, width - _INDENT, break_on_hyphens=False), " " * _INDENT)
+    head = f"  {name}"
+    return head + (body[len(head) :] if len(head) + 2 <= _INDENT else f"\n{body}")

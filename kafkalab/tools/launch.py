@@ -1,0 +1,103 @@
+"""Running a tool: from the words of its command line to its exit status."""
+
+from __future__ import annotations
+
+import errno
+import gc
+import io
+import os
+import sys
+from collections.abc import Sequence
+from contextlib import closing
+from typing import Final, NoReturn
+
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error
+from kafkalab.tools.frame.parser import check_complete, parse
+from kafkalab.tools.table import TOOLS, load
+
+KAFKA_VERSION: Final = "4.3.1"
+EXIT_INTERRUPTED: Final = 130
+
+
+def run(name: str, words: Sequence[str], program: str | None = None) -> int:
+    """Run a tool on the standard streams, and return its exit status."""
+    tool = load(name)
+    with closing(Call(program or f"kafka-{name}.sh", argparse=tool.argparse)) as call:
+        try:
+            command = parse(tool, words, call)
+            if not words or call.has("help"):
+                return _help(name, tool, call)
+            if ("version", None) in call.given:
+                call.print(KAFKA_VERSION, {"version": KAFKA_VERSION})
+                return 0
+            if call.words and not (tool.argparse or command.takes_words):
+                call.hint(_stray_words(call.words))
+            check_complete(tool, command, call)
+            if tool.shows_progress:
+                call.terminal.start_progress()
+            assert command.run is not None, "a command without subcommands does the work itself"
+            return command.run(call) or 0
+        except (ToolError, ClientError) as e:
+            return _report(tool, call, as_tool_error(e))
+
+
+def main(name: str, words: Sequence[str], program: str) -> NoReturn:
+    """Run a tool as the whole of a process."""
+    # Nearly all that a short run allocates is modules, which no collection frees.
+    gc.set_threshold(100_000)
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(errors="replace")
+    status = 0
+    try:
+        status = run(name, words, program)
+        sys.stdout.flush()
+    except KeyboardInterrupt:
+        status = EXIT_INTERRUPTED
+    except OSError as e:
+        # Java ignores a closed pipe, so `kafka-topics.sh --list | grep -q` passes under pipefail. Windows reports it as EINVAL.
+        if not (isinstance(e, BrokenPipeError) or (os.name == "nt" and e.errno == errno.EINVAL and e.filename is None)):
+            sys.stderr.write(f"{program}: {e}\n")
+            status = 1
+        _drop_unwritable_output()
+    gc.freeze()
+    sys.exit(status)
+
+
+def _drop_unwritable_output() -> None:
+    for stream in (sys.stdout, sys.stderr):
+        try:
+            stream.flush()
+        except OSError:
+            os.dup2(os.open(os.devnull, os.O_WRONLY), stream.fileno())
+
+
+def _stray_words(words: Sequence[str]) -> str:
+    # The words are not shown: one may be the rest of a password with a blank.
+    if any(word.startswith(("–", "—", "−")) for word in words):
+        return "An option begins with a typographic dash, as web pages show them, and is ignored. Type two hyphens."
+    count = "One word belongs to no option and is" if len(words) == 1 else f"{len(words)} words belong to no option and are"
+    return f"{count} ignored. Put quotes around a value with blanks or *."
+
+
+def _help(name: str, tool: Command, call: Call) -> int:
+    from kafkalab.tools.frame.usage import help_lines
+
+    # Kafka's scripts that use jopt-simple treat --help as a failure.
+    succeeds = call.has("help") and (tool.argparse or call.program.startswith("kafkalab"))
+    for line in help_lines(call.program, TOOLS[name], tool, call.subcommand):
+        call.terminal.write(sys.stdout if succeeds else sys.stderr, line, "bold" if line.endswith(":") else None)
+    return 0 if succeeds else 1
+
+
+def _report(tool: Command, call: Call, error: ToolError) -> int:
+    if isinstance(error, UsageError):
+        call.warn(f"{call.program}: error: {error.message}" if tool.argparse else error.message)
+        call.hint(error.hint or f"{call.program} {call.subcommand}".rstrip() + " --help lists the options.")
+    else:
+        tool.report(call, error)
+        call.hint(error.hint)
+    call.data({"error": error.error.name if error.error else "FAILED", "message": error.message, "hint": error.hint})
+    return error.status

@@ -1,0 +1,55 @@
+"""The names of all tools. A tool's module is imported only when the tool is used."""
+
+from __future__ import annotations
+
+import importlib
+import re
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:
+    from kafkalab.tools.frame.command import Command
+
+TOOLS: Final[Mapping[str, str]] = {
+    "acls": "List, add and remove access rules.",
+    "broker-api-versions": "Show which requests each broker supports.",
+    "client-metrics": "Manage subscriptions to the metrics of clients.",
+    "cluster": "Show the cluster's id and endpoints; unregister a broker.",
+    "configs": "Show and change settings, quotas and SCRAM credentials.",
+    "console-consumer": "Print the records of topics.",
+    "console-producer": "Write lines of standard input to a topic.",
+    "consumer-groups": "List, describe and delete consumer groups; reset their offsets.",
+    "consumer-perf-test": "Measure how fast a consumer reads.",
+    "delegation-tokens": "Create, renew, expire and describe delegation tokens.",
+    "delete-records": "Delete the records before given offsets.",
+    "dump-log": "Print the content of log and index files.",
+    "e2e-latency": "Measure the time from a producer to a consumer.",
+    "features": "Show, raise and lower feature levels.",
+    "get-offsets": "Show the offsets of partitions.",
+    "groups": "List groups of all types.",
+    "leader-election": "Elect preferred or unclean leaders.",
+    "log-dirs": "Show the sizes of replicas by log directory.",
+    "metadata-quorum": "Describe the controller quorum; add and remove voters.",
+    "producer-perf-test": "Measure how fast a producer writes.",
+    "reassign-partitions": "Move replicas between brokers and log directories.",
+    "share-groups": "List, describe and delete share groups; reset their offsets.",
+    "storage": "Format and inspect a node's directories.",
+    "streams-groups": "List, describe and delete streams groups; reset their offsets.",
+    "topics": "List, describe, create, grow and delete topics.",
+    "transactions": "List, describe and abort transactions.",
+    "verifiable-consumer": "Consume in a group, and report each event as JSON.",
+    "verifiable-producer": "Write numbered records, and report each outcome as JSON.",
+}
+"""Summaries by name; ``log-dirs`` is Kafka's ``kafka-log-dirs.sh`` and the module ``kafkalab.tools.log_dirs``."""
+
+
+def load(name: str) -> Command:
+    """Import a tool."""
+    command: Command = importlib.import_module(f"kafkalab.tools.{name.replace('-', '_')}").COMMAND
+    return command
+
+
+def tool_of_program(path: str) -> str | None:
+    """The tool that a program's path names, such as ``bin/kafka-topics.sh`` or ``Scripts\\kafka-topics.exe``."""
+    match = re.search(r"(?:^|[/\\])kafka-([a-z2-]+)(?:\.sh|\.bat)?(?:\.exe)?$", path.lower())
+    return match[1] if match and match[1] in TOOLS else None
