@@ -122,6 +122,20 @@ class NodeRunner:
         """Set how far the node's wall clock is ahead of this machine's, and wait until that is in effect."""
         self._carry_out(lambda node: node.set_clock_offset(offset_ms))
 
+    def visit(self, function: Callable[[Node], Any], timeout: float) -> Any:
+        """Call a function with the running node, in the node's thread, and return its result.
+
+        :raises TimeoutError: when the node is paused or has ended.
+        """
+        done: Future[Any] = Future()
+
+        def call() -> None:
+            assert self._node is not None, "the node has started"
+            done.set_result(function(self._node))
+
+        self._post(call)
+        return done.result(timeout)
+
     def _carry_out(self, command: Callable[[Node], None]) -> None:
         """Run a command in the node's thread, and wait for it. A paused node is not waited for: it runs the command when resumed."""
         done: Future[None] = Future()
