@@ -6,6 +6,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Protocol
 
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.security.principal import ANONYMOUS, Principal
+from kafkalab.engine.security.protocols import SecurityProtocol
 from kafkalab.engine.telemetry.levels import PushedMetrics
 from kafkalab.engine.telemetry.requests import RequestTrail
 
@@ -81,7 +83,10 @@ class ConnectionInfo:
         "client_port",
         "id",
         "listener_name",
+        "principal",
         "refused_client_id",
+        "sasl_mechanism",
+        "security_protocol",
         "sends_files",
         "software_name",
         "software_version",
@@ -94,6 +99,11 @@ class ConnectionInfo:
         self.listener_name = listener_name
         self.client_host = client_host
         self.client_port = client_port
+        self.principal = ANONYMOUS
+        """The client's identity. It does not change after the first request that is not part of a login."""
+        self.security_protocol = SecurityProtocol.PLAINTEXT
+        self.sasl_mechanism = ""
+        """The mechanism with which the client has logged in."""
         self.sends_files = False
         """Whether responses may contain regions of files, which are sent without being read."""
         self.refused_client_id = ""
@@ -103,6 +113,12 @@ class ConnectionInfo:
         self.when_closed: Callable[[], None] | None = None
         """Called once the connection is closed."""
         self.stats = ConnectionStats()
+
+    def forwarded(self, principal: Principal, client_host: str) -> ConnectionInfo:
+        """This connection of a broker as a request in an envelope sees it: with the identity and address of the client."""
+        info = ConnectionInfo(self.id, self.listener_name, client_host, self.client_port)
+        info.principal, info.security_protocol, info.stats = principal, self.security_protocol, self.stats
+        return info
 
 
 class ResponseChannel(Protocol):
@@ -164,6 +180,11 @@ class RequestContext:
         """The decoded body, from which errors are explained."""
         self.response: Any = None
         """The encoded response, until those to earlier requests are sent."""
+
+    @property
+    def principal(self) -> Principal:
+        """The client's identity, also where a broker has forwarded the request."""
+        return self.connection.principal
 
     def respond(self, body: Mapping[str, Any]) -> None:
         """Send the response."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from ipaddress import ip_address
 from typing import Any, Final, Protocol
 
 from kafkalab.engine.broker.context import RequestContext
@@ -19,8 +20,6 @@ new controller when two comparisons in a row have failed; by then a former contr
 NOT_CONTROLLER."""
 FORWARD_TIMEOUT_MS: Final = 30_000.0
 FRAME_SIZE_BYTES: Final = 4
-# Version 0 of DefaultPrincipalData: type "User", name "ANONYMOUS", no token, no tags (KIP-590).
-_ANONYMOUS: Final = b"\x00\x00" + b"\x05User" + b"\x0aANONYMOUS" + b"\x00" + b"\x00"
 
 OnResponse = Callable[[Any | None], None]
 
@@ -121,9 +120,8 @@ class ControllerChannel:
     def _forward(
         self, ctx: RequestContext, frame: bytes, on_answer: Callable[[bytes], None], refuse: Callable[[Errors, str], None]
     ) -> None:
-        host = ctx.connection.client_host
-        address = bytes(int(part) for part in host.split(".")) if host.count(".") == 3 else bytes(15) + b"\x01"
-        body = {"request_data": frame, "request_principal": _ANONYMOUS, "client_host_address": address}
+        address = _packed(ctx.connection.client_host)
+        body = {"request_data": frame, "request_principal": ctx.principal.encode(), "client_host_address": address}
 
         def answered(response: Any | None) -> None:
             if response is not None and response.error_code == Errors.NONE and not _is_answer(ctx, response.response_data):
@@ -140,6 +138,14 @@ class ControllerChannel:
     def close(self) -> None:
         """Stop retrying; no callback is called any more."""
         self._closed = True
+
+
+def _packed(host: str) -> bytes:
+    try:
+        return ip_address(host).packed
+    except ValueError:
+        # The client was gone before its address was read. No ACL for a particular host matches the unspecified address.
+        return bytes(16)
 
 
 def _is_answer(ctx: RequestContext, data: bytes | None) -> bool:

@@ -94,3 +94,4 @@ class ListenerReach:
     """Whether other machines can connect."""
     serves_this_machine: bool
     """Whether clients on this machine can use the advertised addresses, on whatever network the machine is."""
+    protocol: str = "PLAINTEXT"

@@ -1,4 +1,4 @@
-"""Parses SCRAM credentials given to ``format``: ``SCRAM-SHA-256=[name=alice,password=secret]`` (KIP-900, RFC 5802)."""
+"""Derives SCRAM credentials, and parses those given to ``format``: ``SCRAM-SHA-256=[name=alice,password=secret]`` (KIP-900, RFC 5802)."""
 
 from __future__ import annotations
 
@@ -10,19 +10,40 @@ from typing import Final, NamedTuple
 
 from kafkalab.engine.protocol.metadata_records import UserScramCredentialRecord
 
-ITERATIONS_DEFAULT: Final = 4_096
+ITERATIONS_MIN: Final = 4_096
 ITERATIONS_MAX: Final = 16_384
 
 
-class _Mechanism(NamedTuple):
+class ScramMechanism(NamedTuple):
+    """A hash for SCRAM, with its name in Kafka's messages and its number in the protocol."""
+
     name: str
     number: int
     digest: str
 
+    def salted(self, password: str, salt: bytes, iterations: int) -> bytes:
+        """The salted password."""
+        return hashlib.pbkdf2_hmac(self.digest, password.encode(), salt, iterations)
 
-_MECHANISMS: Final = {
-    "SCRAM-SHA-256": _Mechanism("SCRAM_SHA_256", 1, "sha256"),
-    "SCRAM-SHA-512": _Mechanism("SCRAM_SHA_512", 2, "sha512"),
+    def client_key(self, salted: bytes) -> bytes:
+        """The key that a client proves to have."""
+        return hmac.digest(salted, b"Client Key", self.digest)
+
+    def credential(self, user: str, salted: bytes, salt: bytes, iterations: int) -> UserScramCredentialRecord:
+        """What a server stores of a salted password."""
+        return UserScramCredentialRecord(
+            name=user,
+            mechanism=self.number,
+            salt=salt,
+            stored_key=hashlib.new(self.digest, self.client_key(salted)).digest(),
+            server_key=hmac.digest(salted, b"Server Key", self.digest),
+            iterations=iterations,
+        )
+
+
+SCRAM_MECHANISMS: Final = {
+    "SCRAM-SHA-256": ScramMechanism("SCRAM_SHA_256", 1, "sha256"),
+    "SCRAM-SHA-512": ScramMechanism("SCRAM_SHA_512", 2, "sha512"),
 }
 _KNOWN: Final = ("name", "salt", "iterations", "password", "saltedpassword")
 
@@ -36,7 +57,7 @@ def parse_scram_argument(text: str, *, random_salt: bytes) -> UserScramCredentia
     mechanism_text, equals, settings = text.partition("=")
     if not equals:
         raise ValueError(f"Failed to find equals sign in SCRAM argument '{text}'")
-    mechanism = _MECHANISMS.get(mechanism_text)
+    mechanism = SCRAM_MECHANISMS.get(mechanism_text)
     if mechanism is None:
         raise ValueError(f"The add-scram mechanism {mechanism_text} is not supported.")
     if not settings.startswith("["):
@@ -48,7 +69,7 @@ def parse_scram_argument(text: str, *, random_salt: bytes) -> UserScramCredentia
         raise ValueError("You must supply 'name' to add-scram")
     salt = _decoded(parts["salt"], "salt") if "salt" in parts else random_salt
     try:
-        iterations = int(parts.get("iterations", str(ITERATIONS_DEFAULT)))
+        iterations = int(parts.get("iterations", str(ITERATIONS_MIN)))
     except ValueError:
         raise ValueError(f"Failed to parse iterations count: {parts['iterations']}") from None
     if "password" not in parts and "saltedpassword" not in parts:
@@ -59,20 +80,12 @@ def parse_scram_argument(text: str, *, random_salt: bytes) -> UserScramCredentia
     unknown = sorted(parts.keys() - set(_KNOWN))
     if unknown:
         raise ValueError(f"Unknown SCRAM configurations: {', '.join(unknown)}")
-    if iterations < ITERATIONS_DEFAULT:
-        raise ValueError(f"The 'iterations' value must be >= {ITERATIONS_DEFAULT} for add-scram using {mechanism.name}")
+    if iterations < ITERATIONS_MIN:
+        raise ValueError(f"The 'iterations' value must be >= {ITERATIONS_MIN} for add-scram using {mechanism.name}")
     if iterations > ITERATIONS_MAX:
         raise ValueError(f"The 'iterations' value must be <= {ITERATIONS_MAX} for add-scram using {mechanism.name}")
-    salted = given if given is not None else hashlib.pbkdf2_hmac(mechanism.digest, parts["password"].encode(), salt, iterations)
-    client_key = hmac.digest(salted, b"Client Key", mechanism.digest)
-    return UserScramCredentialRecord(
-        name=parts["name"],
-        mechanism=mechanism.number,
-        salt=salt,
-        stored_key=hashlib.new(mechanism.digest, client_key).digest(),
-        server_key=hmac.digest(salted, b"Server Key", mechanism.digest),
-        iterations=iterations,
-    )
+    salted = given if given is not None else mechanism.salted(parts["password"], salt, iterations)
+    return mechanism.credential(parts["name"], salted, salt, iterations)
 
 
 def _component(text: str) -> tuple[str, str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, address_text
+from kafkalab.engine.security.protocols import protocol_in
 from kafkalab.engine.server.node_spec import NodeSpec
 
 
@@ -12,6 +13,7 @@ def identity_settings(spec: NodeSpec) -> dict[str, str]:
     advertised = [f"{endpoint.name}://{address_text(*endpoint.advertised)}" for endpoint in spec.endpoints if endpoint.advertised]
     # A broker must know the names of all listeners in the cluster, including those that it does not have.
     names = dict.fromkeys((CONTROLLER_LISTENER, *(endpoint.name for endpoint in spec.broker_endpoints), spec.inter_broker_listener))
+    protocols = spec.config.get("listener.security.protocol.map", "")
     # A quorum has either static voters or bootstrap servers.
     quorum = {
         "controller.quorum.voters": ",".join(f"{voter}@{host}:{port}" for voter, (host, port) in sorted(spec.voters.items())),
@@ -24,7 +26,7 @@ def identity_settings(spec: NodeSpec) -> dict[str, str]:
         "broker.id": str(spec.node_id),
         "listeners": ",".join(listeners),
         "advertised.listeners": ",".join(advertised),
-        "listener.security.protocol.map": ",".join(f"{name}:PLAINTEXT" for name in names),
+        "listener.security.protocol.map": ",".join(f"{name}:{protocol_in(protocols, name).name}" for name in names),
         "inter.broker.listener.name": spec.inter_broker_listener,
         "controller.listener.names": CONTROLLER_LISTENER,
         "log.dirs": ",".join(map(str, spec.directories)),

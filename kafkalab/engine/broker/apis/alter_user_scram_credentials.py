@@ -6,8 +6,6 @@ recovered. None of this appears in logs or responses.
 
 from __future__ import annotations
 
-import hashlib
-import hmac
 from typing import Any, Final
 
 from kafkalab.engine.broker.context import RequestContext
@@ -16,12 +14,10 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import SCRAM_SINCE, metadata_version_of
 from kafkalab.engine.controller.operation import Body, Plan
-from kafkalab.engine.protocol.metadata_records import MetadataRecord, RemoveUserScramCredentialRecord, UserScramCredentialRecord
+from kafkalab.engine.protocol.metadata_records import MetadataRecord, RemoveUserScramCredentialRecord
+from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MAX, ITERATIONS_MIN, SCRAM_MECHANISMS
 
-MECHANISMS: Final = {1: "sha256", 2: "sha512"}
-"""The hashes of SCRAM-SHA-256 and SCRAM-SHA-512, by their number in the protocol."""
-ITERATIONS_MIN: Final = 4_096
-ITERATIONS_MAX: Final = 16_384
+MECHANISMS: Final = {mechanism.number: mechanism for mechanism in SCRAM_MECHANISMS.values()}
 _DUPLICATE_USER: Final = "A user credential cannot be altered twice in the same request"
 
 
@@ -62,17 +58,7 @@ def _upsertion(change: Any) -> MetadataRecord:
         raise ApiError(Errors.UNACCEPTABLE_CREDENTIAL, "Too few iterations")
     if change.iterations > ITERATIONS_MAX:
         raise ApiError(Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations")
-    digest = MECHANISMS[change.mechanism]
-    salted = bytes(change.salted_password)
-    client_key = hmac.digest(salted, b"Client Key", digest)
-    return UserScramCredentialRecord(
-        name=change.name,
-        mechanism=change.mechanism,
-        salt=bytes(change.salt),
-        stored_key=hashlib.new(digest, client_key).digest(),
-        server_key=hmac.digest(salted, b"Server Key", digest),
-        iterations=change.iterations,
-    )
+    return MECHANISMS[change.mechanism].credential(change.name, bytes(change.salted_password), bytes(change.salt), change.iterations)
 
 
 def _check(change: Any) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from ipaddress import ip_address
 from typing import Any
 
 from kafkalab.engine.broker.context import RequestContext
@@ -10,6 +11,7 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS
+from kafkalab.engine.security.principal import Principal
 
 
 class _EnvelopeChannel:
@@ -39,13 +41,18 @@ def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> M
         return {"response_data": None, "error_code": Errors.NOT_CONTROLLER}
     assert services.router is not None
     try:
-        header = codec.read_request_header(request.request_data)
+        principal = Principal.decode(bytes(request.request_principal or b""))
     except codec.DecodeError:
+        return error_response(request, Errors.PRINCIPAL_DESERIALIZATION_FAILURE, None, ctx.version)
+    try:
+        client = ctx.connection.forwarded(principal, str(ip_address(bytes(request.client_host_address))))
+        header = codec.read_request_header(request.request_data)
+    except (codec.DecodeError, ValueError):
         return error_response(request, Errors.INVALID_REQUEST, None, ctx.version)
     spec = API_SPECS.get(header.api_key)
     if spec is None or not spec.forwarded:
         return error_response(request, Errors.INVALID_REQUEST, None, ctx.version)
-    inner = services.router.route(_EnvelopeChannel(ctx), ctx.connection, request.request_data, 0)
+    inner = services.router.route(_EnvelopeChannel(ctx), client, request.request_data, 0)
     if inner is not None:
         inner.is_forwarded = True
         services.router.run(inner)

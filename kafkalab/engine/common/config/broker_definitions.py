@@ -35,6 +35,8 @@ PASSWORD: Final = ConfigType.PASSWORD
 RACK_AWARE_SELECTOR: Final = "org.apache.kafka.common.replica.RackAwareReplicaSelector"
 """The only class that ``replica.selector.class`` can name here: consumers fetch from a replica in their own rack
 (KIP-392)."""
+STANDARD_AUTHORIZER: Final = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+"""The only class that ``authorizer.class.name`` can name here."""
 
 PER_BROKER: Final = UpdateMode.PER_BROKER
 CLUSTER_WIDE: Final = UpdateMode.CLUSTER_WIDE
@@ -438,6 +440,9 @@ BROKER_DEFINITIONS: Final = (
 
 BROKER_CONFIGS: Final = index_by_name(BROKER_DEFINITIONS)
 """The definitions by name."""
+
+AUTHORIZER_CONFIGS: Final = index_by_name((_c("super.users", STRING, ""), _c("allow.everyone.if.no.acl.found", BOOLEAN, "false")))
+"""Settings of Kafka's authorizer rather than of its broker: they are described only where they are set, and are never dynamic."""
 
 DYNAMIC_ONLY_CONFIGS: Final = index_by_name(
     (

@@ -370,6 +370,8 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "sasl.oauthbearer.clock.skew.seconds": "By how much the identity provider's and the broker's clocks may differ.",
         "sasl.oauthbearer.expected.audience": "The audiences that tokens must be for.",
         "sasl.oauthbearer.expected.issuer": "The issuer that tokens must be from.",
+        "super.users": "The principals that may do everything whatever the ACLs say, separated by semicolons.",
+        "allow.everyone.if.no.acl.found": "Whether a resource without any ACL is open to all principals.",
         "delegation.token.secret.key": "The key that signs delegation tokens, the same on all nodes.",
         "delegation.token.max.lifetime.ms": "The longest lifetime of a delegation token.",
         "delegation.token.expiry.time.ms": "How long a delegation token is valid before it must be renewed.",

@@ -11,13 +11,12 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from kafkalab.engine.common.config.broker_config import definition_of, find_definition
-from kafkalab.engine.common.config.broker_definitions import RACK_AWARE_SELECTOR
+from kafkalab.engine.common.config.broker_definitions import RACK_AWARE_SELECTOR, STANDARD_AUTHORIZER
 from kafkalab.engine.common.config.definition import ConfigError
 from kafkalab.engine.common.config.group_config import ASSIGNOR_NAMES, GROUP_CONFIGS
 
 FAMILIES_WITHOUT_EFFECT: Final = (
     "controller.performance.",
-    "controller.quota.",
     "delegation.token.",
     "group.share.",
     "group.streams.",
@@ -37,7 +36,6 @@ FAMILIES_WITHOUT_EFFECT: Final = (
 SETTINGS_WITHOUT_EFFECT: Final = frozenset(
     {
         "alter.config.policy.class.name",
-        "authorizer.class.name",
         "background.threads",
         "client.quota.callback.class",
         "config.providers",
@@ -88,7 +86,7 @@ GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(name for name in GROUP_CONFIGS 
 
 _OF_ONE_LISTENER: Final = frozenset({"max.connections", "max.connection.creation.rate"})
 """The settings that have an effect when set for a single listener; all others have none there."""
-_CLASSES_THERE: Final[Mapping[str, str]] = {"replica.selector.class": RACK_AWARE_SELECTOR}
+_CLASSES_THERE: Final[Mapping[str, str]] = {"replica.selector.class": RACK_AWARE_SELECTOR, "authorizer.class.name": STANDARD_AUTHORIZER}
 """Settings that name a class, and the one class of Kafka's that is implemented here."""
 
 _NO_AUTHORIZER: Final = "every client may do everything"
@@ -146,7 +144,7 @@ def refuse_promises_of_safety(settings: Mapping[str, str], *, names_listeners: b
     promised: dict[str, str] = {}
     for name, value in settings.items():
         why = _PROMISES_OF_SAFETY.get(definition_of(name).name)
-        if why is not None and value.strip() and not (names_listeners and why in (_NO_TLS, _NO_SASL)):
+        if why is not None and value.strip() not in ("", _CLASSES_THERE.get(name)) and not (names_listeners and why in (_NO_TLS, _NO_SASL)):
             promised[name] = why
     if promised:
         first = min(promised)

@@ -92,7 +92,7 @@ def test_given_settings_without_effect_are_found() -> None:
 def test_security_settings_are_rejected_with_the_reason() -> None:
     given = {
         "ssl.keystore.location": "/k.jks",
-        "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+        "authorizer.class.name": "org.acme.Authorizer",
         "listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config": "x required;",
     }
     with pytest.raises(ConfigError) as refused:

@@ -1,0 +1,116 @@
+"""Parses JAAS: the value of ``sasl.jaas.config``, and the files that ``java.security.auth.login.config`` names.
+
+The text holds passwords, so errors tell positions and never quote it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Final
+
+from kafkalab.engine.common.config import ConfigError
+
+JAAS_CONFIG: Final = "sasl.jaas.config"
+_FLAGS: Final = ("required", "requisite", "sufficient", "optional")
+_SKIPPED: Final = re.compile(r"(?:\s+|//[^\n]*|/\*.*?\*/)*+", re.DOTALL)
+_TEXT: Final = re.compile(r""""((?:\\.|[^"\\\n])*+)"|'((?:\\.|[^'\\\n])*+)'|([^\s=;{}"'“”‘’\\]+)""")
+_ESCAPES: Final = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
+_EXAMPLE: Final = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="NAME" password="PASSWORD";'
+
+
+@dataclass(frozen=True, slots=True)
+class LoginModule:
+    """One entry: the name of a class, and its options."""
+
+    name: str
+    options: Mapping[str, str] = field(repr=False)
+
+    def text(self) -> str:
+        """The entry as a value of ``sasl.jaas.config``."""
+        options = (f"{name if name.isidentifier() else _quoted(name)}={_quoted(value)}" for name, value in self.options.items())
+        return " ".join((self.name, "required", *options)) + ";"
+
+
+def module_of(mechanism: str) -> str:
+    """The class of Kafka's login module for a mechanism."""
+    name = {"PLAIN": "plain.Plain", "OAUTHBEARER": "oauthbearer.OAuthBearer"}.get(mechanism, "scram.Scram")
+    return f"org.apache.kafka.common.security.{name}LoginModule"
+
+
+def parse_jaas(text: str, key: str = JAAS_CONFIG) -> LoginModule:
+    """The one login module in the value of the setting ``key``.
+
+    :raises ConfigError: when the text is anything else.
+    """
+    reader = _Reader(text, key)
+    module = reader.module()
+    if not reader.is_at_end:
+        raise reader.error("the end (the setting takes one login module)")
+    return module
+
+
+def parse_jaas_file(text: str, name: str) -> dict[str, list[LoginModule]]:
+    """The login modules by section, such as ``KafkaServer``, in the file called ``name``.
+
+    :raises ConfigError: when the text is not JAAS.
+    """
+    reader = _Reader(text, name)
+    sections: dict[str, list[LoginModule]] = {}
+    while not reader.is_at_end:
+        modules = sections.setdefault(reader.text("the name of a section"), [])
+        if not reader.takes("{"):
+            raise reader.error("{")
+        while not reader.takes("}"):
+            modules.append(reader.module())
+        reader.takes(";")
+    return sections
+
+
+def _quoted(text: str) -> str:
+    return '"' + text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n").replace("\r", "\\r") + '"'
+
+
+class _Reader:
+    def __init__(self, text: str, source: str) -> None:
+        self._text = text
+        self._source = source
+        self._move_to(0)
+
+    def _move_to(self, at: int) -> None:
+        skipped = _SKIPPED.match(self._text, at)
+        assert skipped is not None, "the pattern matches the empty text"
+        self._at = skipped.end()
+
+    @property
+    def is_at_end(self) -> bool:
+        return self._at == len(self._text)
+
+    def takes(self, sign: str) -> bool:
+        if found := self._text.startswith(sign, self._at):
+            self._move_to(self._at + 1)
+        return found
+
+    def text(self, expected: str, allowed: tuple[str, ...] = ()) -> str:
+        match = _TEXT.match(self._text, self._at)
+        if match is None or (allowed and match[0].lower() not in allowed):
+            raise self.error(expected)
+        self._move_to(match.end())
+        return re.sub(r"\\(.)", lambda escape: _ESCAPES.get(escape[1], escape[1]), match[1] or match[2] or match[3] or "")
+
+    def module(self) -> LoginModule:
+        name = self.text("the class of a login module")
+        self.text("the word required", _FLAGS)
+        options = {}
+        while not self.takes(";"):
+            option = self.text("a semicolon" if self.is_at_end else "an option or a semicolon")
+            if not self.takes("="):
+                raise self.error("an equals sign")
+            options[option] = self.text("a value between straight quotes")
+        return LoginModule(name, options)
+
+    def error(self, expected: str) -> ConfigError:
+        lines = self._text[: self._at].split("\n")
+        place = "the end" if self.is_at_end else f"line {len(lines)}, character {len(lines[-1]) + 1}"
+        return ConfigError(self._source, None, f"{self._source}: expected {expected} at {place}. An entry has the form {_EXAMPLE}")

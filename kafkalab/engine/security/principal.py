@@ -1,0 +1,67 @@
+"""The identity of a client, and its form in an Envelope request (KIP-590)."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Final, Self
+
+from kafkalab.engine.protocol.primitives import DecodeError, read_uvarint, uvarint
+
+USER: Final = "User"
+_VERSION: Final = b"\x00\x00"
+"""Of Kafka's DefaultPrincipalData, which has type, name, the token flag and tagged fields."""
+
+
+@dataclass(frozen=True, slots=True)
+class Principal:
+    """An identity such as ``User:alice``, which is also its text."""
+
+    type: str
+    name: str
+    token_authenticated: bool = field(default=False, compare=False)
+    """Whether the client has logged in with a delegation token of this user."""
+
+    def __str__(self) -> str:
+        return f"{self.type}:{self.name}"
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """The principal of ``type:name``."""
+        kind, _, name = text.partition(":")
+        return cls(kind, name)
+
+    def encode(self) -> bytes:
+        """The principal as a broker forwards it."""
+        return _VERSION + _compact(self.type) + _compact(self.name) + bytes([self.token_authenticated, 0])
+
+    @classmethod
+    def decode(cls, data: bytes) -> Self:
+        """The principal that a broker has forwarded.
+
+        :raises DecodeError: when the bytes are not a principal.
+        """
+        if not data.startswith(_VERSION):
+            raise DecodeError("the principal has an unknown version")
+        try:
+            kind, rest = _read_compact(data[len(_VERSION) :])
+            name, rest = _read_compact(rest)
+            return cls(kind, name, bool(rest[0]))
+        except (IndexError, UnicodeDecodeError):
+            raise DecodeError("the principal is cut short or not UTF-8") from None
+
+
+ANONYMOUS: Final = Principal(USER, "ANONYMOUS")
+"""Every client that has shown neither a certificate nor SASL credentials."""
+
+
+def _compact(text: str) -> bytes:
+    data = text.encode()
+    return uvarint(len(data) + 1) + data
+
+
+def _read_compact(data: bytes) -> tuple[str, bytes]:
+    length, at = read_uvarint(data, 0)
+    end = at + length - 1
+    if not length:
+        raise DecodeError("a part of the principal is null")
+    return data[at:end].decode(), data[end:]

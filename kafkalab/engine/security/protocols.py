@@ -1,0 +1,40 @@
+"""The security protocols of listeners."""
+
+from __future__ import annotations
+
+from enum import IntEnum
+
+from kafkalab.engine.common.config import BrokerConfig
+
+
+class SecurityProtocol(IntEnum):
+    """A protocol, with its number in the registration of a node."""
+
+    PLAINTEXT = 0
+    SSL = 1
+    SASL_PLAINTEXT = 2
+    SASL_SSL = 3
+
+    @property
+    def has_tls(self) -> bool:
+        """Whether connections are encrypted."""
+        return self in (SecurityProtocol.SSL, SecurityProtocol.SASL_SSL)
+
+    @property
+    def has_sasl(self) -> bool:
+        """Whether clients must log in."""
+        return self in (SecurityProtocol.SASL_PLAINTEXT, SecurityProtocol.SASL_SSL)
+
+
+def protocol_in(protocol_map: str, listener_name: str) -> SecurityProtocol:
+    """A listener's protocol by a valid ``listener.security.protocol.map``; else the one that it is named after, or plaintext."""
+    for pair in protocol_map.upper().split(","):
+        name, _, protocol = pair.partition(":")
+        if name.strip() == listener_name:
+            return SecurityProtocol[protocol.strip()]
+    return SecurityProtocol.__members__.get(listener_name, SecurityProtocol.PLAINTEXT)
+
+
+def protocol_of(config: BrokerConfig, listener_name: str) -> SecurityProtocol:
+    """The protocol that a listener has had since its node started."""
+    return protocol_in(config.overrides.get("listener.security.protocol.map", ""), listener_name)

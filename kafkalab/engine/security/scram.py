@@ -1,0 +1,133 @@
+"""SCRAM-SHA-256 and SCRAM-SHA-512 (RFC 5802, RFC 7677) as Kafka speaks them.
+
+Passwords are taken as UTF-8 without SASLprep, there is no channel binding, and the extension ``tokenauth=true`` says that the
+name is the id of a delegation token (KIP-48).
+"""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import re
+from base64 import b64decode, b64encode
+from collections.abc import Callable
+from typing import Final, NamedTuple
+
+from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MAX, ITERATIONS_MIN, SCRAM_MECHANISMS
+from kafkalab.engine.protocol.metadata_records import UserScramCredentialRecord
+from kafkalab.engine.security.failures import HandshakeError, Reason, shown
+from kafkalab.engine.security.mechanism import Step, check_authorization_id, escape_name, malformed, unescape_name
+from kafkalab.engine.security.principal import Principal
+
+MESSAGE_BYTES_MAX: Final = 65_536
+_BASE64: Final = r"(?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?"
+_EXTENSIONS: Final = r"(?:,[A-Za-z]+=[^,]++)*"
+_CLIENT_FIRST: Final = re.compile(rf"n,(?:a=(?P<as>[^,]+))?,(?P<bare>n=(?P<name>[^,]+),r=(?P<nonce>[^,]+)(?P<more>{_EXTENSIONS}))")
+_SERVER_FIRST: Final = re.compile(rf"r=(?P<nonce>[^,]+),s=(?P<salt>{_BASE64}),i=(?P<iterations>[0-9]{{1,18}}){_EXTENSIONS}")
+_CLIENT_FINAL: Final = re.compile(rf"(?P<bare>c={_BASE64},r=(?P<nonce>[^,]+){_EXTENSIONS}),p=(?P<proof>{_BASE64})")
+_SERVER_FINAL: Final = re.compile(rf"v=(?P<signature>{_BASE64}){_EXTENSIONS}")
+_TOKEN_EXTENSION: Final = "tokenauth=true"
+
+
+class Account(NamedTuple):
+    """What a name stands for."""
+
+    credential: UserScramCredentialRecord
+    principal: Principal
+    expires_ms: int | None = None
+
+
+FindAccount = Callable[[str, str, bool], Account]
+"""Called with mechanism, name, and whether that is a token's id; raises :class:`HandshakeError` for an unknown name."""
+
+
+def _parse(grammar: re.Pattern[str], message: bytes) -> re.Match[str]:
+    match = grammar.fullmatch(message.decode(errors="replace")) if len(message) <= MESSAGE_BYTES_MAX else None
+    if match is None:
+        raise malformed("SCRAM")
+    return match
+
+
+def _xor(one: bytes, other: bytes) -> bytes:
+    return bytes(a ^ b for a, b in zip(one, other, strict=True))
+
+
+class ScramClient:
+    """Proves the password, and checks that the server has its credential. ``nonce`` is random text without commas."""
+
+    def __init__(self, mechanism: str, user: str, password: str, nonce: str, *, is_token: bool = False) -> None:
+        self._mechanism = SCRAM_MECHANISMS[mechanism]
+        self._password = password
+        self._nonce = nonce
+        self._first = f"n={escape_name(user)},r={nonce}" + (f",{_TOKEN_EXTENSION}" if is_token else "")
+        self._server_signature: bytes | None = None
+
+    def first(self) -> bytes:
+        return f"n,,{self._first}".encode()
+
+    def step(self, challenge: bytes) -> bytes | None:
+        if self._server_signature is None:
+            return self._prove(_parse(_SERVER_FIRST, challenge))
+        if not hmac.compare_digest(b64decode(_parse(_SERVER_FINAL, challenge)["signature"]), self._server_signature):
+            raise HandshakeError(Reason.SASL_FAILED, "The server cannot prove that it has the user's credential. Check its address.")
+        return None
+
+    def _prove(self, offer: re.Match[str]) -> bytes:
+        if not offer["nonce"].startswith(self._nonce):
+            raise malformed("SCRAM")
+        mechanism, iterations, salt = self._mechanism, int(offer["iterations"]), b64decode(offer["salt"])
+        if not ITERATIONS_MIN <= iterations <= ITERATIONS_MAX:
+            detail = f"The server asks for {iterations} SCRAM iterations; Kafka allows {ITERATIONS_MIN} to {ITERATIONS_MAX}."
+            raise HandshakeError(Reason.SASL_FAILED, detail)
+        salted = mechanism.salted(self._password, salt, iterations)
+        keys = mechanism.credential("", salted, salt, iterations)
+        final = f"c=biws,r={offer['nonce']}"  # biws is "n,," in Base64
+        exchange = f"{self._first},{offer[0]},{final}".encode()
+        self._server_signature = hmac.digest(keys.server_key, exchange, mechanism.digest)
+        proof = _xor(mechanism.client_key(salted), hmac.digest(keys.stored_key, exchange, mechanism.digest))
+        return f"{final},p=".encode() + b64encode(proof)
+
+
+class ScramServer:
+    """Checks a proof against a stored credential, which takes three hashes whatever its iterations are."""
+
+    def __init__(self, mechanism: str, find_account: FindAccount, nonce: str) -> None:
+        self._mechanism = mechanism
+        self._find_account = find_account
+        self._nonce = nonce
+        self._account: Account | None = None
+        self._exchange = ""
+
+    def step(self, message: bytes) -> Step:
+        if self._account is None:
+            return self._offer(_parse(_CLIENT_FIRST, message))
+        return self._verify(self._account, _parse(_CLIENT_FINAL, message))
+
+    def _offer(self, first: re.Match[str]) -> Step:
+        name = unescape_name(first["name"])
+        self._account = self._find_account(self._mechanism, name, _TOKEN_EXTENSION in first["more"].lower().split(","))
+        check_authorization_id(unescape_name(first["as"] or ""), name)
+        credential = self._account.credential
+        self._nonce = first["nonce"] + self._nonce
+        offer = f"r={self._nonce},s={b64encode(credential.salt).decode()},i={credential.iterations}"
+        self._exchange = f"{first['bare']},{offer}"
+        return Step(offer.encode())
+
+    def _verify(self, account: Account, final: re.Match[str]) -> Step:
+        credential, principal, expires_ms = account
+        if final["nonce"] != self._nonce:
+            hint = " Old releases of librdkafka do that, and Kafka 4 refuses them: update the client."
+            detail = "The client has changed the SCRAM nonce." + (hint if final["nonce"].endswith(self._nonce) else "")
+            raise HandshakeError(Reason.SASL_FAILED, detail, user=principal.name)
+        digest = SCRAM_MECHANISMS[self._mechanism].digest
+        exchange = f"{self._exchange},{final['bare']}".encode()
+        proof, signature = b64decode(final["proof"]), hmac.digest(credential.stored_key, exchange, digest)
+        stored_key = hashlib.new(digest, _xor(proof, signature)).digest() if len(proof) == len(signature) else None
+        if stored_key is None or not hmac.compare_digest(stored_key, credential.stored_key):
+            name = shown(credential.name)
+            if principal.token_authenticated:
+                detail = f"The HMAC of delegation token {name} is wrong. Give it to the client as its password, in Base64."
+            else:
+                detail = f"The {self._mechanism} password of user {name} is wrong. Correct it in the client, or set a new one."
+            raise HandshakeError(Reason.WRONG_PASSWORD, detail, user=principal.name)
+        return Step(b"v=" + b64encode(hmac.digest(credential.server_key, exchange, digest)), principal, expires_ms)
