@@ -22,6 +22,7 @@ from typing import Any, Final, Self, TypeVar
 from kafkalab.engine.client.connection import Connection
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, ConnectionFailed, NotKafka, TimedOut, Unreachable, check
 from kafkalab.engine.client.metadata import ClusterMetadata, PartitionMetadata, TopicMetadata, parse_bootstrap_servers, read_metadata
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.client.transport import CANCELLED
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
@@ -57,7 +58,9 @@ class KafkaClient:
         timeout_s: float = 15.0,
         request_timeout_s: float = 5.0,
         cancel: threading.Event | None = None,
+        security: ClientSecurity = PLAINTEXT,
     ) -> None:
+        self.security = security
         self._bootstrap = parse_bootstrap_servers(bootstrap).copy if isinstance(bootstrap, str) else bootstrap
         self._client_id = client_id
         self.timeout_s = timeout_s
@@ -232,7 +235,7 @@ class KafkaClient:
                         return address, connection
                     connection.close()
             try:
-                return address, Connection(address, self._client_id, self.request_timeout_s, self.is_cancelled)
+                return address, Connection(address, self._client_id, self.request_timeout_s, self.is_cancelled, security=self.security)
             except Unreachable as e:
                 self._failed_at[address] = time.monotonic()
                 failures.append(e)

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import io
+import math
 import socket
+import ssl
 import struct
 import time
 from collections.abc import Callable, Mapping
 from typing import Any, Final, Self
 
-from kafkalab.engine.client.errors import ClientError, ConnectionFailed, NotKafka, TlsRequired, Unreachable, Unsupported
+from kafkalab.engine.client.errors import ClientError, ConnectionFailed, NotKafka, TlsFailed, TlsRequired, Unreachable, Unsupported
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
+from kafkalab.engine.client.tls_failures import describe_tls_failure
 from kafkalab.engine.client.transport import Transport
 from kafkalab.engine.common.endpoints import Address, address_text
 from kafkalab.engine.common.errors import Errors
@@ -23,6 +27,8 @@ RESPONSE_SIZE_MAX: Final = 256 * 1024 * 1024
 CONNECT_TIMEOUT_S: Final = 5.0
 _API_VERSIONS_VERSION: Final = 3
 """The first version that names the client's software (KIP-511, Kafka 2.4)."""
+SESSION_USED_SHARE: Final = 0.85
+"""After this share of a SASL session the client logs in again (KIP-368)."""
 _TLS_ALERT: Final = b"\x15\x03"
 
 _VERSIONS_MAX: Final[Mapping[ApiKey, int]] = {
@@ -59,9 +65,21 @@ class Connection:
 
     :param timeout_s: the wait for each response, unless the call gives another.
     :raises Unreachable: when no Kafka broker responds at the address.
+    :raises AuthenticationFailed: when the TLS handshake or the login fails.
     """
 
-    def __init__(self, address: Address, client_id: str, timeout_s: float, is_cancelled: Callable[[], bool] = lambda: False) -> None:
+    def __init__(
+        self,
+        address: Address,
+        client_id: str,
+        timeout_s: float,
+        is_cancelled: Callable[[], bool] = lambda: False,
+        *,
+        security: ClientSecurity = PLAINTEXT,
+    ) -> None:
+        self._security = security
+        self._login_due_at = math.inf
+        self._is_accepted = security.sasl is not None
         self._name = address_text(*address)
         self._client_id = client_id
         self._timeout_s = timeout_s
@@ -72,6 +90,10 @@ class Connection:
         try:
             self.versions = self._open(address)
             """The broker's lowest and highest version, by API key."""
+            try:
+                self._log_in()
+            except ConnectionFailed as e:
+                raise Unreachable(str(e)) from e
         except BaseException:
             self.close()
             raise
@@ -106,24 +128,47 @@ class Connection:
             text = translatable("The broker at {address} does not support {api}, or only in versions that KafkaLab does not.")
             raise Unsupported(text.format(address=self._name, api=name))
         try:
+            if time.monotonic() >= self._login_due_at:
+                self._log_in()
             self._send(api_key, version, body, self._timeout_s if timeout_s is None else timeout_s)
             if api_key is ApiKey.PRODUCE and not body.get("acks"):
                 return None
-            return decode_response(api_key, version, *self._receive(api_key, version))
+            response = decode_response(api_key, version, *self._receive(api_key, version))
+            self._is_accepted = True
+            return response
         except (struct.error, UnicodeEncodeError) as e:
             raise ClientError(translatable("A number or a text does not fit into a {api} request.").format(api=name)) from e
         except (OSError, DecodeError) as e:
             self.close()
+            if isinstance(e, ConnectionError) and not self._is_accepted:
+                # A listener with SASL answers ApiVersions, and hangs up at any other request.
+                text = translatable("{address} closed the connection. If it needs SASL, set security.protocol and sasl.mechanism.")
+                raise ConnectionFailed(text.format(address=self._name)) from e
             raise ConnectionFailed(_describe(e, self._name)) from e
         except BaseException:
             self.close()
             raise
+
+    def _log_in(self) -> None:
+        began, self._login_due_at = time.monotonic(), math.inf
+        if self._security.sasl is not None and (lifetime_ms := self._security.sasl.log_in(self.call, self._name)):
+            self._login_due_at = began + lifetime_ms / 1000 * SESSION_USED_SHARE
+
+    def _start_tls(self, context: ssl.SSLContext, host: str, timeout_s: float) -> None:
+        try:
+            self._transport.start_tls(context, host, timeout_s)
+        except ConnectionError as e:
+            # A broker that is being stopped does the same, so another attempt may succeed.
+            text = translatable("{address} hung up during the TLS handshake. If it does not use TLS, change security.protocol.")
+            raise Unreachable(text.format(address=self._name)) from e
 
     def _open(self, address: Address) -> dict[int, tuple[int, int]]:
         timeout_s = min(CONNECT_TIMEOUT_S, self._timeout_s)
         software = {"client_software_name": "kafkalab", "client_software_version": __version__}
         try:
             self._transport.connect(address, timeout_s)
+            if self._security.tls is not None:
+                self._start_tls(self._security.tls, address[0], timeout_s)
             for version in (_API_VERSIONS_VERSION, 0):
                 self._send(ApiKey.API_VERSIONS, version, software, timeout_s)
                 frame, body_at = self._receive(ApiKey.API_VERSIONS, version)
@@ -134,6 +179,8 @@ class Connection:
         except DecodeError as e:
             text = translatable("The program at {address} is not a Kafka broker. Check the port.")
             raise NotKafka(text.format(address=self._name)) from e
+        except ssl.SSLError as e:
+            raise TlsFailed(describe_tls_failure(e, self._name)) from e
         except (OSError, UnicodeError) as e:
             raise Unreachable(_describe(e, self._name)) from e
         return {api.api_key: (api.min_version, api.max_version) for api in response.api_keys}
@@ -149,7 +196,7 @@ class Connection:
         """The next frame, and the position of its body."""
         head = self._read(4)
         if head.startswith(_TLS_ALERT):
-            raise TlsRequired(translatable("{address} expects TLS. Use a PLAINTEXT listener.").format(address=self._name))
+            raise TlsRequired(translatable("{address} expects TLS. Set security.protocol to SSL or SASL_SSL.").format(address=self._name))
         size = int.from_bytes(head)
         if not 0 < size <= RESPONSE_SIZE_MAX:
             raise DecodeError(f"a response said to have {size} bytes")

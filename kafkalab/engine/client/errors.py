@@ -29,6 +29,14 @@ class TlsRequired(NotKafka):
     """The listener at an address expects TLS."""
 
 
+class AuthenticationFailed(ClientError):
+    """The client and the broker do not accept each other. Another attempt with the same settings is of no use."""
+
+
+class TlsFailed(AuthenticationFailed):
+    """The TLS handshake has failed."""
+
+
 class Unsupported(ClientError):
     """The broker has no version of an API in common with this client."""
 

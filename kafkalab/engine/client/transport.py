@@ -1,4 +1,4 @@
-"""A TCP stream whose every wait ends at a deadline, or when another thread cancels it."""
+"""A TCP or TLS stream whose every wait ends at a deadline, or when another thread cancels it."""
 
 from __future__ import annotations
 
@@ -6,14 +6,17 @@ import io
 import os
 import selectors
 import socket
+import ssl
 import time
 from collections.abc import Callable
 from contextlib import ExitStack
-from typing import Any, Final
+from typing import Any, Final, TypeVar
 
 from kafkalab.engine.client.errors import Cancelled
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.texts import translatable
+
+T = TypeVar("T")
 
 CANCEL_POLL_S: Final = 0.05
 CANCELLED: Final = translatable("The request was cancelled.")
@@ -55,6 +58,13 @@ class Transport(io.RawIOBase):
             if code := self._socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
                 raise OSError(code, os.strerror(code)) from None
 
+    def start_tls(self, context: ssl.SSLContext, host: str, timeout_s: float) -> None:
+        """Do the TLS handshake, and encrypt from then on."""
+        self.deadline = time.monotonic() + timeout_s
+        wrapped = context.wrap_socket(self._socket, server_hostname=host.removesuffix("."), do_handshake_on_connect=False)
+        self._socket = self._resources.enter_context(wrapped)
+        self._complete(selectors.EVENT_READ, wrapped.do_handshake, False)
+
     def close(self) -> None:
         self._resources.close()
         super().close()
@@ -63,20 +73,26 @@ class Transport(io.RawIOBase):
         return True
 
     def readinto(self, buffer: Any) -> int:
-        while True:
-            try:
-                return self._socket.recv_into(buffer)
-            except BlockingIOError:
-                self._wait(selectors.EVENT_READ)
+        return self._complete(selectors.EVENT_READ, self._socket.recv_into, buffer)
 
     def send_all(self, data: bytes | bytearray | memoryview) -> None:
         """Send all the bytes."""
         rest = memoryview(data)
         while rest:
+            rest = rest[self._complete(selectors.EVENT_WRITE, self._socket.send, rest) :]
+
+    def _complete(self, event: int, operation: Callable[[Any], T], argument: object) -> T:
+        while True:
             try:
-                rest = rest[self._socket.send(rest) :]
+                return operation(argument)
             except BlockingIOError:
+                self._wait(event)
+            except ssl.SSLWantReadError:
+                self._wait(selectors.EVENT_READ)
+            except ssl.SSLWantWriteError:
                 self._wait(selectors.EVENT_WRITE)
+            except (ssl.SSLEOFError, ssl.SSLZeroReturnError, ssl.SSLSyscallError) as e:
+                raise ConnectionResetError from e
 
     def is_silent(self) -> bool:
         """Whether the peer has neither sent unread bytes nor closed the connection."""

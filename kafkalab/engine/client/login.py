@@ -1,0 +1,148 @@
+"""The files with which a user logs in to a secure cluster, and the lines of code that read them. No line contains a secret."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final, NamedTuple
+
+ADMIN: Final = "admin"
+USERS: Final = (ADMIN, "alice", "bob")
+"""The first is a super user. The others may do what ACLs allow them."""
+PROTOCOL: Final = "SASL_SSL"
+MECHANISM: Final = "SCRAM-SHA-512"
+SCRAM_MODULE: Final = "org.apache.kafka.common.security.scram.ScramLoginModule"
+AUTHORITY_FILE: Final = "ca.pem"
+JKS_FILE: Final = "truststore.jks"
+PKCS12_FILE: Final = "truststore.p12"
+
+
+@dataclass(frozen=True, slots=True)
+class Login:
+    """One user's files."""
+
+    folder: Path
+    user: str = ADMIN
+
+    @property
+    def authority_file(self) -> Path:
+        """The certificate to trust, in PEM."""
+        return self.folder / AUTHORITY_FILE
+
+    @property
+    def password_file(self) -> Path:
+        """The password, and nothing else."""
+        return self.folder / f"{self.user}.password"
+
+    @property
+    def key_file(self) -> Path:
+        """The key and certificate for mutual TLS, in PEM."""
+        return self.folder / f"{self.user}.pem"
+
+    @property
+    def properties_file(self) -> Path:
+        """The settings for Java clients and Kafka's tools."""
+        return self.folder / f"{self.user}.properties"
+
+    @property
+    def librdkafka_file(self) -> Path:
+        """The settings for kcat and other programs on librdkafka."""
+        return self.folder / f"{self.user}.conf"
+
+
+class CodeLines(NamedTuple):
+    """What a program needs in order to log in."""
+
+    settings: tuple[str, ...] = ()
+    """Arguments of the client, each with its comma."""
+    setup: tuple[str, ...] = ()
+    """Statements before the client is made."""
+    imports: tuple[str, ...] = ()
+
+    def __str__(self) -> str:
+        return "\n\n".join("\n".join(part) for part in (self.imports, self.setup, self.settings) if part)
+
+
+def _literal(path: Path) -> str:
+    """A JSON string is a valid literal in Python, Java, Go and JavaScript."""
+    return json.dumps(path.as_posix(), ensure_ascii=False)
+
+
+def _python(login: Login) -> CodeLines:
+    return CodeLines(
+        imports=("from pathlib import Path",),
+        setup=(f"keys = Path({_literal(login.folder)})",),
+        settings=(
+            f'"security.protocol": "{PROTOCOL}",',
+            f'"ssl.ca.location": str(keys / "{AUTHORITY_FILE}"),',
+            f'"sasl.mechanism": "{MECHANISM}",',
+            f'"sasl.username": "{login.user}",',
+            f'"sasl.password": (keys / "{login.password_file.name}").read_text(),',
+        ),
+    )
+
+
+def _java(login: Login) -> CodeLines:
+    return CodeLines(
+        imports=("import java.nio.file.Files;", "import java.nio.file.Path;"),
+        setup=(
+            f"var keys = Path.of({_literal(login.folder)});",
+            f'var password = Files.readString(keys.resolve("{login.password_file.name}"));',
+        ),
+        settings=(
+            f'"security.protocol", "{PROTOCOL}",',
+            f'"ssl.truststore.location", keys.resolve("{JKS_FILE}").toString(),',
+            f'"sasl.mechanism", "{MECHANISM}",',
+            f'"sasl.jaas.config", "{SCRAM_MODULE}"',
+            f"""    + " required username='{login.user}' password='" + password + "';",""",
+        ),
+    )
+
+
+def _go(login: Login) -> CodeLines:
+    check = ("if err != nil {", "\tlog.Fatal(err)", "}")
+    return CodeLines(
+        imports=('"crypto/tls"', '"crypto/x509"', '"log"', '"os"', '"github.com/twmb/franz-go/pkg/sasl/scram"'),
+        setup=(
+            f"keys := {_literal(login.folder)}",
+            f'authority, err := os.ReadFile(keys + "/{AUTHORITY_FILE}")',
+            *check,
+            f'password, err := os.ReadFile(keys + "/{login.password_file.name}")',
+            *check,
+            "trusted := x509.NewCertPool()",
+            "trusted.AppendCertsFromPEM(authority)",
+        ),
+        settings=(
+            "kgo.DialTLSConfig(&tls.Config{RootCAs: trusted}),",
+            f'kgo.SASL(scram.Auth{{User: "{login.user}", Pass: string(password)}}.AsSha512Mechanism()),',
+        ),
+    )
+
+
+def _javascript(login: Login) -> CodeLines:
+    return CodeLines(
+        imports=('import { readFileSync } from "node:fs";',),
+        setup=(f"const keys = {_literal(login.folder)};", 'const read = (name) => readFileSync(`${keys}/${name}`, "utf8");'),
+        settings=(
+            f'ssl: {{ ca: read("{AUTHORITY_FILE}") }},',
+            f'sasl: {{ mechanism: "{MECHANISM.lower()}", username: "{login.user}", password: read("{login.password_file.name}") }},',
+        ),
+    )
+
+
+CODE_LINES: Final[Mapping[str, Callable[[Login], CodeLines]]] = {
+    "Python": _python,
+    "Java": _java,
+    "Go": _go,
+    "JavaScript": _javascript,
+    "kcat": lambda login: CodeLines((f"-F {_literal(login.librdkafka_file)}",)),
+    "Kafka CLI": lambda login: CodeLines((f"--command-config {_literal(login.properties_file)}",)),
+}
+LIBRARIES: Final = {"Python": "confluent-kafka", "Java": "kafka-clients", "Go": "franz-go", "JavaScript": "KafkaJS"}
+
+
+def language_title(language: str) -> str:
+    """A language with the library that its lines are for."""
+    return f"{language} ({LIBRARIES[language]})" if language in LIBRARIES else language

@@ -1,0 +1,128 @@
+"""How a client encrypts and logs in, from the properties of a Java client. The common names of librdkafka are understood too.
+
+A plaintext client imports nothing for TLS and SASL.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Final, Self
+
+from kafkalab.engine.client.login import Login
+
+if TYPE_CHECKING:
+    import ssl
+
+    from kafkalab.engine.client.sasl import SaslLogin
+
+PROTOCOLS: Final = ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
+_PROTOCOL: Final = "security.protocol"
+_LIBRDKAFKA_FILES: Final = {
+    "ssl.ca.location": ("ssl.truststore.type", "ssl.truststore.certificates"),
+    "ssl.certificate.location": ("ssl.keystore.type", "ssl.keystore.certificate.chain"),
+    "ssl.key.location": ("ssl.keystore.type", "ssl.keystore.key"),
+}
+
+
+def is_security_setting(key: str) -> bool:
+    """Whether a client's setting is one for :class:`ClientSecurity`."""
+    return key.startswith(("security.", "ssl.", "sasl."))
+
+
+class ClientSecurity:
+    """The security settings among a client's properties. It can be sent to a child process.
+
+    :raises ConfigError: when a setting, or a file that it names, is wrong.
+    """
+
+    def __init__(self, properties: Mapping[str, str]) -> None:
+        self._properties = {key: value for key, value in properties.items() if is_security_setting(key)}
+        if self.protocol not in PROTOCOLS:
+            from kafkalab.engine.common.config import ConfigError
+
+            raise ConfigError(_PROTOCOL, properties[_PROTOCOL], f"{_PROTOCOL} cannot be {self.protocol}", ", ".join(PROTOCOLS))
+        _ = self.tls, self.sasl  # Mistakes are reported now, not at the first connection.
+
+    @classmethod
+    def of_file(cls, path: str) -> Self:
+        """The settings in a properties file; plaintext for an empty path."""
+        from kafkalab.engine.common.config import read_properties
+
+        return cls({key: value.strip() for key, value, _ in read_properties(Path(path))} if path else {})
+
+    def __getstate__(self) -> object:
+        return {"_properties": self._properties}
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, ClientSecurity) and self._properties == other._properties
+
+    def __hash__(self) -> int:
+        return hash(frozenset(self._properties.items()))
+
+    @property
+    def protocol(self) -> str:
+        """One of :data:`PROTOCOLS`."""
+        return self._properties.get(_PROTOCOL, "").strip().upper() or PROTOCOLS[0]
+
+    @cached_property
+    def tls(self) -> ssl.SSLContext | None:
+        """None if connections are not encrypted."""
+        if not self.protocol.endswith("SSL"):
+            return None
+        from kafkalab.engine.tls.contexts import client_context
+
+        return client_context(self._tls_settings())
+
+    @cached_property
+    def sasl(self) -> SaslLogin | None:
+        """None if the client does not log in with SASL."""
+        if not self.protocol.startswith("SASL"):
+            return None
+        from kafkalab.engine.client.sasl import SaslLogin
+
+        return SaslLogin(self._properties)
+
+    def librdkafka(self) -> dict[str, str]:
+        """The same settings for librdkafka; empty for plaintext. They contain secrets."""
+        settings = {} if self.sasl is None else self.sasl.librdkafka()
+        if self.tls is not None:
+            from kafkalab.engine.tls.certificates import to_pem
+            from kafkalab.engine.tls.stores import read_key, read_trusted
+
+            # librdkafka reads no JKS, so it gets the content of all stores as PEM.
+            stores = self._tls_settings()
+            settings["ssl.endpoint.identification.algorithm"] = "https" if self.tls.check_hostname else "none"
+            if trusted := read_trusted(stores):
+                settings["ssl.ca.pem"] = to_pem(trusted)
+            if (entry := read_key(stores)) is not None:
+                settings |= {"ssl.key.pem": entry.key_pem(), "ssl.certificate.pem": to_pem(entry.chain)}
+        return {_PROTOCOL: self.protocol, **settings} if settings else {}
+
+    def _tls_settings(self) -> dict[str, str]:
+        from kafkalab.engine.tls.stores import read_file
+
+        settings = dict(self._properties)
+        for name, (kind, content) in _LIBRDKAFKA_FILES.items():
+            if settings.get(name):
+                settings |= {kind: "PEM", content: read_file(name, settings[name]).decode("latin-1")}
+        return settings
+
+
+PLAINTEXT: Final = ClientSecurity({})
+
+
+@dataclass(frozen=True, slots=True)
+class Access:
+    """How KafkaLab's own clients reach a cluster, and what it can tell the user's."""
+
+    bootstrap_servers: str = ""
+    security: ClientSecurity = PLAINTEXT
+    protocol: str = PROTOCOLS[0]
+    """Of the address that users get, which may be another listener's."""
+    properties_file: Path | None = None
+    """For Kafka's tools at the address that users get."""
+    login: Login | None = None
+    """The administrator's, if KafkaLab has made the cluster's users."""

@@ -1,0 +1,39 @@
+"""Says why a client's TLS handshake has failed, and what to change."""
+
+from __future__ import annotations
+
+import ssl
+from typing import Final
+
+from kafkalab.engine.common.texts import translatable
+
+_WRONG_HOST: Final = translatable("The certificate of {address} is for another host. Connect by a name that is in the certificate.")
+_UNTRUSTED: Final = translatable(
+    "The certificate of {address} is from an unknown authority. Add that authority to ssl.truststore.location."
+)
+_NO_TLS: Final = translatable("{address} does not use TLS. Set security.protocol to PLAINTEXT or SASL_PLAINTEXT.")
+_REFUSED: Final = translatable("{address} does not accept this client's certificate ({reason}). Check ssl.keystore.location.")
+_OTHER: Final = translatable("The TLS handshake with {address} failed: {reason}")
+
+_BY_VERIFY_CODE: Final = {
+    9: translatable("The certificate of {address} is not valid yet. Check the clocks."),
+    10: translatable("The certificate of {address} has expired. The broker needs a new one."),
+    **dict.fromkeys((2, 18, 19, 20, 21), _UNTRUSTED),
+    **dict.fromkeys((62, 64), _WRONG_HOST),
+}
+"""By the X509_V_ERR numbers of OpenSSL."""
+_BY_REASON: Final = {
+    "CERTIFICATE_REQUIRED": translatable("{address} requires a client certificate. Set ssl.keystore.location."),
+    "CERTIFICATE": _REFUSED,
+    "UNKNOWN_CA": _REFUSED,
+    "WRONG_VERSION_NUMBER": _NO_TLS,
+}
+
+
+def describe_tls_failure(error: ssl.SSLError, address: str) -> str:
+    """The message for the user."""
+    if isinstance(error, ssl.SSLCertVerificationError):
+        return _BY_VERIFY_CODE.get(error.verify_code, _OTHER).format(address=address, reason=error.verify_message)
+    reason = error.reason or str(error)
+    text = next((text for part, text in _BY_REASON.items() if part in reason), _OTHER)
+    return text.format(address=address, reason=reason.rpartition("ALERT_")[2].replace("_", " ").lower())
