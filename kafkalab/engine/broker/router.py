@@ -43,6 +43,8 @@ class Router:
         explain: Explain | None = None,
     ) -> None:
         self.errors: Final = ErrorRecorder(clock, sink, explain)
+        self.meter: Callable[[RequestContext, Callable[[RequestContext], None]], None] | None = None
+        """Set while client quotas exist: gets each request and the function that handles it."""
         self._services = services
         self._specs: Final = {int(spec.key): spec for spec in specs}
         self._handlers = handlers
@@ -88,6 +90,12 @@ class Router:
 
     def run(self, ctx: RequestContext) -> None:
         """Decode the body and call the handler."""
+        if self.meter is None:
+            self._handle(ctx)
+        else:
+            self.meter(ctx, self._handle)
+
+    def _handle(self, ctx: RequestContext) -> None:
         frame, offset, body_at = ctx.frame, ctx.frame_at, ctx.body_at
         ctx.frame = b""
         spec = self._specs[ctx.api_key]

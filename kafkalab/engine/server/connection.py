@@ -104,6 +104,8 @@ class Connection(asyncio.Protocol):
         """The transport after :meth:`end`: it closes when everything that was written has been sent."""
         self._is_held = False
         """The connection quotas have not admitted it yet."""
+        self._is_throttled = False
+        """The client has exceeded a quota."""
         self._is_over = False
         """Closed by this node: no further request begins."""
         self.held_ms = 0.0
@@ -253,7 +255,16 @@ class Connection(asyncio.Protocol):
     @property
     def _is_muted(self) -> bool:
         """Whether the next request has to wait."""
-        return self._request is not None or self._transport_is_full or self._files_are_blocked or self._is_held
+        return self._request is not None or self._transport_is_full or self._files_are_blocked or self._is_held or self._is_throttled
+
+    def mute(self, duration_ms: float) -> None:
+        """Begin no further request for this long (KIP-219)."""
+        self._is_throttled = True
+        self._listener.clock.call_later(duration_ms, self._unmute)
+
+    def _unmute(self) -> None:
+        self._is_throttled = False
+        self._go_on_soon()
 
     def hold(self) -> None:
         """Handle no request until :meth:`admit` is called: the limit of connections is reached."""
@@ -403,7 +414,7 @@ class Connection(asyncio.Protocol):
     def is_at_work(self) -> bool:
         """Whether a request is in progress or, if responses wait for the client, whether it has read any since the last call."""
         if not self._is_blocked:
-            return self._request is not None
+            return self._request is not None or self._is_throttled
         before, self._taken_bytes_seen = self._taken_bytes_seen, self._taken_bytes()
         return self._taken_bytes_seen > before
 
