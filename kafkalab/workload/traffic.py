@@ -19,6 +19,7 @@ from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Produ
 from confluent_kafka.admin import AdminClient
 from confluent_kafka.cimpl import NewTopic
 
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.workload.pacing import Pace
 from kafkalab.workload.status import WorkloadStatus
 
@@ -76,7 +77,9 @@ class Workload:
         group_id: str = GROUP_ID,
         rate_per_s: float = RATE_PER_S,
         acks: str = "all",
+        security: ClientSecurity = PLAINTEXT,
     ) -> None:
+        self._security = security.librdkafka()
         self.bootstrap_servers = bootstrap_servers
         self._topic = topic
         self._partitions = partitions
@@ -283,6 +286,7 @@ class Workload:
 
         return {
             "bootstrap.servers": self.bootstrap_servers,
+            **self._security,
             "error_cb": failed,
             # At level 6 each client prints the instance id that it got for its metrics.
             "log_level": 5,
