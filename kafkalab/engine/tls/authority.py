@@ -56,7 +56,7 @@ class Authority:
         builder = builder.add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(signer.public_key()), critical=False)
         usages = [ExtendedKeyUsageOID.CLIENT_AUTH]
         if names := _alternative_names(hosts):
-            builder = builder.add_extension(names, critical=False)
+            builder = builder.add_extension(x509.SubjectAlternativeName(names), critical=False)
             usages.append(ExtendedKeyUsageOID.SERVER_AUTH)
         builder = builder.add_extension(x509.ExtendedKeyUsage(usages), critical=False)
         return KeyEntry(key, (builder.issuer_name(self.certificate.subject).sign(signer, hashes.SHA256()),))
@@ -91,14 +91,14 @@ def _name(common_name: str) -> x509.Name:
     return x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, common_name)])
 
 
-def _alternative_names(hosts: Iterable[str]) -> x509.SubjectAlternativeName:
+def _alternative_names(hosts: Iterable[str]) -> list[x509.GeneralName]:
     names: list[x509.GeneralName] = []
     for host in sorted(set(hosts)):
         try:
             names.append(x509.IPAddress(ip_address(host.partition("%")[0])))
         except ValueError:
             names.append(x509.DNSName(host.removesuffix(".").encode("idna").decode()))
-    return x509.SubjectAlternativeName(names)
+    return names
 
 
 def _builder(
