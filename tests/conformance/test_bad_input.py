@@ -14,7 +14,7 @@ from kafkalab import Lab
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.engine.telemetry.events import BadInput
+from kafkalab.engine.telemetry.events import BadInput, HandshakeFailed
 
 WAIT_S = 60
 
@@ -59,8 +59,8 @@ def test_a_connection_that_sends_rubbish_is_closed_with_its_reason(lab: Lab, cas
     with socket.create_connection(address(lab), timeout=WAIT_S) as sock:
         sock.sendall(BAD[case])
         assert sock.recv(100) == b""
-    happened = [event for event in events.drain()[0] if isinstance(event, BadInput)]
-    assert [event.reason for event in happened] == [reason]
+    happened = [event for event in events.drain()[0] if isinstance(event, BadInput | HandshakeFailed)]
+    assert [event.reason for event in happened] == ["tls_to_plaintext" if reason == "tls" else reason]
     assert happened[0].detail
 
 

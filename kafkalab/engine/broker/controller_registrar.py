@@ -18,6 +18,7 @@ from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE
 from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.replica.controller_sender import ControllerSender
+from kafkalab.engine.security.protocols import SecurityProtocol
 
 log = logging.getLogger(__name__)
 
@@ -30,11 +31,19 @@ class ControllerRegistrar:
     """Registers one controller, again whenever the metadata contains another incarnation of it."""
 
     def __init__(
-        self, *, node_id: int, incarnation_id: uuid.UUID, listeners: Mapping[str, tuple[str, int]], clock: Clock, channel: ControllerSender
+        self,
+        *,
+        node_id: int,
+        incarnation_id: uuid.UUID,
+        listeners: Mapping[str, tuple[str, int]],
+        clock: Clock,
+        channel: ControllerSender,
+        protocol: SecurityProtocol = SecurityProtocol.PLAINTEXT,
     ) -> None:
         self._node_id = node_id
         self._incarnation_id = incarnation_id
         self._listeners = listeners
+        self._protocol = protocol
         self._clock = clock
         self._channel = channel
         self._is_registered = False
@@ -62,7 +71,8 @@ class ControllerRegistrar:
             "incarnation_id": self._incarnation_id,
             "zk_migration_ready": False,
             "listeners": [
-                {"name": name, "host": host, "port": port, "security_protocol": 0} for name, (host, port) in self._listeners.items()
+                {"name": name, "host": host, "port": port, "security_protocol": self._protocol}
+                for name, (host, port) in self._listeners.items()
             ],
             "features": [
                 {"name": name, "min_supported_version": low, "max_supported_version": high}

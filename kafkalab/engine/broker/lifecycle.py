@@ -21,6 +21,7 @@ from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.security.protocols import protocol_of
 
 log = logging.getLogger(__name__)
 
@@ -144,7 +145,8 @@ class BrokerLifecycle:
             "cluster_id": self._cluster_id,
             "incarnation_id": self._incarnation_id,
             "listeners": [
-                {"name": name, "host": host, "port": port, "security_protocol": 0} for name, (host, port) in self._listeners.items()
+                {"name": name, "host": host, "port": port, "security_protocol": protocol_of(self._config, name)}
+                for name, (host, port) in self._listeners.items()
             ],
             "features": [
                 {"name": name, "min_supported_version": low, "max_supported_version": high}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
 from enum import StrEnum, auto
 from typing import Final
 
@@ -51,3 +52,11 @@ def shown(value: object) -> str:
     text = str(value)
     cut = "".join(char if char.isprintable() else "?" for char in text[:SHOWN_LENGTH_MAX])
     return cut if len(text) <= SHOWN_LENGTH_MAX else f"{cut}…"
+
+
+def moment(seconds: float) -> str:
+    """A time since 1970 for a message."""
+    try:
+        return f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M:%S} UTC"
+    except (OverflowError, OSError, ValueError):
+        return f"{seconds:.0f} seconds after 1970"

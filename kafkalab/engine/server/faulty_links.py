@@ -14,6 +14,9 @@ client id alone is not enough, because a client may use ``broker-2`` too. On a b
 are followers, whose first request is one that only followers send; clients begin with ApiVersions or Metadata. On a
 controller's listener, nodes send ApiVersions only to a controller that wants to become a voter. Nodes of Apache Kafka begin
 with ApiVersions, as clients do. They do not belong to this cluster's host, and their links have no faults.
+
+On a SASL listener, nodes begin with SaslHandshake. Faults are made above TLS, where requests can be read: a client that is cut off
+completes the TLS handshake and then receives nothing.
 """
 
 from __future__ import annotations
@@ -49,7 +52,7 @@ _CLIENT_ASKS: Final = frozenset({ApiKey.API_VERSIONS, ApiKey.METADATA, ApiKey.DE
 def party_of(client_id: str, api_key: int, *, on_controller: bool) -> int:
     """The node that has this client id and begins with this request, or :data:`CLIENTS`."""
     if not on_controller:
-        peer = PEER.fullmatch(client_id) if api_key in _PEER_ASKS else None
+        peer = PEER.fullmatch(client_id) if api_key in _PEER_ASKS or api_key == ApiKey.SASL_HANDSHAKE else None
         return CLIENTS if peer is None else int(peer[1])
     member = _MEMBER.fullmatch(client_id)
     if member is None or (api_key in _CLIENT_ASKS and not (member[2] and api_key == ApiKey.API_VERSIONS)):

@@ -11,6 +11,9 @@ from typing import Final
 
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.security.failure_log import FailureLog
+from kafkalab.engine.security.failures import HandshakeError, Reason
 from kafkalab.engine.server.acceptor import Acceptor
 from kafkalab.engine.server.connection import Connection
 from kafkalab.engine.server.connection_levels import LevelSampler
@@ -51,12 +54,14 @@ class Listener:
         first_connection_id: int = 1,
         links: NodeLinks | None = None,
         has_room: Callable[[], bool] | None = None,
+        new_protocol: Callable[[Listener, int], asyncio.Protocol] = Connection,
     ) -> None:
         """
         :param gate: limits the number of connections.
         :param links: the faults of the links to clients and other nodes.
         :param has_room: says whether the process has a descriptor for one more connection. If not, new connections wait;
             without this function the event loop would close them.
+        :param new_protocol: makes the protocol of an accepted socket, from the listener and the id of the connection.
         """
         self.name = name
         self.router = router
@@ -78,6 +83,8 @@ class Listener:
         self._idle_timer: Timer | None = None
         self._links = links
         self._has_room = has_room
+        self._new_protocol = new_protocol
+        self._failures = FailureLog(node_id, name, clock, sink)
 
     async def bind(self, host: str | Sequence[str], port: int, *, serve: bool = True) -> None:
         """Bind one address, or the same port on several.
@@ -124,10 +131,10 @@ class Listener:
         port: int = self._server.sockets[0].getsockname()[1]
         return port
 
-    def _accept(self) -> Connection:
+    def _accept(self) -> asyncio.Protocol:
         connection_id = self._next_id
         self._next_id += 1
-        return Connection(self, connection_id)
+        return self._new_protocol(self, connection_id)
 
     def connected(self, connection: Connection) -> None:
         """Take in a connection that was accepted."""
@@ -152,6 +159,9 @@ class Listener:
         """Forget a closed connection."""
         self._connections.pop(connection, None)
         self._gate.leave(connection)
+        info = connection.info
+        if not info.security_protocol.has_sasl and any(api_key == ApiKey.SASL_HANDSHAKE for api_key, _ in info.stats.apis):
+            self._wrong_protocol(connection, Reason.SASL_UNEXPECTED, "The client wants to log in, and the listener has no SASL.")
         self._sampler.closed(connection)
         if connection.info.when_closed is not None:
             connection.info.when_closed()
@@ -183,8 +193,19 @@ class Listener:
         info = connection.info
         peer = f"{info.client_host}:{info.client_port}"
         self._sampler.bad_input[reason] += 1
+        if reason == "tls":
+            self._wrong_protocol(connection, Reason.TLS_TO_PLAINTEXT, "The client speaks TLS, and the listener expects plaintext.")
+            return
         log.info("node %d closes the connection of %s on %s (%s): %s", self._node_id, peer, self.name, reason, detail)
         self._sink.emit(BadInput(at_ms=self.clock.wall_ms(), node_id=self._node_id, peer=peer, reason=reason, detail=detail))
+
+    def handshake_failed(self, connection: Connection, error: HandshakeError) -> None:
+        """Report why a client has not got in."""
+        self._failures.report(error, (connection.info.client_host, connection.info.client_port), connection.client_id)
+
+    def _wrong_protocol(self, connection: Connection, reason: Reason, what: str) -> None:
+        remedy = f"Set security.protocol={connection.info.security_protocol.name} in the client, or use the port of another listener."
+        self.handshake_failed(connection, HandshakeError(reason, f"{what} {remedy}"))
 
     def stop_accepting(self) -> None:
         """Close the listening socket; connections stay."""

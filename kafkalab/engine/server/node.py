@@ -136,6 +136,7 @@ class Node:
         """
         spec, metadata_dir = self._spec, self._directories.metadata_dir
         try:
+            await self._connections.secure()
             self._directory_id = self._directories.open(self._storage, cluster_id=spec.cluster_id, node_id=spec.node_id, rng=self._rng)
             self._open_raft_log()
             bootstrap = read_bootstrap_file(self._storage, metadata_dir)
@@ -231,6 +232,8 @@ class Node:
         assert self._metadata_log is not None
         loader.add_publisher(FeatureGuard(self._fail_soon, is_controller="controller" in spec.roles))
         loader.add_publisher(DynamicConfig(spec.node_id, self._config))
+        if self._connections.security is not None:
+            loader.add_publisher(self._connections.security)
         return RaftNode(
             node_id=spec.node_id,
             directory_id=self._directory_id,
@@ -240,7 +243,7 @@ class Node:
             store=self._machine.quorum_state_store(self._directories.metadata_dir / str(METADATA_PARTITION), spec.voters),
             clock=self._clock,
             rng=self._rng,
-            network=self._connections.network(f"raft-client-{spec.node_id}", self._voter_address),
+            network=self._connections.network(f"raft-client-{spec.node_id}", self._voter_address, to_controllers=True),
             sink=self._sink,
             config=RaftConfig.from_broker(self._config),
             listener=loader,

@@ -3,19 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Endpoint
 from kafkalab.engine.raft.node import RaftNode
+from kafkalab.engine.security.protocols import SecurityProtocol, protocol_of
 from kafkalab.engine.server.bind_addresses import bind_addresses
+from kafkalab.engine.server.connection import Connection
 from kafkalab.engine.server.connection_levels import LevelSampler
 from kafkalab.engine.server.connection_quotas import ConnectionQuotas
 from kafkalab.engine.server.faulty_links import NodeLinks, Subject
 from kafkalab.engine.server.listener import Listener
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.server.node_network import AddressOf, NodeNetwork
+
+if TYPE_CHECKING:
+    from kafkalab.engine.server.secured.node_security import NodeSecurity
 
 CONNECTION_IDS_OF_A_LISTENER: Final = 1_000_000_000
 """Each listener of a node numbers its connections in a range of its own."""
@@ -33,9 +38,29 @@ class NodeConnections:
         self._listeners: dict[Endpoint, Listener] = {}
         self._networks: list[NodeNetwork] = []
         self._channels: list[ControllerChannel] = []
+        self.security: NodeSecurity | None = None
+        """None on a node that speaks only plaintext."""
         self.links = NodeLinks(spec.node_id, context.loop, clock, context.machine.rng, self._all, spec.link_faults)
         self._quotas = ConnectionQuotas(spec.node_id, context.config, clock, context.loop, context.image, spec.inter_broker_listener)
         self._sampler = LevelSampler(spec.node_id, clock, context.sink, record_bytes, self._networks)
+
+    async def secure(self) -> None:
+        """Read keys and credentials, before any listener or network is made.
+
+        :raises ConfigError: when the security settings cannot work.
+        """
+        context, spec = self._context, self._context.spec
+        own = {endpoint.name: endpoint for endpoint in spec.endpoints}
+        dialled = [CONTROLLER_LISTENER, spec.inter_broker_listener] if "broker" in spec.roles else [CONTROLLER_LISTENER]
+        if names := [
+            name for name in dict.fromkeys((*own, *dialled)) if protocol_of(context.config, name) is not SecurityProtocol.PLAINTEXT
+        ]:
+            # Imported here, so that a plaintext cluster starts without the cryptography libraries.
+            from kafkalab.engine.server.secured.node_security import NodeSecurity
+
+            self.security = NodeSecurity(context)
+            for name in names:
+                await self.security.add(name, own.get(name), dials=name in dialled)
 
     def _all(self) -> Iterable[Subject]:
         for network in self._networks:
@@ -43,22 +68,27 @@ class NodeConnections:
         for listener in self._listeners.values():
             yield from listener.connections
 
-    def network(self, purpose: str, address_of: AddressOf) -> NodeNetwork:
-        """Connections to other nodes. The purpose becomes their client id."""
+    def network(self, purpose: str, address_of: AddressOf, *, to_controllers: bool = False) -> NodeNetwork:
+        """Connections to other brokers, or to controllers. The purpose becomes their client id."""
         network = NodeNetwork(self._context.loop, purpose, address_of, self.links)
+        listener = CONTROLLER_LISTENER if to_controllers else self._context.spec.inter_broker_listener
+        if self.security is not None and listener in self.security.peers:
+            network.new_connection = self.security.peers[listener].connection
         network.on_traffic = self._sampler.asked_others
         self._networks.append(network)
         return network
 
     def controller_channel(self, purpose: str, raft: RaftNode) -> ControllerChannel:
         """A channel to the active controller. Each purpose has its own, so that a slow response delays nothing else."""
-        channel = ControllerChannel(clock=self._context.machine.clock, network=self.network(purpose, raft.address_of), raft=raft)
+        network = self.network(purpose, raft.address_of, to_controllers=True)
+        channel = ControllerChannel(clock=self._context.machine.clock, network=network, raft=raft)
         self._channels.append(channel)
         return channel
 
     def add_listener(self, endpoint: Endpoint, router: Router, number: int) -> None:
         """Make a listener, which is bound later. Its number determines the ids of its connections."""
         context = self._context
+        security = None if self.security is None else self.security.listeners.get(endpoint.name)
         self._listeners[endpoint] = Listener(
             name=endpoint.name,
             node_id=context.spec.node_id,
@@ -73,6 +103,7 @@ class NodeConnections:
             first_connection_id=number * CONNECTION_IDS_OF_A_LISTENER + 1,
             links=self.links,
             has_room=context.machine.has_room_for_connection,
+            new_protocol=Connection if security is None else security.accept,
         )
 
     async def bind(self) -> None:

@@ -24,7 +24,7 @@ AddressOf = Callable[[int], tuple[str, int] | None]
 _SIZE: Final = struct.Struct(">i")
 
 
-class _SentRequest:
+class SentRequest:
     """A request that was sent and not answered yet."""
 
     __slots__ = ("api_key", "correlation_id", "on_response", "timer", "version")
@@ -45,7 +45,7 @@ class _SentRequest:
             on_response(response)
 
 
-class _PeerConnection(asyncio.Protocol):
+class PeerConnection(asyncio.Protocol):
     """One connection to another node. It is opened with the first request and dropped after any error."""
 
     is_on_controller = False
@@ -57,7 +57,7 @@ class _PeerConnection(asyncio.Protocol):
         self.address = address
         self._transport: asyncio.Transport | None = None
         self._unsent: list[Any] = []
-        self._waiting: deque[_SentRequest] = deque()
+        self._waiting: deque[SentRequest] = deque()
         self._pieces: list[bytes] = []
         self._have = 0
         self._need = 4
@@ -72,7 +72,15 @@ class _PeerConnection(asyncio.Protocol):
         """Send through this transport from now on."""
         self._transport = transport
 
-    def send(self, waiting: _SentRequest, chunks: list[Any]) -> None:
+    def socket_protocol(self) -> asyncio.Protocol:
+        """The protocol that the socket is given."""
+        return self
+
+    def unanswered(self) -> list[SentRequest]:
+        """The requests that wait for a response."""
+        return list(self._waiting)
+
+    def send(self, waiting: SentRequest, chunks: list[Any]) -> None:
         self._waiting.append(waiting)
         self._network.bytes_out += codec.frame_size(chunks)
         if self._transport is None:
@@ -167,7 +175,7 @@ class _PeerConnection(asyncio.Protocol):
             self._transport = None
         self._unsent = []
         self._pieces.clear()
-        waiting, self._waiting = self._waiting, deque()
+        waiting, self._waiting = self.unanswered(), deque()
         for one in waiting:
             one.finish(None)
 
@@ -187,10 +195,12 @@ class NodeNetwork:
         self.bytes_out = 0
         self.on_traffic: Callable[[], None] = lambda: None
         """Called whenever bytes are received."""
+        self.new_connection: Callable[[NodeNetwork, int, tuple[str, int]], PeerConnection] = PeerConnection
+        """Replaced where the listener of the other nodes is secured."""
         self._loop = loop
-        self._client_id = client_id
+        self.client_id = client_id
         self._address_of = address_of
-        self._by_lane: dict[tuple[int, bool], _PeerConnection] = {}
+        self._by_lane: dict[tuple[int, bool], PeerConnection] = {}
         self._connecting: dict[asyncio.Task[None], None] = {}
         self._correlation_id = 0
         self._closed = False
@@ -211,7 +221,7 @@ class NodeNetwork:
         if version is None:
             version = API_SPECS[api_key].max_version
         self._correlation_id = correlation_id = (self._correlation_id + 1) & 0x7FFFFFFF
-        waiting = _SentRequest(api_key, version, correlation_id, on_response)
+        waiting = SentRequest(api_key, version, correlation_id, on_response)
         address = self._address_of(node_id)
         if address is None:
             self._loop.call_soon(waiting.finish, None)
@@ -222,11 +232,11 @@ class NodeNetwork:
             self._loop.call_soon(link.fail, "has another address now")
             link = None
         if link is None or link.is_gone:
-            link = self._by_lane[lane] = _PeerConnection(self, node_id, address)
+            link = self._by_lane[lane] = self.new_connection(self, node_id, address)
             task = self._loop.create_task(self._connect(link))
             self._connecting[task] = None
             task.add_done_callback(lambda done: self._connecting.pop(done, None))
-        link.send(waiting, codec.encode_request(api_key, version, correlation_id, self._client_id, body))
+        link.send(waiting, codec.encode_request(api_key, version, correlation_id, self.client_id, body))
         waiting.timer = self._loop.call_later(timeout_ms / 1000, link.overdue, api_key, timeout_ms)
 
     def count_in(self, size_bytes: int) -> None:
@@ -235,18 +245,18 @@ class NodeNetwork:
         self.on_traffic()
 
     @property
-    def connections(self) -> Collection[_PeerConnection]:
+    def connections(self) -> Collection[PeerConnection]:
         """The connections to other nodes, including those that are still being opened."""
         return self._by_lane.values()
 
-    async def _connect(self, link: _PeerConnection) -> None:
+    async def _connect(self, link: PeerConnection) -> None:
         try:
             async with asyncio.timeout(CONNECT_TIMEOUT_S):
                 if self.links is not None and self.links.active:
                     await self.links.dial(link.party)
                     if link.is_gone:
                         return
-                await self._loop.create_connection(lambda: link, *link.address)
+                await self._loop.create_connection(link.socket_protocol, *link.address)
         except (OSError, TimeoutError) as e:
             link.fail(f"cannot be reached: {e}")
 
@@ -256,7 +266,7 @@ class NodeNetwork:
         for task in self._connecting:
             task.cancel()
         for link in self._by_lane.values():
-            for waiting in link._waiting:
+            for waiting in link.unanswered():
                 waiting.on_response = None
             link.fail("is not needed any more")
         self._by_lane.clear()

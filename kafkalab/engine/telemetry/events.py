@@ -310,8 +310,22 @@ class BadInput(Event):
     """A connection was closed, or a request rejected, because of the bytes that the client sent."""
 
     peer: str
-    reason: str  # the counter's name, e.g. "frame_too_long", "http", "tls", "unknown_api"
+    reason: str  # the counter's name, e.g. "frame_too_long", "http", "unknown_api"
     detail: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HandshakeFailed(Event):
+    """A TLS handshake or a SASL login has failed, on a connection that the node has accepted or opened."""
+
+    listener: str
+    peer: str
+    reason: str  # a value of security.failures.Reason
+    detail: str  # what is wrong and how to mend it; never a secret
+    client_id: str = ""
+    user: str = ""
+    count: int = 1  # how many failures the event stands for
+    is_outgoing: bool = False  # the node was connecting to another node
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

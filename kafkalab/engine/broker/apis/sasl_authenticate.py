@@ -1,7 +1,7 @@
 """SaslAuthenticate, versions 0 to 2: exchanges the tokens of a SASL authentication.
 
-v1 adds the session's lifetime (KIP-368), v2 is flexible. No listener has authentication. Kafka rejects the request on such
-a listener with the message for clients that are already authenticated.
+v1 adds the session's lifetime (KIP-368), v2 is flexible. The login is in :mod:`~kafkalab.engine.broker.sasl_gate`. A request
+gets here only after it or on a listener without SASL, and Kafka rejects both with the same message.
 """
 
 from __future__ import annotations

@@ -75,7 +75,7 @@ class BrokerConfig:
     :raises ConfigError: when a key is unknown, a value is invalid, or two values contradict each other.
     """
 
-    __slots__ = ("_subscribers", "_values", "dynamic", "dynamic_default", "overrides")
+    __slots__ = ("_subscribers", "_values", "change_checks", "dynamic", "dynamic_default", "overrides")
 
     def __init__(self, overrides: Mapping[str, str] | None = None) -> None:
         self.overrides: Mapping[str, str] = MappingProxyType(dict(overrides or {}))
@@ -84,6 +84,8 @@ class BrokerConfig:
         """Dynamic values for all brokers, without those that cannot be applied."""
         self.dynamic: Mapping[str, str] = _NOTHING
         """Dynamic values for this broker alone; they win over ``dynamic_default``."""
+        self.change_checks: list[Callable[[BrokerConfig], None]] = []
+        """Each gets the settings that a requested change would give, and refuses them with a :class:`ConfigError`."""
         self._subscribers: list[OnChanged] = []
         self._values: dict[str, ConfigValue] = dict(_DEFAULTS)
         for key, text in self.overrides.items():

@@ -83,6 +83,8 @@ def validate_dynamic_configs(configs: Mapping[str, str], config: BrokerConfig, *
         else:
             candidate = config.with_dynamic(configs, config.dynamic)
         complaint = _reconfiguration_complaint(config, candidate)
+        for check in config.change_checks:
+            check(candidate)
     except ConfigError as error:
         raise ApiError(Errors.INVALID_REQUEST, error.message) from None
     if complaint is not None:

@@ -17,7 +17,6 @@ from kafkalab.engine.common.config.group_config import ASSIGNOR_NAMES, GROUP_CON
 
 FAMILIES_WITHOUT_EFFECT: Final = (
     "controller.performance.",
-    "delegation.token.",
     "group.share.",
     "group.streams.",
     "kafka.metrics.",
@@ -25,10 +24,10 @@ FAMILIES_WITHOUT_EFFECT: Final = (
     "metrics.",
     "queued.max.",
     "remote.",
-    "sasl.",
+    "sasl.kerberos.",
+    "sasl.oauthbearer.assertion.",
     "share.",
-    "socket.connection.setup.",
-    "ssl.",
+    "ssl.allow.",
     "unstable.",
 )
 """Prefixes of names; all settings below them are without effect."""
@@ -39,8 +38,6 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "background.threads",
         "client.quota.callback.class",
         "config.providers",
-        "connection.failed.authentication.delay.ms",
-        "connections.max.reauth.ms",
         "controller.quorum.append.linger.ms",
         "controller.socket.timeout.ms",
         "create.topic.policy.class.name",
@@ -61,13 +58,29 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "num.replica.alter.log.dirs.threads",
         "offsets.load.buffer.size",
         "offsets.topic.compression.codec",
-        "principal.builder.class",
         "producer.purgatory.purge.interval.requests",
         "replica.socket.receive.buffer.bytes",
+        "sasl.client.callback.handler.class",
+        "sasl.login.callback.handler.class",
+        "sasl.login.class",
+        "sasl.login.connect.timeout.ms",
+        "sasl.login.read.timeout.ms",
+        "sasl.login.refresh.buffer.seconds",
+        "sasl.login.refresh.min.period.seconds",
+        "sasl.login.refresh.window.jitter",
+        "sasl.login.retry.backoff.ms",
+        "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms",
+        "sasl.oauthbearer.jwt.retriever.class",
+        "sasl.oauthbearer.scope.claim.name",
         "security.providers",
         "server.max.startup.time.ms",
+        "socket.connection.setup.timeout.ms",
         "socket.receive.buffer.bytes",
         "socket.send.buffer.bytes",
+        "ssl.keymanager.algorithm",
+        "ssl.provider",
+        "ssl.secure.random.implementation",
+        "ssl.trustmanager.algorithm",
         "transaction.state.log.load.buffer.size",
         "transaction.two.phase.commit.enable",
     }
@@ -84,15 +97,23 @@ TOPIC_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
 )
 GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(name for name in GROUP_CONFIGS if not name.startswith("consumer."))
 
-_OF_ONE_LISTENER: Final = frozenset({"max.connections", "max.connection.creation.rate"})
-"""The settings that have an effect when set for a single listener; all others have none there."""
+_OF_ONE_LISTENER: Final = frozenset(
+    {
+        "max.connections",
+        "max.connection.creation.rate",
+        "connections.max.reauth.ms",
+        "connection.failed.authentication.delay.ms",
+        "socket.connection.setup.timeout.max.ms",
+    }
+)
+"""With ``ssl.*`` and ``sasl.*``, the settings that have an effect when set for a single listener; all others have none there."""
 _CLASSES_THERE: Final[Mapping[str, str]] = {"replica.selector.class": RACK_AWARE_SELECTOR, "authorizer.class.name": STANDARD_AUTHORIZER}
 """Settings that name a class, and the one class of Kafka's that is implemented here."""
 
 _NO_AUTHORIZER: Final = "every client may do everything"
 _NO_POLICY: Final = "requests are not checked by a policy"
-_NO_TLS: Final = "connections are not encrypted"
-_NO_SASL: Final = "clients are not authenticated"
+_NO_TLS: Final = "no listener has TLS: set listeners"
+_NO_SASL: Final = "no listener has SASL: set listeners"
 _PROMISES_OF_SAFETY: Final[Mapping[str, str]] = {
     "authorizer.class.name": _NO_AUTHORIZER,
     "create.topic.policy.class.name": _NO_POLICY,
@@ -125,7 +146,7 @@ def settings_without_effect(settings: Mapping[str, str]) -> list[str]:
         base = definition.name
         is_for_a_listener = base != name
         if (
-            (is_for_a_listener and base not in _OF_ONE_LISTENER)
+            (is_for_a_listener and base not in _OF_ONE_LISTENER and not base.startswith(("ssl.", "sasl.")))
             or not has_effect(base)
             or value.strip() not in ("", _CLASSES_THERE.get(base, value.strip()))
             or (base == "group.consumer.assignors" and any(one.strip() not in ASSIGNOR_NAMES for one in value.split(",")))
@@ -135,10 +156,9 @@ def settings_without_effect(settings: Mapping[str, str]) -> list[str]:
 
 
 def refuse_promises_of_safety(settings: Mapping[str, str], *, names_listeners: bool = False) -> None:
-    """Reject settings that would protect clients or data, which KafkaLab cannot do.
+    """Reject settings that seem to protect clients or data and would not: Java classes, and keys without a listener that uses them.
 
-    :param names_listeners: ``listeners`` is set, and asks for plaintext only: keys and mechanisms then protect nothing in
-        Apache Kafka either, and are no promise.
+    :param names_listeners: ``listeners`` is set, and so says where keys and mechanisms apply, as in Apache Kafka.
     :raises ConfigError: when there are any; the message lists all of them and what is true instead.
     """
     promised: dict[str, str] = {}
@@ -151,8 +171,8 @@ def refuse_promises_of_safety(settings: Mapping[str, str], *, names_listeners: b
         listed = ", ".join(f"{name} ({why})" for name, why in sorted(promised.items()))
         raise ConfigError(
             first,
-            settings[first],
-            f"KafkaLab does not implement these security settings: {listed}. "
+            None,
+            f"These security settings would protect nothing: {listed}. "
             f"To start without them, remove them or leave them empty, as in {first}=",
         )
 

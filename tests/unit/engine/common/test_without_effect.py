@@ -80,10 +80,11 @@ def test_given_settings_without_effect_are_found() -> None:
         "num.io.threads": "8",
         "listener.name.internal.ssl.keystore.type": "PKCS12",
         "listener.name.internal.max.connections": "5",
+        "listener.name.internal.ssl.provider": "BC",
         "of.a.plugin": "1",
         "replica.selector.class": RACK_AWARE_SELECTOR,
     }
-    assert settings_without_effect(given) == ["listener.name.internal.ssl.keystore.type", "num.io.threads"]
+    assert settings_without_effect(given) == ["listener.name.internal.ssl.provider", "num.io.threads"]
     assert settings_without_effect({"replica.selector.class": "org.acme.Nearest"}) == ["replica.selector.class"]
     assert settings_without_effect({"group.consumer.assignors": "range, uniform"}) == []
     assert settings_without_effect({"group.consumer.assignors": "range,org.acme.Own"}) == ["group.consumer.assignors"]
@@ -98,9 +99,9 @@ def test_security_settings_are_rejected_with_the_reason() -> None:
     with pytest.raises(ConfigError) as refused:
         refuse_promises_of_safety(given)
     assert str(refused.value) == (
-        "KafkaLab does not implement these security settings: authorizer.class.name (every client may do everything), "
-        "listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config (clients are not authenticated), "
-        "ssl.keystore.location (connections are not encrypted). "
+        "These security settings would protect nothing: authorizer.class.name (every client may do everything), "
+        "listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config (no listener has SASL: set listeners), "
+        "ssl.keystore.location (no listener has TLS: set listeners). "
         "To start without them, remove them or leave them empty, as in authorizer.class.name="
     )
     refuse_promises_of_safety({**dict.fromkeys(given, ""), "ssl.client.auth": "none", "num.partitions": "1"})
@@ -109,5 +110,5 @@ def test_security_settings_are_rejected_with_the_reason() -> None:
 def test_key_stores_are_accepted_if_all_listeners_are_plaintext() -> None:
     keys = {"ssl.keystore.location": "/k.jks", "sasl.enabled.mechanisms": "PLAIN"}
     refuse_promises_of_safety(keys, names_listeners=True)
-    with pytest.raises(ConfigError, match=r"settings: authorizer\.class\.name \(every client may do everything\)\. "):
+    with pytest.raises(ConfigError, match=r"nothing: authorizer\.class\.name \(every client may do everything\)\. "):
         refuse_promises_of_safety({**keys, "authorizer.class.name": "org.acme.Authorizer"}, names_listeners=True)

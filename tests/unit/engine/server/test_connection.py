@@ -19,7 +19,7 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.connection import TURN_REQUESTS_MAX, WAITING_BYTES_MAX, Connection
 from kafkalab.engine.server.listener import IDLE_LOOK_MIN_MS
-from kafkalab.engine.telemetry.events import BadInput, RequestFailed
+from kafkalab.engine.telemetry.events import BadInput, HandshakeFailed, RequestFailed
 
 from .conftest import MAX_IDLE_MS, MAX_REQUEST_BYTES, Served, serving
 
@@ -260,8 +260,8 @@ async def test_bad_input_closes_only_its_own_connection_with_a_reason(served: Se
     async with asyncio.timeout(WAIT_S):
         assert await reader.read() == b""
     writer.close()
-    happened = [event for event in events.drain()[0] if isinstance(event, BadInput)]
-    assert [event.reason for event in happened] == [reason]
+    happened = [event for event in events.drain()[0] if isinstance(event, BadInput | HandshakeFailed)]
+    assert [event.reason for event in happened] == ["tls_to_plaintext" if reason == "tls" else reason]
     assert served.sampler.bad_input == {reason: 1}
     other_writer.write(REQUEST)
     assert (await answer(other_reader))[0] == 7

@@ -1,0 +1,182 @@
+"""The login on a SASL listener. A gate stands between one connection and the router, and lets requests pass during a session.
+
+Before the login, only ApiVersions passes. SaslHandshake chooses the mechanism. Its messages follow in SaslAuthenticate requests
+or, after a handshake of version 0, as bare frames. A session with an end is renewed by another login (KIP-368).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from math import inf
+from typing import Any, NamedTuple, Protocol
+
+from kafkalab.engine.broker.apis import sasl_authenticate
+from kafkalab.engine.broker.context import ConnectionInfo, RequestContext, ResponseChannel
+from kafkalab.engine.broker.router import Router
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.security.failures import HandshakeError, Reason, shown
+from kafkalab.engine.security.mechanism import SaslServer, Step
+from kafkalab.engine.security.oauthbearer import TokenRefused
+
+
+class EnabledMechanism(NamedTuple):
+    """A mechanism of a listener."""
+
+    new_server: Callable[[], SaslServer]
+    session_ms_max: int
+    """0 or less for no limit."""
+
+
+class GatedConnection(Protocol):
+    """What a gate needs of its connection."""
+
+    client_id: str
+
+    def send_bare(self, message: bytes) -> None:
+        """Send a frame without a header."""
+
+    def authenticated(self) -> None:
+        """A login is complete."""
+
+    def report(self, error: HandshakeError) -> None:
+        """Report a failure, unless the connection has had one."""
+
+    def refuse(self, error: HandshakeError, respond: Callable[[], None] | None = None) -> None:
+        """Report a failure; after a delay, respond and close."""
+
+
+class SaslGate:
+    """Has the methods of a router that a connection calls."""
+
+    def __init__(self, router: Router, mechanisms: Mapping[str, EnabledMechanism], connection: GatedConnection, clock: Clock) -> None:
+        self.errors = router.errors
+        self._router = router
+        self._mechanisms = mechanisms
+        self._connection = connection
+        self._clock = clock
+        self._session_ends_ms = -inf
+        self._mechanism = ""
+        self._server: SaslServer | None = None
+        """The login in progress."""
+        self._is_bare = False
+        self._token_refusal: TokenRefused | None = None
+
+    def route(self, channel: ResponseChannel, connection: ConnectionInfo, frame: bytes, offset: int) -> RequestContext | None:
+        """See :meth:`Router.route`."""
+        if self._is_bare:
+            return RequestContext(channel, connection, ApiKey.SASL_AUTHENTICATE, 0, 0, self._connection.client_id, frame, offset, offset)
+        return self._router.route(channel, connection, frame, offset)
+
+    def run(self, ctx: RequestContext) -> None:
+        """Pass a request on, take it as a step of the login, or refuse it."""
+        ends_ms = self._session_ends_ms
+        in_session = ends_ms == inf or (ctx.api_key is not ApiKey.SASL_HANDSHAKE and self._clock.now_ms() < ends_ms)
+        if in_session or (ctx.api_key is ApiKey.API_VERSIONS and not self._mechanism):
+            self._router.run(ctx)
+        else:
+            try:
+                self._log_in(ctx)
+            except codec.DecodeError as e:
+                ctx.close("malformed_request", f"{API_SPECS[ctx.api_key].name} version {ctx.version}: {e}")
+
+    def _log_in(self, ctx: RequestContext) -> None:
+        # The request is not kept in the context, from which errors are explained: it may hold a password.
+        frame, ctx.frame = ctx.frame, b""
+
+        def request() -> Any:
+            return codec.decode_request(ctx.api_key, ctx.version, frame, ctx.body_at)
+
+        if self._server is None and ctx.api_key is ApiKey.SASL_HANDSHAKE:
+            self._choose(ctx, request().mechanism)
+        elif self._server is not None and ctx.api_key is ApiKey.SASL_AUTHENTICATE:
+            self._exchange(ctx, self._server, bytes(frame[ctx.body_at :] if self._is_bare else request().auth_bytes))
+        elif ctx.api_key is ApiKey.SASL_HANDSHAKE:
+            self._connection.refuse(
+                self._out_of_turn(ctx), lambda: ctx.respond({"error_code": Errors.ILLEGAL_SASL_STATE, "mechanisms": ()})
+            )
+        else:
+            self._connection.refuse(self._out_of_turn(ctx))
+
+    def _out_of_turn(self, ctx: RequestContext) -> HandshakeError:
+        if self._server is not None:
+            return HandshakeError(Reason.SASL_FAILED, f"The client sent {API_SPECS[ctx.api_key].name} before its login was complete.")
+        if self._mechanism:
+            detail = (
+                f"The session of {shown(ctx.principal.name)} has ended, and the client did not log in again in time. "
+                "Use a client that re-authenticates, or raise connections.max.reauth.ms or the lifetime of its token."
+            )
+            return HandshakeError(Reason.SESSION_EXPIRED, detail, user=ctx.principal.name)
+        detail = (
+            f"The client does not log in, and the listener requires that. Set security.protocol={ctx.connection.security_protocol.name} "
+            f"in the client, with credentials and the sasl.mechanism {' or '.join(self._mechanisms)}."
+        )
+        return HandshakeError(Reason.SASL_MISSING, detail)
+
+    def _choose(self, ctx: RequestContext, mechanism: str) -> None:
+        self._session_ends_ms = -inf
+        offer = {"mechanisms": tuple(self._mechanisms)}
+        if mechanism not in self._mechanisms:
+            asked = "GSSAPI, the default of most clients" if mechanism == "GSSAPI" else shown(mechanism)
+            detail = f"The client asks for {asked}, which the listener lacks. Set its sasl.mechanism to {' or '.join(self._mechanisms)}."
+            response = {"error_code": Errors.UNSUPPORTED_SASL_MECHANISM, **offer}
+            self._connection.refuse(HandshakeError(Reason.WRONG_MECHANISM, detail), lambda: ctx.respond(response))
+            return
+        self._mechanism, self._server, self._is_bare = mechanism, self._mechanisms[mechanism].new_server(), ctx.version == 0
+        ctx.respond({"error_code": Errors.NONE, **offer})
+
+    def _exchange(self, ctx: RequestContext, server: SaslServer, message: bytes) -> None:
+        if self._token_refusal is not None:
+            self._fail(ctx, self._token_refusal)
+            return
+        try:
+            step = self._step(ctx.connection, server, message)
+        except TokenRefused as refusal:
+            # Reported now, because some clients hang up instead of acknowledging.
+            self._connection.report(refusal)
+            self._token_refusal, step = refusal, Step(refusal.answer.encode())
+        except HandshakeError as error:
+            self._fail(ctx, error)
+            return
+        is_bare, lifetime_ms = self._is_bare, 0
+        if step.principal is not None:
+            ctx.connection.principal, ctx.connection.sasl_mechanism = step.principal, self._mechanism
+            lifetime_ms = self._begin_session(step.expires_ms)
+        if is_bare:
+            self._connection.send_bare(step.challenge)
+            ctx.respond_none()
+        else:
+            ctx.respond({"error_code": Errors.NONE, "error_message": "", "auth_bytes": step.challenge, "session_lifetime": lifetime_ms})
+
+    def _step(self, info: ConnectionInfo, server: SaslServer, message: bytes) -> Step:
+        """The mechanism's next step. A further login on a connection must be that of the same user by the same mechanism."""
+        if not info.sasl_mechanism:
+            return server.step(message)
+        old = info.principal
+        if info.sasl_mechanism != self._mechanism:
+            detail = f"The client logged in with {info.sasl_mechanism} and renews its session with {self._mechanism}. It must reconnect."
+            raise HandshakeError(Reason.WRONG_MECHANISM, detail, user=old.name)
+        step = server.step(message)
+        if (new := step.principal) is not None and new != old:
+            detail = f"The client logged in as {shown(old.name)} and renews its session as {shown(new.name)}. It must reconnect."
+            answer = f"Cannot change principals during re-authentication from {old.type}.{shown(old.name)}: {new.type}.{shown(new.name)}"
+            raise HandshakeError(Reason.SASL_FAILED, detail, user=old.name, answer=answer)
+        return step
+
+    def _begin_session(self, expires_ms: int | None) -> int:
+        """Let requests pass; returns the lifetime for the client, 0 for an endless one."""
+        limits = [] if expires_ms is None else [max(0, expires_ms - self._clock.wall_ms())]
+        if (session_ms_max := self._mechanisms[self._mechanism].session_ms_max) > 0:
+            limits.append(session_ms_max)
+        self._session_ends_ms = self._clock.now_ms() + min(limits, default=inf)
+        self._server, self._is_bare = None, False
+        self._connection.authenticated()
+        return min(limits, default=0)
+
+    def _fail(self, ctx: RequestContext, error: HandshakeError) -> None:
+        phase = "re-authentication" if ctx.connection.sasl_mechanism else "authentication"
+        answer = error.answer or f"Authentication failed during {phase} due to invalid credentials with SASL mechanism {self._mechanism}"
+        response = sasl_authenticate.error_response(None, Errors.SASL_AUTHENTICATION_FAILED, answer, ctx.version)
+        self._connection.refuse(error, None if self._is_bare else lambda: ctx.respond(response))

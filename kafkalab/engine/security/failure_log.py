@@ -1,0 +1,84 @@
+"""Reports failed handshakes in the log and as events, at a bounded rate.
+
+A client with a wrong setting tries again many times a second. Its first failure is reported at once, and the repetitions as
+one count for each interval.
+"""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import replace
+from typing import Final
+
+from kafkalab.engine.common.endpoints import Address, address_text
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.security.failures import HandshakeError, shown
+from kafkalab.engine.telemetry.events import HandshakeFailed
+from kafkalab.engine.telemetry.hub import TelemetrySink
+
+log = logging.getLogger(__name__)
+
+INTERVAL_MS: Final = 10_000.0
+DISTINCT_MAX: Final = 50
+"""With more different failures in an interval, the others are told apart only by their reason."""
+
+
+class FailureLog:
+    """The failures of one listener, or of a node's connections to that listener of other nodes."""
+
+    def __init__(self, node_id: int, listener: str, clock: Clock, sink: TelemetrySink, *, is_outgoing: bool = False) -> None:
+        self._node_id = node_id
+        self._listener = listener
+        self._clock = clock
+        self._sink = sink
+        self._is_outgoing = is_outgoing
+        self._repeated: dict[tuple[str, ...], HandshakeFailed | None] = {}
+        """For each failure that was reported in this interval, its last repetition since."""
+
+    def report(self, error: HandshakeError, peer: Address, client_id: str = "") -> None:
+        """Report a failure now, or count it."""
+        if not self._repeated:
+            self._clock.call_later(INTERVAL_MS, self._end_interval)
+        key: tuple[str, ...] = (peer[0], shown(client_id), str(error))
+        if key not in self._repeated and len(self._repeated) >= DISTINCT_MAX:
+            key = (error.reason,)
+        before = self._repeated.get(key)
+        event = HandshakeFailed(
+            at_ms=self._clock.wall_ms(),
+            node_id=self._node_id,
+            listener=self._listener,
+            peer=address_text(*peer),
+            reason=error.reason.value,
+            detail=str(error),
+            client_id=shown(client_id),
+            user=error.user,
+            count=1 if before is None else before.count + 1,
+            is_outgoing=self._is_outgoing,
+        )
+        if key in self._repeated:
+            self._repeated[key] = event
+        else:
+            self._repeated[key] = None
+            self._emit(event)
+
+    def _end_interval(self) -> None:
+        repeated = {key: event for key, event in self._repeated.items() if event is not None}
+        self._repeated = dict.fromkeys(repeated)
+        for event in repeated.values():
+            self._emit(replace(event, at_ms=self._clock.wall_ms()))
+        if repeated:
+            self._clock.call_later(INTERVAL_MS, self._end_interval)
+
+    def _emit(self, event: HandshakeFailed) -> None:
+        party = "the node" if event.is_outgoing else event.client_id or "a client"
+        times = f" (the last of {event.count} such failures)" if event.count > 1 else ""
+        log.info(
+            "node %d, %s: handshake with %s at %s failed%s: %s",
+            event.node_id,
+            event.listener,
+            party,
+            event.peer,
+            times,
+            event.detail,
+        )
+        self._sink.emit(event)

@@ -1,0 +1,172 @@
+"""Judges the tokens of OAUTHBEARER as Kafka's two validators do: signed ones (KIP-768), and unsecured ones for development."""
+
+from __future__ import annotations
+
+import json
+from base64 import urlsafe_b64decode
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from typing import Any, Final
+
+from joserfc import jwk, jws
+from joserfc.errors import JoseError
+
+from kafkalab.engine.common.config import BrokerConfig, ConfigError
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.security.failures import moment, shown
+from kafkalab.engine.security.jaas import JAAS_CONFIG
+from kafkalab.engine.security.oauthbearer import TokenRefused
+
+JWKS_URL: Final = "sasl.oauthbearer.jwks.endpoint.url"
+SECONDS_MAX: Final = 10**15
+"""Later times do not fit into 64 bits as milliseconds."""
+_AUDIENCE: Final = "sasl.oauthbearer.expected.audience"
+_ISSUER: Final = "sasl.oauthbearer.expected.issuer"
+_ALGORITHMS: Final = (*(f"{family}{bits}" for family in ("RS", "PS", "ES") for bits in (256, 384, 512)), "EdDSA", "Ed25519", "Ed448")
+"""Only those with public keys: with HS256, whoever can read the key set could sign."""
+_UNUSABLE: Final = (JoseError, ValueError, TypeError, LookupError)
+
+Claims = Mapping[str, Any]
+
+
+class _Registry(jws.JWSRegistry):
+    # Some providers put a certificate chain into the header.
+    max_header_length = 16_384
+    max_signature_length = 4_096
+
+
+def read_token(token: str) -> tuple[Claims, Claims]:
+    """Header and claims, unchecked.
+
+    :raises TokenRefused: when the text is not a JWT.
+    """
+    with suppress(ValueError, RecursionError):
+        header, claims = (json.loads(urlsafe_b64decode(part + "==")) for part in token.split(".")[:-1])
+        if isinstance(header, dict) and isinstance(claims, dict):
+            return header, claims
+    raise TokenRefused("The token is not a JWT. Have the identity provider issue JWTs as access tokens.")
+
+
+def read_key_set(data: bytes) -> list[jwk.Key]:
+    """The keys of a JWKS document, without those of unknown kinds (RFC 7517, 5).
+
+    :raises ValueError: when there are none.
+    """
+    keys: list[jwk.Key] = []
+    with suppress(*_UNUSABLE, RecursionError):
+        for entry in json.loads(data)["keys"]:
+            with suppress(*_UNUSABLE):
+                keys.append(jwk.import_key(dict(entry)))
+    if not keys:
+        raise ValueError('it holds no JSON Web Key Set, {"keys": [...]}, with a usable key')
+    return keys
+
+
+class UnsecuredTokens:
+    """Believes tokens without a signature, by the ``unsecuredValidator…`` options of the login module.
+
+    :raises ConfigError: when an option is invalid.
+    """
+
+    def __init__(self, options: Mapping[str, str], clock: Clock) -> None:
+        self._options = options
+        self._clock = clock
+        skew_ms = options.get("unsecuredValidatorAllowableClockSkewMs", "").strip() or "0"
+        if not skew_ms.isdecimal():
+            raise ConfigError(JAAS_CONFIG, None, f"unsecuredValidatorAllowableClockSkewMs in {JAAS_CONFIG} must be a number")
+        self._skew_s = int(skew_ms) / 1000
+
+    def validate(self, token: str) -> tuple[str, int]:
+        """See :data:`~kafkalab.engine.security.oauthbearer.Validate`."""
+        header, claims = read_token(token)
+        if header.get("alg") != "none" or not token.endswith("."):
+            raise TokenRefused(f"The token is signed, and the listener takes only unsecured tokens. Set {JWKS_URL} on the broker.")
+        user = _user(claims, self._options.get("unsecuredValidatorPrincipalClaimName") or "sub")
+        # The wall clock is rounded down, and a client on this machine may have read it within the same millisecond.
+        expires_ms = _check_times(claims, user, "iat", (self._clock.wall_ms() + 1) / 1000, self._skew_s)
+        scope = claims.get(self._options.get("unsecuredValidatorScopeClaimName") or "scope")
+        required = self._options.get("unsecuredValidatorRequiredScope", "").split()
+        if missing := [one for one in required if one not in _as_list(scope)]:
+            detail = f"The token of {shown(user)} lacks the scope {' '.join(missing)}, which unsecuredValidatorRequiredScope asks for."
+            raise TokenRefused(detail, user=user, scope=f"[{', '.join(required)}]")
+        return user, expires_ms
+
+
+class SignedTokens:
+    """Accepts the tokens of an identity provider.
+
+    :param keys: returns the provider's keys as last read.
+    :param on_unknown_key: the provider may have a new key.
+    """
+
+    def __init__(
+        self, config: BrokerConfig, clock: Clock, keys: Callable[[], Sequence[jwk.Key]], on_unknown_key: Callable[[], None]
+    ) -> None:
+        self._config = config
+        self._clock = clock
+        self._keys = keys
+        self._on_unknown_key = on_unknown_key
+        self._registry = _Registry(algorithms=_ALGORITHMS, strict_check_header=False)
+
+    def validate(self, token: str) -> tuple[str, int]:
+        """See :data:`~kafkalab.engine.security.oauthbearer.Validate`."""
+        header, claims = read_token(token)
+        self._check_signature(token, header)
+        config = self._config
+        user = _user(claims, config.get_string("sasl.oauthbearer.sub.claim.name"))
+        _seconds(claims, "iat", user)
+        expires_ms = _check_times(claims, user, "nbf", self._clock.wall_ms() / 1000, config.get_int("sasl.oauthbearer.clock.skew.seconds"))
+        issuer, audiences = config.get_string(_ISSUER), config.get_list(_AUDIENCE)
+        if issuer and claims.get("iss") != issuer:
+            raise _mismatch(user, "issuer", claims.get("iss"), _ISSUER, issuer)
+        # A token for some audience is refused by a broker that expects none (RFC 7519, 4.1.3).
+        if (audiences or "aud" in claims) and not any(one in audiences for one in _as_list(claims.get("aud"))):
+            raise _mismatch(user, "audience", claims.get("aud"), _AUDIENCE, ",".join(audiences))
+        return user, expires_ms
+
+    def _check_signature(self, token: str, header: Claims) -> None:
+        algorithm, key_id = header.get("alg"), header.get("kid")
+        if algorithm not in _ALGORITHMS:
+            what = "is not signed" if algorithm == "none" else f"is signed with {shown(algorithm)}, which has no public key"
+            raise TokenRefused(f"The token {what}. The client must get its token from the identity provider of {JWKS_URL}.")
+        candidates = [key for key in self._keys() if key_id in (None, key.kid)]
+        for key in candidates:
+            with suppress(*_UNUSABLE):
+                jws.deserialize_compact(token, key, registry=self._registry)
+                return
+        self._on_unknown_key()
+        what = "signature does not fit the keys" if candidates else f"key {shown(key_id)} is not among those"
+        raise TokenRefused(f"The token's {what} at {JWKS_URL}. Check that client and broker use the same identity provider.")
+
+
+def _as_list(value: object) -> list[object]:
+    return value if isinstance(value, list) else [value]
+
+
+def _mismatch(user: str, what: str, found: object, key: str, expected: str) -> TokenRefused:
+    has = f"no {what}" if found is None else f"the {what} {shown(found)}"
+    return TokenRefused(f"The token of {shown(user)} has {has}, and {key} is {expected or 'not set'}. Make them agree.", user=user)
+
+
+def _user(claims: Claims, name: str) -> str:
+    user = claims.get(name)
+    # JSON can spell lone surrogates, which have no UTF-8 form.
+    if not isinstance(user, str) or not user.strip() or user.encode(errors="replace").decode() != user:
+        raise TokenRefused(f"The token names no user in the claim {name}. Its claims are {shown(', '.join(claims))}.")
+    return user.strip()
+
+
+def _seconds(claims: Claims, name: str, user: str) -> float:
+    value = claims.get(name)
+    if isinstance(value, bool) or not isinstance(value, int | float) or not 0 <= value < SECONDS_MAX:
+        raise TokenRefused(f"The token of {shown(user)} needs the claim {name}, in seconds since 1970.", user=user)
+    return value
+
+
+def _check_times(claims: Claims, user: str, start_claim: str, now_s: float, skew_s: float) -> int:
+    end_s = _seconds(claims, "exp", user)
+    if end_s <= now_s - skew_s:
+        raise TokenRefused(f"The token of {shown(user)} expired at {moment(end_s)}. The client must get a new one.", user=user)
+    if start_claim in claims and (start_s := _seconds(claims, start_claim, user)) > now_s + skew_s:
+        raise TokenRefused(f"The token of {shown(user)} is not valid before {moment(start_s)}. Check the clocks.", user=user)
+    return round(end_s * 1000)

@@ -1,0 +1,70 @@
+"""The TLS contexts that a node has for one listener."""
+
+from __future__ import annotations
+
+import ssl
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Final
+from weakref import WeakKeyDictionary
+
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.endpoints import Endpoint
+from kafkalab.engine.server.secured.tls_failures import OwnCertificate, explain_error
+from kafkalab.engine.tls.contexts import client_context, server_context
+from kafkalab.engine.tls.stores import read_key
+
+_HANDSHAKE_ROUNDS: Final = 3
+
+
+class ListenerKeys:
+    """New stores can be loaded while the node runs; open connections keep their old context.
+
+    :param endpoint: the listener, if this node has it.
+    :param dials: whether this node connects to that listener of other nodes.
+    :raises ConfigError: see :meth:`load`.
+    """
+
+    def __init__(self, settings: Mapping[str, str], endpoint: Endpoint | None, *, dials: bool) -> None:
+        self.endpoint = endpoint
+        self.dials = dials
+        self.server: ssl.SSLContext
+        self.client: ssl.SSLContext
+        self.certificate: OwnCertificate
+        self.asked_hosts: WeakKeyDictionary[object, str | None] = WeakKeyDictionary()
+        """The server name indication of each session."""
+        self.load(settings)
+
+    def load(self, settings: Mapping[str, str]) -> None:
+        """Read the stores.
+
+        :raises ConfigError: when they cannot be used; nothing has changed then.
+        """
+        client = client_context(settings) if self.dials else None
+        if self.endpoint is not None:
+            server, entry = server_context(settings), read_key(settings)
+            assert entry is not None, "a server's context has a key"
+            if client is not None:
+                _try_handshake(client, server)
+            server.sni_callback = self._note_host
+            self.server = server
+            self.certificate = OwnCertificate(entry.chain, (self.endpoint.advertised or self.endpoint.local_address)[0])
+        if client is not None:
+            self.client = client
+
+    def _note_host(self, session: object, host: str | None, context: object) -> None:
+        self.asked_hosts[session] = host
+
+
+def _try_handshake(client: ssl.SSLContext, server: ssl.SSLContext) -> None:
+    """Nodes that connect to each other must accept their own certificate, as Kafka checks too. The host name is left out."""
+    there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
+    checks_host, client.check_hostname = client.check_hostname, False
+    ends = (client.wrap_bio(back, there), server.wrap_bio(there, back, server_side=True))
+    client.check_hostname = checks_host
+    try:
+        for end in ends * _HANDSHAKE_ROUNDS:
+            with suppress(ssl.SSLWantReadError):
+                end.do_handshake()
+    except ssl.SSLError as error:
+        raise ConfigError("ssl.truststore.location", None, f"nodes could not connect to it. {explain_error(error, 'listener')}") from None

@@ -1,0 +1,69 @@
+"""Sets up OAUTHBEARER for a node: the validator of a listener, and the token with which the node itself logs in."""
+
+from __future__ import annotations
+
+import logging
+import time
+from collections.abc import Callable, Mapping
+from typing import Final
+
+from joserfc.jwk import Key
+
+from kafkalab.engine.common.config import BrokerConfig, ConfigError
+from kafkalab.engine.security.jwt import JWKS_URL, SignedTokens, UnsecuredTokens, read_key_set, read_token
+from kafkalab.engine.security.oauthbearer import TokenRefused, Validate
+from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.server.secured.refreshed import Refreshed
+from kafkalab.engine.server.secured.settings import SERVER_HANDLER
+from kafkalab.engine.tls.identity_provider import TOKEN_URL, fetch_token, read_url
+
+log = logging.getLogger(__name__)
+
+REFRESH_MS_MIN: Final = 1_000.0
+
+
+async def token_validator(context: NodeContext, listener: str, config: BrokerConfig, options: Mapping[str, str]) -> Validate:
+    """The validator by a listener's resolved settings and login options.
+
+    :raises ConfigError: when the provider's keys cannot be read.
+    """
+    url, clock = config.get_string(JWKS_URL), context.machine.clock
+    if not url:
+        if config.get_string(SERVER_HANDLER).endswith(".OAuthBearerValidatorCallbackHandler"):
+            raise ConfigError(JWKS_URL, None, f"{SERVER_HANDLER} asks for signed tokens. Set {JWKS_URL}")
+        log.warning(
+            "node %d, %s: any client can name itself in an unsigned token, as %s is not set", context.spec.node_id, listener, JWKS_URL
+        )
+        return UnsecuredTokens(options, clock).validate
+    refresh_ms = max(REFRESH_MS_MIN, config.get_int("sasl.oauthbearer.jwks.endpoint.refresh.ms"))
+
+    def read() -> tuple[list[Key], float]:
+        try:
+            return read_key_set(read_url(JWKS_URL, url, options)), refresh_ms
+        except ValueError as e:
+            raise ConfigError(JWKS_URL, None, f"{JWKS_URL}: {e}") from None
+
+    keys = Refreshed(context, read, config.get_int("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms"))
+    await keys.start()
+    return SignedTokens(config, clock, lambda: keys.value, keys.hurry).validate
+
+
+async def own_token(context: NodeContext, config: BrokerConfig, options: Mapping[str, str]) -> Callable[[], str | None]:
+    """A function that returns the node's current token, or None where there is no provider.
+
+    :raises ConfigError: when the provider gives no token.
+    """
+    if not config.get_string(TOKEN_URL):
+        return lambda: None
+
+    def read() -> tuple[str, float]:
+        token = fetch_token(config.overrides, options) or ""
+        try:
+            left_ms = (read_token(token)[1]["exp"] - time.time()) * 1000
+        except (TokenRefused, KeyError, TypeError, OverflowError):
+            raise ConfigError(TOKEN_URL, None, f"{TOKEN_URL}: the token is not a JWT with the claim exp") from None
+        return token, max(REFRESH_MS_MIN, left_ms * config.get_double("sasl.login.refresh.window.factor"))
+
+    current = Refreshed(context, read, config.get_int("sasl.login.retry.backoff.max.ms"))
+    await current.start()
+    return lambda: current.value

@@ -1,0 +1,76 @@
+"""A value from an identity provider that is read again from time to time, without blocking the node."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+from contextlib import suppress
+from threading import Thread
+from typing import Generic, TypeVar
+
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.time import Timer
+from kafkalab.engine.server.node_context import NodeContext
+
+log = logging.getLogger(__name__)
+
+T = TypeVar("T")
+
+
+class Refreshed(Generic[T]):
+    """While the provider is away, the last value stays.
+
+    :param read: blocks, and returns the value and the milliseconds until the next reading, or raises :class:`ConfigError`.
+    :param pause_ms: the time after a failed reading, and the least time between two that :meth:`hurry` causes.
+    """
+
+    def __init__(self, context: NodeContext, read: Callable[[], tuple[T, float]], pause_ms: float) -> None:
+        self.value: T
+        self._context = context
+        self._clock = context.machine.clock
+        self._read = read
+        self._pause_ms = pause_ms
+        self._first = context.loop.create_future()
+        self._timer: Timer | None = None
+        self._may_hurry_ms = self._clock.now_ms()
+
+    async def start(self) -> None:
+        """Read the value for the first time.
+
+        :raises ConfigError: when that fails.
+        """
+        self._begin()
+        await self._first
+
+    def hurry(self) -> None:
+        """Read now: the value seems out of date."""
+        if self._timer is not None and self._clock.now_ms() >= self._may_hurry_ms:
+            self._may_hurry_ms = self._clock.now_ms() + self._pause_ms
+            self._timer.cancel()
+            self._begin()
+
+    def _begin(self) -> None:
+        self._timer = None
+        Thread(target=self._run, name=f"kafkalab-oauth-{self._context.spec.node_id}", daemon=True).start()
+
+    def _run(self) -> None:
+        result: tuple[T, float] | ConfigError
+        try:
+            result = self._read()
+        except ConfigError as error:
+            result = error
+        with suppress(RuntimeError):  # The event loop is closed: the node has ended.
+            self._context.loop.call_soon_threadsafe(self._finish, result)
+
+    def _finish(self, result: tuple[T, float] | ConfigError) -> None:
+        wait_ms = self._pause_ms
+        if not isinstance(result, ConfigError):
+            self.value, wait_ms = result
+        elif self._first.done():
+            log.warning("node %d keeps what it has read before: %s", self._context.spec.node_id, result)
+        else:
+            self._first.set_exception(result)
+            return
+        if not self._first.done():
+            self._first.set_result(None)
+        self._timer = self._clock.call_later(wait_ms, self._begin)

@@ -1,0 +1,92 @@
+"""The security settings of one listener: ``listener.name.<listener>.<mechanism>.x`` over ``listener.name.<listener>.x`` over ``x``."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.config import BROKER_CONFIGS, BrokerConfig, ConfigError
+from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
+from kafkalab.engine.security.jaas import JAAS_CONFIG, module_of, parse_jaas, parse_jaas_file
+from kafkalab.engine.security.mechanism import MECHANISMS
+from kafkalab.engine.security.protocols import protocol_of
+
+SERVER_HANDLER: Final = "sasl.server.callback.handler.class"
+_ENABLED: Final = "sasl.enabled.mechanisms"
+_CLIENT_AUTH: Final = "ssl.client.auth"
+_PLUGINS: Final = (SERVER_HANDLER, "principal.builder.class", "ssl.engine.factory.class", "sasl.oauthbearer.jwt.validator.class")
+"""Settings that name a Java class which decides who is let in, and as whom."""
+_KAFKAS_CLASSES: Final = "org.apache.kafka.common.security."
+_JAAS_FILE: Final = re.compile(r"""-Djava\.security\.auth\.login\.config==?(?:"([^"]+)"|'([^']+)'|([^\s"']+))""")
+
+
+class ListenerSettings:
+    """A view of a node's settings. Its methods raise :class:`ConfigError` for settings that cannot work."""
+
+    def __init__(self, config: BrokerConfig, name: str) -> None:
+        self.name = name
+        self.protocol = protocol_of(config, name)
+        self._config = config
+        self._prefix = f"listener.name.{name.lower()}."
+
+    def resolved(self, mechanism: str = "") -> BrokerConfig:
+        """The static settings that apply to the listener or one of its mechanisms, under their plain names."""
+        given = self._config.overrides
+        own = _below(given, self._prefix) | _below(given, f"{self._prefix}{mechanism.lower()}.")
+        config = BrokerConfig(_below(given, "") | own)
+        for key in _PLUGINS:
+            if (plugin := config.get_string(key)) and not plugin.startswith(_KAFKAS_CLASSES):
+                raise ConfigError(key, plugin, f"{key} is {plugin}, and KafkaLab cannot run Java classes. Remove the setting")
+        return config
+
+    def tls(self) -> dict[str, str]:
+        """The ``ssl.*`` settings, with the key and trust stores that were set while the cluster ran."""
+        settings = {key: value for key, value in self.resolved().overrides.items() if key.startswith("ssl.")}
+        if self.protocol.has_sasl and self._prefix + _CLIENT_AUTH not in self._config.overrides:
+            # On SASL_SSL it applies only with the listener's prefix (KIP-684).
+            settings.pop(_CLIENT_AUTH, None)
+        dynamic = _below(self._config.dynamic, self._prefix)
+        return settings | {key: value for key, value in dynamic.items() if key.startswith(("ssl.keystore.", "ssl.key.", "ssl.truststore."))}
+
+    def mechanisms(self) -> tuple[str, ...]:
+        """The mechanisms that the listener offers. GSSAPI beside others is left out."""
+        enabled = self.resolved().get_list(_ENABLED)
+        offered = tuple(name for name in enabled if name != "GSSAPI")
+        if not offered or not set(offered) <= set(MECHANISMS):
+            raise ConfigError(_ENABLED, None, f"{_ENABLED} is {','.join(enabled) or 'empty'}. Set it to some of {', '.join(MECHANISMS)}")
+        return offered
+
+    def mechanism_of_nodes(self, *, is_served_here: bool) -> str:
+        """The mechanism with which this node logs in at the listener of other nodes."""
+        key = "sasl.mechanism.controller.protocol" if self.name == CONTROLLER_LISTENER else "sasl.mechanism.inter.broker.protocol"
+        mechanism, allowed = self._config.get_string(key), self.mechanisms() if is_served_here else MECHANISMS
+        if mechanism not in allowed:
+            raise ConfigError(key, mechanism, f"nodes log in at it with {key}, which is {mechanism}. Set that to {' or '.join(allowed)}")
+        return mechanism
+
+    def login_options(self, mechanism: str) -> tuple[Mapping[str, str], str]:
+        """The options of a mechanism's login module, and where they are or would be set."""
+        key = f"{self._prefix}{mechanism.lower()}.{JAAS_CONFIG}"
+        if text := self._config.overrides.get(key, "").strip():
+            module = parse_jaas(text, key)
+            if not module.name.startswith(_KAFKAS_CLASSES):
+                raise ConfigError(key, None, f"{key} must begin with {module_of(mechanism)}: KafkaLab cannot run other Java classes")
+            return module.options, key
+        if named := _JAAS_FILE.search(os.environ.get("KAFKA_OPTS", "")):
+            path = named[1] or named[2] or named[3]
+            try:
+                sections = parse_jaas_file(Path(path).read_text("utf-8-sig"), path)
+            except (OSError, UnicodeError) as e:
+                why = e.strerror if isinstance(e, OSError) else "it is not UTF-8"
+                raise ConfigError(key, None, f"the JAAS file {path} of KAFKA_OPTS cannot be read: {why}") from None
+            for module in sections.get(f"{self.name.lower()}.KafkaServer") or sections.get("KafkaServer") or ():
+                if module.name == module_of(mechanism):
+                    return module.options, path
+        return {}, key
+
+
+def _below(settings: Mapping[str, str], prefix: str) -> dict[str, str]:
+    return {key[len(prefix) :]: value for key, value in settings.items() if key.startswith(prefix) and key[len(prefix) :] in BROKER_CONFIGS}

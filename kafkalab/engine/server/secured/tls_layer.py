@@ -1,0 +1,172 @@
+"""TLS between a socket's transport and a protocol.
+
+The TLS of event loops hides a connection until its handshake has succeeded, and drops the reason if it has not. Here the
+protocol has its transport from the first byte on, so connection limits, kills and link faults apply as without TLS.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import ssl
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from typing import Any, Final, cast
+
+RECORD_BYTES_MAX: Final = 16_384
+ENCRYPTED_AT_ONCE_BYTES: Final = 262_144
+"""OpenSSL's buffer keeps the largest size that it ever had."""
+FIRST_BYTES_KEPT: Final = 256
+_HANDSHAKE_RECORD: Final = b"\x16"
+_ALERT: Final = bytes.fromhex("15030300020250")
+"""Kafka answers plaintext with a fatal alert, by which clients recognize a TLS port. OpenSSL may answer with nothing."""
+
+
+class TlsLayer(asyncio.Transport, asyncio.Protocol):
+    """The protocol of the socket, and the transport of ``protocol``.
+
+    :param on_failed: gets OpenSSL's error, or None if the other end hung up within the handshake, and must close the connection.
+    :param on_established: called before any data is passed on.
+    :param server_hostname: the host that was dialled; None on the server's side.
+    """
+
+    def __init__(
+        self,
+        protocol: asyncio.Protocol,
+        context: ssl.SSLContext,
+        on_failed: Callable[[ssl.SSLError | None], None],
+        on_established: Callable[[], None] = lambda: None,
+        server_hostname: str | None = None,
+    ) -> None:
+        super().__init__()
+        self._protocol = protocol
+        self._context = context
+        self._on_failed = on_failed
+        self._on_established = on_established
+        self._incoming, self._outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
+        self.session = context.wrap_bio(self._incoming, self._outgoing, server_hostname is None, server_hostname)
+        self.first_bytes = b""
+        self.is_established = False
+        self._is_over = False
+        self._unsent: list[bytes] = []
+        self._socket: asyncio.Transport
+
+    @property
+    def hears_plaintext(self) -> bool:
+        """Whether the other end has begun with something other than a handshake."""
+        return not self.first_bytes.startswith(_HANDSHAKE_RECORD)
+
+    # --- the socket's side ---------------------------------------------------------------------
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self._socket = cast(asyncio.Transport, transport)
+        self._protocol.connection_made(self)
+        if not self.session.server_side:
+            self.data_received(b"")
+
+    def data_received(self, data: bytes) -> None:
+        if self._is_over:
+            return
+        self._incoming.write(data)
+        pieces = []
+        has_ended = False
+        try:
+            if not self.is_established:
+                self._shake_hands(data)
+            while self._incoming.pending and not has_ended:
+                pieces.append(self.session.read(RECORD_BYTES_MAX))
+                has_ended = not pieces[-1]
+        except ssl.SSLWantReadError:
+            pass  # The rest of a record is on its way.
+        except ssl.SSLZeroReturnError:
+            has_ended = True
+        except ssl.SSLError as error:
+            self._is_over = True
+            if self.hears_plaintext and not self._outgoing.pending:
+                self._outgoing.write(_ALERT)
+            self._on_failed(error)
+        self._flush()
+        if not self._is_over and (plain := b"".join(pieces)):
+            self._protocol.data_received(plain)
+        if has_ended:
+            self.close()
+
+    def _shake_hands(self, data: bytes) -> None:
+        self.first_bytes = (self.first_bytes + data)[:FIRST_BYTES_KEPT]
+        self.session.do_handshake()
+        self.is_established = True
+        self._on_established()
+        unsent, self._unsent = self._unsent, []
+        self.writelines(unsent)
+
+    def _flush(self) -> None:
+        if self._outgoing.pending and not self._socket.is_closing():
+            self._socket.write(self._outgoing.read())
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        # A probe of the port sends nothing, and is no failure.
+        if self.first_bytes and not self.is_established and not self._is_over:
+            self._on_failed(None)
+        self._is_over = True
+        self._protocol.connection_lost(exc)
+        # The collector of cycles runs rarely and does not see OpenSSL's memory.
+        del self.session, self._incoming, self._outgoing
+
+    def pause_writing(self) -> None:
+        self._protocol.pause_writing()
+
+    def resume_writing(self) -> None:
+        self._protocol.resume_writing()
+
+    # --- the protocol's side -------------------------------------------------------------------
+
+    def write(self, data: Any) -> None:
+        if self._is_over:
+            return
+        if not self.is_established:
+            self._unsent.append(bytes(data))
+            return
+        rest = memoryview(data)
+        try:
+            while rest:
+                rest = rest[self.session.write(rest[:ENCRYPTED_AT_ONCE_BYTES]) :]
+                self._flush()
+        except ssl.SSLError:
+            self.abort()
+
+    def writelines(self, list_of_data: Iterable[Any]) -> None:
+        self.write(b"".join(list_of_data))
+
+    def close(self) -> None:
+        if self.is_established and not self._is_over:
+            # Sends close_notify; the error says that the other end has not answered, which TLS does not require.
+            with suppress(ssl.SSLError):
+                self.session.unwrap()
+            self._flush()
+        self._is_over = True
+        self._socket.close()
+
+    def abort(self) -> None:
+        self._is_over = True
+        self._socket.abort()
+
+    def get_extra_info(self, name: str, default: Any = None) -> Any:
+        # The file sender asks for "sslcontext": no bytes may be sent past this layer.
+        return self._context if name == "sslcontext" else self._socket.get_extra_info(name, default)
+
+    def set_protocol(self, protocol: asyncio.BaseProtocol) -> None:
+        self._protocol = cast(asyncio.Protocol, protocol)
+
+    def is_closing(self) -> bool:
+        return self._socket.is_closing()
+
+    def pause_reading(self) -> None:
+        self._socket.pause_reading()
+
+    def resume_reading(self) -> None:
+        self._socket.resume_reading()
+
+    def is_reading(self) -> bool:
+        return self._socket.is_reading()
+
+    def get_write_buffer_size(self) -> int:
+        return self._socket.get_write_buffer_size()
