@@ -151,14 +151,17 @@ class ApacheKafka:
         return time.monotonic() - self._started_at
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
-        for process in self.processes.values():
-            process.terminate()
-        for process in self.processes.values():
-            try:
-                process.wait(20)
-            except subprocess.TimeoutExpired:
-                process.kill()
-                process.wait()
+        # Brokers first: a controlled shutdown waits for the active controller.
+        for are_brokers in (True, False):
+            processes = [process for node_id, process in self.processes.items() if (node_id in self.ports) is are_brokers]
+            for process in processes:
+                process.terminate()
+            for process in processes:
+                try:
+                    process.wait(20)
+                except subprocess.TimeoutExpired:
+                    process.kill()
+                    process.wait()
 
 
 def dump_log(files: Sequence[Path], *flags: str, cwd: Path | None = None) -> tuple[str, str]:
