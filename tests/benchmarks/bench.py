@@ -1,7 +1,7 @@
-"""`make bench`: KafkaLab and, where a JDK and Maven are, Apache Kafka 4.3.1 beside it, in one table.
+"""`make bench`: KafkaLab beside Apache Kafka (where a JDK and Maven are) and the mock kfake (where Go is), in one table.
 
-Each figure is the median of several runs; load comes from another process (see load.py). Kafka's
-cluster runs with the same settings, on the same machine, in the same hour, never at the same time.
+Each figure is the median of several runs; load comes from another process (see load.py). The clusters have the same settings
+and take turns: only one is under load at a time.
 """
 
 from __future__ import annotations
@@ -17,8 +17,7 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
-from dataclasses import dataclass
+from contextlib import ExitStack, contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any, Protocol, Self
@@ -28,8 +27,8 @@ import psutil
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT))
 
-from tests.benchmarks import groups, storage  # noqa: E402  found once the path is set
-from tests.benchmarks.table import Table  # noqa: E402
+from tests.benchmarks import groups, kfake, storage, throughput  # noqa: E402  found once the path is set
+from tests.benchmarks.table import Side, Table  # noqa: E402
 from tests.support import apache_kafka  # noqa: E402
 
 LOAD = Path(__file__).with_name("load.py")
@@ -112,6 +111,8 @@ def theirs(brokers: int, config: Mapping[str, str] | None = None) -> Iterator[tu
     with tempfile.TemporaryDirectory() as directory, apache_kafka.ApacheKafka(Path(directory), brokers, config or {}) as cluster:
         load("first", cluster.bootstrap_servers, "first", str(brokers))
         yield Theirs(cluster), cluster.seconds_since_start
+        for process in cluster.processes.values():
+            process.kill()  # Its files are deleted next: syncing them would only take time.
 
 
 @contextmanager
@@ -120,91 +121,59 @@ def ours(brokers: int, config: Mapping[str, str] | None = None) -> Iterator[tupl
         yield cluster, cluster.seconds_to_first_record
 
 
-Start = Callable[..., Any]
+START = {"ours": ours, "Kafka": theirs}
 
 
-def measure_throughput(table: Table, start: Start, *, kafka: bool, runs: int, scale: float) -> None:
-    for _ in range(runs):
-        with start(3) as (cluster, seconds):
-            table.add("start of 3 + 3 nodes to the first acknowledged record", "s", "≤ 1.0 s", seconds, kafka=kafka)
-            time.sleep(IDLE_S)
-            before = cluster.cpu_seconds()
-            time.sleep(IDLE_S)
-            of_a_core = 100 * (cluster.cpu_seconds() - before) / IDLE_S
-            table.add("of a core when idle, 3 + 3 nodes", "%", "≤ 5 %", of_a_core, kafka=kafka)
-            table.add("resident when idle, 3 + 3 nodes", "MB", "≤ 150 MB", cluster.resident_mb(), kafka=kafka)
-            produce(table, cluster.bootstrap, 3, "all", kafka=kafka, scale=scale)
-    for _ in range(runs):
-        with start(1) as (cluster, _):
-            produce(table, cluster.bootstrap, 1, "1", kafka=kafka, scale=scale)
+def measure_throughput(table: Table, sides: list[Side], *, runs: int, scale: float) -> None:
+    """Every side's cluster is up and warm, and they take turns at each row: the machine's speed changes within minutes."""
+    for brokers in (1, 3):
+        with ExitStack() as stack:
+            clusters = {}
+            for side in sides:
+                clusters[side] = (
+                    stack.enter_context(kfake.cluster(brokers))
+                    if side == "kfake"
+                    else stack.enter_context(START[side](brokers))[0].bootstrap
+                )
+            throughput.measure(table, load, clusters, brokers, runs=runs, scale=scale)
 
 
-@dataclass(frozen=True)
-class Reach:
-    """What producing is to come to."""
-
-    big: str
-    small: str
-    in_flight_1: str
-    pipelined: str = ""
-    """Only where it is measured."""
-
-
-REACH = {
-    3: Reach("≥ 40 MB/s and ≥ 2 × Kafka", "≥ 250,000/s and ≥ 1.5 × Kafka", "≥ 1,000/s and ≥ 4 × Kafka"),
-    1: Reach("≥ 120 MB/s and ≥ 1.0 × Kafka", "≥ 500,000/s and ≥ 1.0 × Kafka", "≥ 1.5 × Kafka", "≥ 6,000/s and ≥ 2 × Kafka"),
-}
-"""By the replication factor."""
+def measure_idle(table: Table, side: Side) -> None:
+    with START[side](3) as (cluster, seconds):
+        table.add("start of 3 + 3 nodes to the first acknowledged record", "s", "≤ 0.8 s", seconds, side)
+        time.sleep(IDLE_S)
+        before = cluster.cpu_seconds()
+        time.sleep(IDLE_S)
+        table.add("of a core when idle, 3 + 3 nodes", "%", "≤ 5 %", 100 * (cluster.cpu_seconds() - before) / IDLE_S, side)
+        table.add("resident when idle, 3 + 3 nodes", "MB", "≤ 80 MB", cluster.resident_mb(), side)
 
 
-def produce(table: Table, bootstrap: str, replication: int, acks: str, *, kafka: bool, scale: float) -> None:
-    reach = REACH[replication]
-    prefix = f"RF {replication}, acks={acks}: "
-    load("create", bootstrap, "bench", "3" if replication == 3 else "1", str(replication))
-    load("batch", bootstrap, "bench", str(int(100_000 * scale)), "1000", acks)
-    result = load("batch", bootstrap, "bench", str(int(300_000 * scale)), "1000", acks)
-    table.add(prefix + "1 KB records", "MB/s", reach.big, result["mb_per_second"], kafka=kafka)
-    result = load("batch", bootstrap, "bench", str(int(2_000_000 * scale)), "100", acks)
-    table.add(prefix + "100 B records", "/s", reach.small, result["records_per_second"], kafka=kafka)
-    result = load("single", bootstrap, "bench", str(int(3_000 * scale)), acks)
-    table.add(prefix + "one-record requests, in flight 1", "/s", reach.in_flight_1, result["requests_per_second"], kafka=kafka)
-    if reach.pipelined:
-        result = load("pipelined", bootstrap, "bench", str(int(40_000 * scale)), acks)
-        table.add(prefix + "one-record requests, pipelined", "/s", reach.pipelined, result["requests_per_second"], kafka=kafka)
-
-
-def measure_coordinators(table: Table, start: Start, *, kafka: bool, runs: int, scale: float) -> None:
+def measure_coordinators(table: Table, side: Side, *, scale: float) -> None:
     """Transactions, offset commits and large groups."""
-    for _ in range(runs):
-        with start(3) as (cluster, _):
-            load("create", cluster.bootstrap, "bench", "3", "3")
-            result = load("transactions", cluster.bootstrap, "bench", str(int(1_000 * scale)), "10")
-            table.add("transactions of 10 records", "/s", "≥ 2 × Kafka", result["transactions_per_second"], kafka=kafka)
-            result = load("commits", cluster.bootstrap, "bench", str(10 * scale), "1000", "100")
-            table.add("1,000 offset commits a second by 100 groups: p99", "ms", "≤ 20 ms", result["p99_ms"], kafka=kafka)
-            table.add("of which were done", "/s", "", result["commits_per_second"], kafka=kafka)
-        with start(3, groups.SETTINGS) as (cluster, _):
-            groups.measure(table, load, cluster.bootstrap, kafka=kafka)
+    with START[side](3) as (cluster, _):
+        load("create", cluster.bootstrap, "bench", "3", "3")
+        result = load("transactions", cluster.bootstrap, "bench", str(int(1_000 * scale)), "10")
+        table.add("transactions of 10 records", "/s", "≥ 2 × Kafka", result["transactions_per_second"], side)
+        result = load("commits", cluster.bootstrap, "bench", str(10 * scale), "1000", "100")
+        table.add("1,000 offset commits a second by 100 groups: p99", "ms", "≤ 20 ms", result["p99_ms"], side)
+        table.add("of which were done", "/s", "", result["commits_per_second"], side)
+    with START[side](3, groups.SETTINGS) as (cluster, _):
+        groups.measure(table, load, cluster.bootstrap, side=side)
 
 
-def measure_storage(table: Table, parts: list[str], *, beside: bool, scale: float) -> None:
+def measure_storage(table: Table, side: Side, parts: list[str], *, scale: float) -> None:
     """What the log itself costs, one part after another; see storage.py."""
-    for kafka in (False, True) if beside else (False,):
-        start = theirs if kafka else ours
-        if "reading" in parts:
-            with start(1) as (cluster, _):
-                storage.measure_reading(table, load, cluster.bootstrap, kafka=kafka, scale=scale)
-        if "compaction" in parts:
-            storage.measure_compaction(table, load, kafka=kafka, scale=scale)
-        if "memory" in parts:
-            if storage.free_disk_gb() > storage.WRITTEN_GB * scale + 5:
-                storage.measure_memory(table, load, start, kafka=kafka, scale=scale)
-            else:
-                print("the disk is too full to write as much as is to be measured", file=sys.stderr)
-        if "start" in parts:
-            (storage.measure_their_start if kafka else storage.measure_start)(table, load, scale=scale)
-        if "stop" in parts and not kafka:
-            storage.measure_stop(table, load)
+    if "compaction" in parts:
+        storage.measure_compaction(table, load, side=side, scale=scale)
+    if "memory" in parts:
+        if storage.free_disk_gb() > storage.WRITTEN_GB * scale + 5:
+            storage.measure_memory(table, load, START[side], side=side, scale=scale)
+        else:
+            print("the disk is too full to write as much as is to be measured", file=sys.stderr)
+    if "start" in parts:
+        (storage.measure_their_start if side == "Kafka" else storage.measure_start)(table, load, scale=scale)
+    if "stop" in parts and side == "ours":
+        storage.measure_stop(table, load)
 
 
 class _OurNodes:
@@ -276,33 +245,31 @@ def _their_nodes() -> Iterator[_TheirNodes]:
         yield _TheirNodes(cluster)
 
 
-def measure_failover(table: Table, runs: int, *, kafka: bool) -> None:
+def measure_failover(table: Table, side: Side) -> None:
     """Leaders and controllers go away under a paced load, which is in another process."""
-    start = _their_nodes if kafka else _our_nodes
-    for _ in range(runs):
-        with start() as nodes:
-            load("create", nodes.bootstrap, "paced", "1", "3")
-            leader = nodes.leader()
-            with _paced(nodes.bootstrap, SESSION_TIMEOUT_S + 9) as finished:
-                time.sleep(2)
-                nodes.kill(leader)
-                gap = finished()["longest_gap_seconds"]
-            table.add("kill of a leader: longest gap between acknowledgements", "s", "≤ 9.05 s", gap, kafka=kafka)
-    for _ in range(runs):
-        with start() as nodes:
-            load("create", nodes.bootstrap, "paced", "1", "3")
-            leader, controller = nodes.leader(), nodes.controller()
-            with _paced(nodes.bootstrap, 6) as finished:
-                time.sleep(2)
-                nodes.stop(leader)
-                gap = finished()["longest_gap_seconds"]
-            table.add("stop of a leader: longest gap between acknowledgements", "s", "≤ 0.1 s", gap, kafka=kafka)
-            with _paced(nodes.bootstrap, 10) as finished, _metadata_commits(nodes.bootstrap) as commits:
-                time.sleep(2)
-                nodes.kill(controller)
-                gap = finished()["longest_gap_seconds"]
-            table.add("kill of the active controller: longest gap in metadata commits", "s", "≤ 2.2 s", commits(), kafka=kafka)
-            table.add("kill of the active controller: longest gap between acknowledgements", "s", "none", gap, kafka=kafka)
+    start = _their_nodes if side == "Kafka" else _our_nodes
+    with start() as nodes:
+        load("create", nodes.bootstrap, "paced", "1", "3")
+        leader = nodes.leader()
+        with _paced(nodes.bootstrap, SESSION_TIMEOUT_S + 9) as finished:
+            time.sleep(2)
+            nodes.kill(leader)
+            gap = finished()["longest_gap_seconds"]
+        table.add("kill of a leader: longest gap between acknowledgements", "s", "≤ 9.05 s", gap, side=side)
+    with start() as nodes:
+        load("create", nodes.bootstrap, "paced", "1", "3")
+        leader, controller = nodes.leader(), nodes.controller()
+        with _paced(nodes.bootstrap, 6) as finished:
+            time.sleep(2)
+            nodes.stop(leader)
+            gap = finished()["longest_gap_seconds"]
+        table.add("stop of a leader: longest gap between acknowledgements", "s", "≤ 0.1 s", gap, side=side)
+        with _paced(nodes.bootstrap, 10) as finished, _metadata_commits(nodes.bootstrap) as commits:
+            time.sleep(2)
+            nodes.kill(controller)
+            gap = finished()["longest_gap_seconds"]
+        table.add("kill of the active controller: longest gap in metadata commits", "s", "≤ 2.2 s", commits(), side=side)
+        table.add("kill of the active controller: longest gap between acknowledgements", "s", "none", gap, side=side)
 
 
 def measure_our_failover(table: Table, runs: int) -> None:
@@ -313,10 +280,10 @@ def measure_our_failover(table: Table, runs: int) -> None:
                 time.sleep(2)
                 nodes.kill(nodes.controller())
                 time.sleep(5)
-            table.add("the same where controllers miss their leader after 1 s", "s", "≤ 1.5 s", commits(), kafka=False)
+            table.add("the same where controllers miss their leader after 1 s", "s", "≤ 1.5 s", commits())
         for verb, since in (("kill", "its fencing"), ("stop", "the order")):
             name = f"{verb} of one of three leaders of 1,000 partitions: all of them acknowledge again, after {since}"
-            table.add(name, "s", "≤ 1 s", _many_led_again(verb), kafka=False)
+            table.add(name, "s", "≤ 1 s", _many_led_again(verb))
 
 
 def _many_led_again(verb: str) -> float:
@@ -425,8 +392,8 @@ def measure_window(table: Table) -> None:
     probe = Path(__file__).with_name("window_probe.py")
     done = subprocess.run([sys.executable, str(probe)], capture_output=True, text=True, timeout=180, cwd=ROOT, check=True)
     result = json.loads(done.stdout.splitlines()[-1])
-    table.add("resident when idle, with window", "MB", "≤ 400 MB", result["idle_resident_mb"], kafka=False)
-    table.add("Qt frame time under load, p99", "ms", "≤ 20 ms", result["frame_p99_ms"], kafka=False)
+    table.add("resident when idle, with window", "MB", "≤ 400 MB", result["idle_resident_mb"])
+    table.add("Qt frame time under load, p99", "ms", "≤ 20 ms", result["frame_p99_ms"])
 
 
 def machine() -> str:
@@ -437,34 +404,34 @@ def machine() -> str:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--scale", type=float, default=1.0, help="part of the usual number of records")
-    parser.add_argument("--only", choices=["throughput", "coordinators", "storage", "failover", "window"])
-    parser.add_argument("--parts", default="reading,compaction,start,stop,memory", help="of storage")
+    parser.add_argument("--only", choices=["throughput", "idle", "coordinators", "storage", "failover", "window"])
+    parser.add_argument("--parts", default="compaction,start,stop,memory", help="of storage")
     parser.add_argument("--no-kafka", action="store_true", help="do not start Apache Kafka beside it")
+    parser.add_argument("--no-kfake", action="store_true", help="do not start franz-go's mock beside it")
     parser.add_argument("--write", type=Path, help="put the table into this file")
     options = parser.parse_args()
     table = Table()
-    absent = "not asked for" if options.no_kafka else apache_kafka.missing()
-    beside = absent is None
-    if not beside:
-        print(f"Apache Kafka was not run beside it: {absent}", file=sys.stderr)
+    sides: list[Side] = ["ours"]
+    for side, missing in (("Kafka", apache_kafka.missing), ("kfake", kfake.missing)):
+        if absent := "not asked for" if getattr(options, f"no_{side.lower()}") else missing():
+            print(f"{side} was not run beside it: {absent}", file=sys.stderr)
+        else:
+            sides.append(side)
     if options.only in (None, "throughput"):
-        measure_throughput(table, ours, kafka=False, runs=options.runs, scale=options.scale)
-        if beside:
-            measure_throughput(table, theirs, kafka=True, runs=options.runs, scale=options.scale)
-    if options.only in (None, "coordinators"):
-        measure_coordinators(table, ours, kafka=False, runs=options.runs, scale=options.scale)
-        if beside:
-            measure_coordinators(table, theirs, kafka=True, runs=options.runs, scale=options.scale)
-    if options.only in (None, "storage"):
-        for _ in range(options.runs):
-            measure_storage(table, options.parts.split(","), beside=beside, scale=options.scale)
+        measure_throughput(table, sides, runs=options.runs, scale=options.scale)
+    for side in [side for side in sides if side in START] * options.runs:
+        if options.only in (None, "idle"):
+            measure_idle(table, side)
+        if options.only in (None, "coordinators"):
+            measure_coordinators(table, side, scale=options.scale)
+        if options.only in (None, "storage"):
+            measure_storage(table, side, options.parts.split(","), scale=options.scale)
+        if options.only in (None, "failover"):
+            measure_failover(table, side)
     if options.only in (None, "failover"):
-        measure_failover(table, options.runs, kafka=False)
         measure_our_failover(table, options.runs)
-        if beside:
-            measure_failover(table, options.runs, kafka=True)
     if options.only in (None, "window"):
         for _ in range(options.runs):
             measure_window(table)

@@ -15,7 +15,7 @@ from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, C
 
 from kafkalab.engine.protocol.apis import ApiKey
 from tests.benchmarks.storage import Load
-from tests.benchmarks.table import Table
+from tests.benchmarks.table import Side, Table
 from tests.support.raw_client import RawClient
 
 TOPIC = "wide"
@@ -35,7 +35,7 @@ SETTINGS = {
 }
 
 
-def measure(table: Table, load: Load, bootstrap: str, *, kafka: bool) -> None:
+def measure(table: Table, load: Load, bootstrap: str, *, side: Side) -> None:
     """On a cluster of three brokers with :data:`SETTINGS`."""
     load("create", bootstrap, TOPIC, str(PARTITIONS), "1")
     load("commits", bootstrap, TOPIC, "1", "10", "1")  # Creates the offsets topic.
@@ -49,8 +49,8 @@ def measure(table: Table, load: Load, bootstrap: str, *, kafka: bool) -> None:
         ("eager", {"group.protocol": "consumer"}, "KIP-848 without an assignment interval", "≤ 1 s"),
     ):
         seconds = _settle({"bootstrap.servers": bootstrap, "group.id": group, **settings})
-        table.add(f"{MEMBERS} members settle on {PARTITIONS:,} partitions, {name}", "s", reach, seconds, kafka=kafka)
-    table.add(f"a coordinator takes over {GROUPS * PARTITIONS:,} offsets", "s", "≤ 1 s", _take_over(admin), kafka=kafka)
+        table.add(f"{MEMBERS} members settle on {PARTITIONS:,} partitions, {name}", "s", reach, seconds, side=side)
+    table.add(f"a coordinator takes over {GROUPS * PARTITIONS:,} offsets", "s", "≤ 1 s", _take_over(admin), side=side)
 
 
 def _seconds_until(is_done: Callable[[], bool]) -> float:

@@ -8,6 +8,8 @@ python load.py full BOOTSTRAP TOPIC SECONDS SIZE            as many as go throug
 python load.py consume BOOTSTRAP TOPIC RECORDS              from the beginning, one consumer, without a group's doings
 python load.py single BOOTSTRAP TOPIC RECORDS ACKS           one record a request, one request under way
 python load.py pipelined BOOTSTRAP TOPIC RECORDS ACKS        one record a request, five requests under way
+python load.py latency BOOTSTRAP TOPIC RECORDS              from producer to consumer, acks=all, one record at a time: p50 and p99
+python load.py delete BOOTSTRAP TOPIC
 python load.py paced BOOTSTRAP TOPIC SECONDS RATE            prints "ready", then the acknowledgements' longest gap
 python load.py transactions BOOTSTRAP TOPIC COUNT RECORDS   one transaction after another over three partitions
 python load.py commits BOOTSTRAP TOPIC SECONDS RATE GROUPS   offset commits by so many groups at a steady rate: p99
@@ -45,6 +47,12 @@ def create(bootstrap: str, topic: str, partitions: str, replication: str) -> Non
             break
         time.sleep(0.05)
     say(created=topic)
+
+
+def delete(bootstrap: str, topic: str) -> None:
+    admin = AdminClient({"bootstrap.servers": bootstrap})
+    admin.delete_topics([topic])[topic].result(60)
+    say(deleted=topic)
 
 
 class Tally:
@@ -221,6 +229,26 @@ def pipelined(bootstrap: str, topic: str, records: str, acks: str) -> None:
     unsent = producer.flush(120)
     seconds = time.monotonic() - started
     say(requests_per_second=int(records) / seconds, failed=tally.failed + unsent)
+
+
+def latency(bootstrap: str, topic: str, records: str) -> None:
+    producer = Producer({"bootstrap.servers": bootstrap, "acks": "all", "linger.ms": 0})
+    consumer = Consumer({"bootstrap.servers": bootstrap, "group.id": "bench", "enable.auto.commit": False})
+    _, end = consumer.get_watermark_offsets(TopicPartition(topic, 0), timeout=30)
+    consumer.assign([TopicPartition(topic, 0, end)])
+    waits: list[float] = []
+    # The first ones connect.
+    for number in range(-20, int(records)):
+        value = b"%100d" % number
+        started = time.monotonic()
+        producer.produce(topic, value, partition=0)
+        assert consumer.poll(30).value() == value
+        if number >= 0:
+            waits.append((time.monotonic() - started) * 1_000)
+        producer.flush()
+    consumer.close()
+    waits.sort()
+    say(p50_ms=waits[len(waits) // 2], p99_ms=waits[int(len(waits) * 0.99)])
 
 
 def paced(bootstrap: str, topic: str, seconds: str, rate: str) -> None:

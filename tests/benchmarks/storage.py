@@ -1,4 +1,4 @@
-"""What the log itself costs: reading back, compaction beside production, starting and stopping with many partitions, memory.
+"""What the log itself costs: compaction beside production, starting and stopping with many partitions, memory.
 
 Part of bench.py (``--only storage``); the clusters and the table are handed in from there.
 """
@@ -14,10 +14,11 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, Protocol
+from typing import Any
 
 import psutil
 
+from tests.benchmarks.table import Side, Table
 from tests.support import apache_kafka
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -31,28 +32,6 @@ WAIT_S = 300
 HOLD_BACK_MS = 3_600_000
 
 Load = Callable[..., dict[str, Any]]
-
-
-class Table(Protocol):
-    def add(self, name: str, unit: str, reach: str, value: float, *, kafka: bool) -> None: ...
-
-
-# --- reading back ----------------------------------------------------------------------------------
-
-
-def measure_reading(table: Table, load: Load, bootstrap: str, *, kafka: bool, scale: float) -> None:
-    """Everything from the beginning, by one consumer; the data was just written and is in the page cache."""
-    for size, records, reach in ((1_000, 500_000, "≥ 1.0 × Kafka"), (100, 3_000_000, "≥ 0.8 × Kafka")):
-        topic, count = f"read-{size}", int(records * scale)
-        load("create", bootstrap, topic, "1", "1")
-        load("batch", bootstrap, topic, str(count), str(size), "1")
-        load("consume", bootstrap, topic, str(count))  # Once to warm both up.
-        result = load("consume", bootstrap, topic, str(count))
-        name = f"consume, {'1 KB' if size == 1_000 else '100 B'} records"
-        if size == 1_000:
-            table.add(name, "MB/s", reach, result["mb_per_second"], kafka=kafka)
-        else:
-            table.add(name, "/s", reach, result["records_per_second"], kafka=kafka)
 
 
 # --- compaction ------------------------------------------------------------------------------------
@@ -93,13 +72,13 @@ def _theirs_compacting(data_dir: Path) -> Iterator[tuple[str, Callable[[], float
         yield bootstrap, rate
 
 
-def measure_compaction(table: Table, load: Load, *, kafka: bool, scale: float) -> None:
+def measure_compaction(table: Table, load: Load, *, side: Side, scale: float) -> None:
     """How fast a log is compacted while a producer writes to another topic, and what the producer notices."""
     from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource, NewTopic
 
     with (
         tempfile.TemporaryDirectory() as directory,
-        (_theirs_compacting if kafka else _ours_compacting)(Path(directory)) as (
+        (_theirs_compacting if side == "Kafka" else _ours_compacting)(Path(directory)) as (
             bootstrap,
             compaction_rate,
         ),
@@ -123,11 +102,11 @@ def measure_compaction(table: Table, load: Load, *, kafka: bool, scale: float) -
         while (rate := compaction_rate()) is None:
             assert time.monotonic() < deadline, "nothing was compacted"
             time.sleep(0.2)
-    table.add("compaction beside full production", "MB/s", "≥ 50 MB/s", rate, kafka=kafka)
+    table.add("compaction beside full production", "MB/s", "≥ 1.0 × Kafka", rate, side=side)
     table.add(
-        "  of its rate the producer keeps", "%", "≥ 70 %", during["records_per_second"] / alone["records_per_second"] * 100, kafka=kafka
+        "  of its rate the producer keeps", "%", "≥ 70 %", during["records_per_second"] / alone["records_per_second"] * 100, side=side
     )
-    table.add("  its p99 grows to", "×", "≤ 3 ×", during["p99_ms"] / alone["p99_ms"], kafka=kafka)
+    table.add("  its p99 grows to", "×", "≤ 3 ×", during["p99_ms"] / alone["p99_ms"], side=side)
 
 
 # --- start -----------------------------------------------------------------------------------------
@@ -143,12 +122,12 @@ def measure_start(table: Table, load: Load, *, scale: float, partitions: int = S
             process.terminate()
             process.wait(120)
         with _serving(data_dir) as (process, bootstrap, seconds):
-            table.add(f"start with {partitions} × 3 replicas, clean", "s", "≤ 3 s", seconds, kafka=False)
+            table.add(f"start with {partitions} × 3 replicas, clean", "s", "≤ 3 s", seconds)
             load("batch", bootstrap, "many", "1000", "1000", "all")
             process.kill()
             process.wait(30)
         with _serving(data_dir) as (process, bootstrap, seconds):
-            table.add(f"start with {partitions} × 3 replicas, after a kill", "s", "≤ 10 s", seconds, kafka=False)
+            table.add(f"start with {partitions} × 3 replicas, after a kill", "s", "≤ 10 s", seconds)
 
 
 def measure_stop(table: Table, load: Load) -> None:
@@ -160,7 +139,7 @@ def measure_stop(table: Table, load: Load) -> None:
             started = time.monotonic()
             process.terminate()
             assert process.wait(WAIT_S) == 0
-            table.add(f"stop with {STOP_PARTITIONS:,} × 3 replicas, {state}", "s", "≤ 5 s", time.monotonic() - started, kafka=False)
+            table.add(f"stop with {STOP_PARTITIONS:,} × 3 replicas, {state}", "s", "≤ 5 s", time.monotonic() - started)
 
 
 @contextmanager
@@ -195,7 +174,7 @@ def measure_their_start(table: Table, load: Load, *, scale: float, partitions: i
             with cluster:
                 load("first", cluster.bootstrap_servers, f"again-{end[:5]}", "3")
                 seconds = cluster.seconds_since_start
-                table.add(f"start with {partitions} × 3 replicas, {end}", "s", "", seconds, kafka=True)
+                table.add(f"start with {partitions} × 3 replicas, {end}", "s", "", seconds, side="Kafka")
                 for process in cluster.processes.values():
                     process.kill()
 
@@ -203,7 +182,7 @@ def measure_their_start(table: Table, load: Load, *, scale: float, partitions: i
 # --- memory ----------------------------------------------------------------------------------------
 
 
-def measure_memory(table: Table, load: Load, start: Callable[[int], Any], *, kafka: bool, scale: float) -> None:
+def measure_memory(table: Table, load: Load, start: Callable[[int], Any], *, side: Side, scale: float) -> None:
     """How much more a node holds in memory after a lot was written, against the moment after a little."""
     with start(1) as (cluster, _):
         load("create", cluster.bootstrap, "much", "3", "1")
@@ -226,8 +205,8 @@ def measure_memory(table: Table, load: Load, start: Callable[[int], Any], *, kaf
             watcher.join()
         after = cluster.resident_mb()
     written = WRITTEN_GB * scale
-    table.add(f"memory after {written:g} GB written: more by", "MB", "≤ 50 MB", after - before, kafka=kafka)
-    table.add("  and at most meanwhile", "MB", "", peak - before, kafka=kafka)
+    table.add(f"memory after {written:g} GB written: more by", "MB", "≤ 50 MB", after - before, side=side)
+    table.add("  and at most meanwhile", "MB", "", peak - before, side=side)
 
 
 def free_disk_gb() -> float:

@@ -1,4 +1,4 @@
-"""The table of ``make bench``: figures of ours and of Apache Kafka's, what is to be reached, and whether it was."""
+"""The table of ``make bench``: figures of ours, of Apache Kafka and of kfake, what is to be reached, and whether it was."""
 
 from __future__ import annotations
 
@@ -7,10 +7,14 @@ import statistics
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import Final
+from typing import Final, Literal
 
-_TARGET: Final = re.compile(r"(?P<sign>[≥≤]) (?P<number>[\d,.]+)(?P<of_kafka> × Kafka)?")
-HEADER: Final = "| figure | reach | KafkaLab | runs | Apache Kafka 4.3.1 | ratio | reached |\n|---|---|---|---|---|---|---|"
+Side = Literal["ours", "Kafka", "kfake"]
+
+_TARGET: Final = re.compile(r"(?P<sign>[≥≤]) (?P<number>[\d,.]+)(?: × (?P<side>Kafka|kfake))?")
+HEADER: Final = (
+    "| figure | reach | KafkaLab | runs | Apache Kafka 4.3.1 | ratio | kfake | ratio | reached |\n|---|---|---|---|---|---|---|---|---|"
+)
 
 
 @dataclass
@@ -23,21 +27,15 @@ class Figure:
     name: str
     unit: str
     reach: str
-    ours: list[float] = field(default_factory=list)
-    kafkas: list[float] = field(default_factory=list)
+    runs: dict[str, list[float]] = field(default_factory=dict)
+    """By side."""
 
-    @property
-    def our_median(self) -> float | None:
-        return statistics.median(self.ours) if self.ours else None
+    def median(self, side: str) -> float | None:
+        return statistics.median(self.runs[side]) if self.runs.get(side) else None
 
-    @property
-    def their_median(self) -> float | None:
-        return statistics.median(self.kafkas) if self.kafkas else None
-
-    @property
-    def ratio(self) -> float | None:
-        """Ours to theirs."""
-        ours, theirs = self.our_median, self.their_median
+    def ratio(self, side: str) -> float | None:
+        """Ours to that side's."""
+        ours, theirs = self.median("ours"), self.median(side)
         return ours / theirs if ours is not None and theirs else None
 
     def missed(self) -> list[str]:
@@ -54,7 +52,7 @@ class Figure:
 
     def _verdicts(self) -> Iterator[tuple[str, bool | None]]:
         for target in _TARGET.finditer(self.reach):
-            value = self.ratio if target["of_kafka"] else self.our_median
+            value = self.ratio(target["side"]) if target["side"] else self.median("ours")
             wanted = float(target["number"].replace(",", ""))
             if value is None:
                 yield target[0], None
@@ -68,11 +66,11 @@ class Table:
     def __init__(self) -> None:
         self.figures: dict[str, Figure] = {}
 
-    def add(self, name: str, unit: str, reach: str, value: float, *, kafka: bool) -> None:
+    def add(self, name: str, unit: str, reach: str, value: float, side: Side = "ours") -> None:
         """One more run of a figure."""
         figure = self.figures.setdefault(name, Figure(name, unit, reach))
-        (figure.kafkas if kafka else figure.ours).append(value)
-        print(f"  {'kafka' if kafka else 'ours '}  {name}: {value:,.2f} {unit}", file=sys.stderr, flush=True)
+        figure.runs.setdefault(side, []).append(value)
+        print(f"  {side:5}  {name}: {value:,.2f} {unit}", file=sys.stderr, flush=True)
 
     def missed(self) -> list[str]:
         """What was not reached, a line for each figure."""
@@ -81,9 +79,11 @@ class Table:
     def markdown(self) -> str:
         lines = [HEADER]
         for figure in self.figures.values():
-            ratio = "" if figure.ratio is None else f"{figure.ratio:.2f}"
-            cells = [figure.name, figure.reach, _cell(figure.our_median, figure.unit), str(len(figure.ours))]
-            lines.append(f"| {' | '.join([*cells, _cell(figure.their_median, figure.unit), ratio, figure.verdict])} |")
+            cells = [figure.name, figure.reach, _cell(figure.median("ours"), figure.unit), str(len(figure.runs.get("ours", ())))]
+            for side in ("Kafka", "kfake"):
+                ratio = figure.ratio(side)
+                cells += [_cell(figure.median(side), figure.unit), "" if ratio is None else f"{ratio:.2f}"]
+            lines.append(f"| {' | '.join([*cells, figure.verdict])} |")
         return "\n".join(lines)
 
 

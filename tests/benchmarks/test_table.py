@@ -25,20 +25,20 @@ from tests.benchmarks.table import Figure, Table
     ],
 )
 def test_a_figure_says_whether_it_was_reached(reach: str, ours: list[float], kafkas: list[float], verdict: str) -> None:
-    assert Figure("x", "s", reach, ours, kafkas).verdict == verdict
+    assert Figure("x", "s", reach, {"ours": ours, "Kafka": kafkas}).verdict == verdict
 
 
 def test_the_table_has_a_row_for_each_figure_and_names_what_was_missed(capsys: pytest.CaptureFixture[str]) -> None:
     table = Table()
-    for kafka, values in ((False, (150.0, 250.0)), (True, (100.0,))):
+    for side, values in (("ours", (150.0, 250.0)), ("Kafka", (100.0,)), ("kfake", (400.0,))):
         for value in values:
-            table.add("writing", "MB/s", "≥ 40 MB/s and ≥ 2 × Kafka", value, kafka=kafka)
-    table.add("reading", "MB/s", "≥ 1 × Kafka", 12.5, kafka=False)
-    table.add("starting", "s", "≤ 1.5 s", 2.0, kafka=False)
+            table.add("writing", "MB/s", "≥ 2 × Kafka and ≥ 0.5 × kfake", value, side=side)
+    table.add("reading", "MB/s", "≥ 1 × Kafka", 12.5)
+    table.add("starting", "s", "≤ 1.5 s", 2.0)
     assert table.markdown().splitlines()[2:] == [
-        "| writing | ≥ 40 MB/s and ≥ 2 × Kafka | 200 MB/s | 2 | 100 MB/s | 2.00 | yes |",
-        "| reading | ≥ 1 × Kafka | 12.50 MB/s | 1 |  |  |  |",
-        "| starting | ≤ 1.5 s | 2.00 s | 1 |  |  | no: ≤ 1.5 |",
+        "| writing | ≥ 2 × Kafka and ≥ 0.5 × kfake | 200 MB/s | 2 | 100 MB/s | 2.00 | 400 MB/s | 0.50 | yes |",
+        "| reading | ≥ 1 × Kafka | 12.50 MB/s | 1 |  |  |  |  |  |",
+        "| starting | ≤ 1.5 s | 2.00 s | 1 |  |  |  |  | no: ≤ 1.5 |",
     ]
     assert table.missed() == ["starting: ≤ 1.5"]
-    assert "kafka  writing: 100.00 MB/s" in capsys.readouterr().err
+    assert "Kafka  writing: 100.00 MB/s" in capsys.readouterr().err

@@ -1,0 +1,32 @@
+"""kfake, the mock of franz-go, to compare with: it keeps records in memory and replicates nothing."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+MODULES = ("github.com/twmb/franz-go/pkg/kfake@v0.0.0-20260918054303-01f206a7e32c", "github.com/twmb/franz-go@v1.22.0")
+"""kfake needs a newer franz-go than its go.mod names."""
+SOURCE = Path(__file__).with_name("kfake_server.go")
+
+
+def missing() -> str | None:
+    """What this machine lacks to run it; None when all is there."""
+    return None if shutil.which("go") else "go not found"
+
+
+@contextmanager
+def cluster(brokers: int) -> Iterator[str]:
+    """Build and start it; its bootstrap servers."""
+    with tempfile.TemporaryDirectory() as directory:
+        shutil.copy(SOURCE, directory)
+        program = str(Path(directory, "kfake.exe"))
+        for arguments in (["mod", "init", "bench"], ["get", *MODULES], ["build", "-o", program]):
+            done = subprocess.run(["go", *arguments], cwd=directory, capture_output=True, text=True, check=False)
+            assert done.returncode == 0, f"kfake cannot be built (--no-kfake leaves it out):\n{done.stderr}"
+        with subprocess.Popen([program, "-brokers", str(brokers)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+            yield process.stdout.readline().strip()
