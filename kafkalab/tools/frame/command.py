@@ -27,6 +27,11 @@ def report_exception(call: Call, error: ToolError) -> None:
     call.warn(error.java_text)
 
 
+def report_on_output(command_name: str) -> Callable[[Call, ToolError], None]:
+    """Report a failure on standard output, after ``Error while executing topic command :`` or the like."""
+    return lambda call, error: call.print(f"Error while executing {command_name} command : {error.message}", style="bad")
+
+
 class Command(NamedTuple):
     """A tool, or one of its subcommands. Only a tool's own ``argparse``, ``report`` and ``shows_progress`` count."""
 

@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 import struct
 from collections.abc import Callable, Iterable
+from functools import lru_cache
 from typing import Any, TypeVar
 
-from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.frame.errors import ILLEGAL_ARGUMENT, ToolError
 
 T = TypeVar("T")
 
@@ -51,6 +52,7 @@ def _show_double(value: float) -> str:
     return f"{digits}{'' if '.' in digits else '.0'}E{int(exponent)}" if exponent else digits
 
 
+@lru_cache(maxsize=1024)
 def string_hash(text: str) -> int:
     """``String.hashCode``, unsigned."""
     code = 0
@@ -71,3 +73,27 @@ def hash_order(keys: Iterable[T], hash_code: Callable[[Any], int] = string_hash,
         return (code ^ code >> 16) % buckets
 
     return sorted(unique, key=bucket)
+
+
+def topic_pattern(text: str) -> Callable[[str], object]:
+    """Kafka's filter of topics: a Java regular expression for the whole name, in which a comma separates alternatives."""
+    cleaned = text.strip().replace(",", "|").replace(" ", "").strip("\"'")
+    expression = re.sub(r"\\Q(.*?)(?:\\E|$)", lambda quoted: re.escape(quoted[1]), cleaned)
+    if re.fullmatch(r"(?:[\w|-]|\.\*?)*", expression):
+        return re.compile(expression).fullmatch
+    # Slower to import, but it has Java's \p{Alpha}, (?<name>) and [a-z&&[^x]].
+    import regex
+
+    try:
+        return regex.compile(expression, regex.VERSION1).fullmatch
+    except regex.error as e:
+        raise ToolError(f"{cleaned} is an invalid regex.", hint=f"This is a regular expression, where .* is any text: {e}.") from e
+
+
+def parse_principal(text: str) -> tuple[str, str]:
+    """The type and the name in ``User:alice``."""
+    kind, colon, name = text.strip().partition(":")
+    if not colon:
+        message = f"expected a string in format principalType:principalName but got {kind}"
+        raise ToolError(message, hint=f"Write User:{kind}.", exception=ILLEGAL_ARGUMENT)
+    return kind, name

@@ -1,0 +1,85 @@
+"""Why a setting was refused, and what to write in its place. Tools import this module only after a refusal: the tables are large."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Final
+
+from kafkalab.engine.common import config
+from kafkalab.tools.config_resources import Resource
+from kafkalab.tools.frame.errors import did_you_mean
+
+_DEFINITIONS: Final = {
+    Resource.TOPIC: config.TOPIC_CONFIGS,
+    Resource.BROKER: config.BROKER_CONFIGS,
+    Resource.GROUP: config.GROUP_CONFIGS,
+    Resource.CLIENT_METRICS: config.CLIENT_METRICS_CONFIGS,
+}
+_OF_BROKER_SETTING: Final = {one.broker_name: (name, one.factor) for name, synonyms in config.TOPIC_SYNONYMS.items() for one in synonyms}
+_NOT_SETTINGS: Final = {
+    "partitions": "Partitions are added with kafka-topics.sh --alter --partitions.",
+    "replication.factor": "Replicas are set with kafka-topics.sh --create, and changed with kafka-reassign-partitions.sh.",
+}
+_UNITS: Final = {
+    "ms": {"ms": 1, "s": 1000, "m": 60_000, "min": 60_000, "h": 3_600_000, "d": 86_400_000},
+    "bytes": {prefix + ending: 1024**power for power, prefix in enumerate("kmgt", 1) for ending in ("", "b", "ib")},
+}
+
+
+def config_hint(kind: Resource, settings: Mapping[str, str]) -> str | None:
+    """What looks wrong about these settings for a resource, by the definitions of Kafka 4.3."""
+    hints = (_name_hint(kind, name, value) or _value_hint(kind, name, value) for name, value in settings.items())
+    return " ".join(filter(None, hints)) or None
+
+
+def _name_hint(kind: Resource, name: str, value: str) -> str | None:
+    known = _DEFINITIONS.get(kind, {})
+    if kind is Resource.BROKER:
+        return _broker_hint(name, value)
+    if name in known:
+        return None
+    if kind is Resource.TOPIC:
+        if name in _OF_BROKER_SETTING:
+            own, factor = _OF_BROKER_SETTING[name]
+            return f"{name} is a broker setting; for a topic it is {_converted(own, value, factor)}."
+        if f"log.{name}" in _OF_BROKER_SETTING:
+            own, factor = _OF_BROKER_SETTING[f"log.{name}"]
+            return f"Did you mean {_converted(own, value, factor)}?"
+        if hint := _NOT_SETTINGS.get(name.removeprefix("num.").removeprefix("default.")):
+            return hint
+    if name in config.BROKER_CONFIGS and name.removeprefix("group.") not in known:
+        return f"{name} can only be set for brokers."
+    return did_you_mean(name, known)
+
+
+def _broker_hint(name: str, value: str) -> str | None:
+    if name not in config.BROKER_CONFIGS:
+        if name in config.TOPIC_SYNONYMS:
+            return f"{name} is a topic setting, which brokers ignore; for a broker it is {config.TOPIC_SYNONYMS[name][0].broker_name}."
+        return None
+    if config.is_dynamic(name):
+        return None
+    own, factor = _OF_BROKER_SETTING.get(name, ("", 1))
+    if factor > 1:
+        return (
+            f"{name} is read only at start; a running broker takes {_converted(config.TOPIC_SYNONYMS[own][0].broker_name, value, factor)}."
+        )
+    return f"{name} is read only at start: set it in server.properties and restart the broker."
+
+
+def _converted(name: str, value: str, factor: int) -> str:
+    if factor == 1:
+        return f"{name}={value}" if value else name
+    return f"{name}={max(-1, int(value) * factor)}" if re.fullmatch(r"-?\d{1,18}", value) else name
+
+
+def _value_hint(kind: Resource, name: str, value: str) -> str | None:
+    definition = _DEFINITIONS.get(kind, {}).get(name)
+    if definition is None or definition.type is config.ConfigType.PASSWORD:
+        return None
+    amount = re.fullmatch(r"(\d{1,18}) ?([a-z]+)", value.lower())
+    if amount and (factor := _UNITS.get(name.rpartition(".")[2], {}).get(amount[2])):
+        return f"Values have no unit: write {name}={int(amount[1]) * factor}."
+    mistake = config.likely_mistake(value)
+    return f"In {name}, {mistake}." if mistake else None

@@ -1,0 +1,100 @@
+"""``kafka-configs.sh``: its options, and which module serves which entity."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.tools.configs import credentials, quotas, settings
+from kafkalab.tools.configs.entities import DEFAULT_OPTIONS, NAME_OPTIONS, TYPES, Changes, Entities, read_changes, read_entities
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError, did_you_mean
+from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+
+
+def _run(call: Call) -> None:
+    action = call.one_of("describe", "alter", message="Command must include exactly one action: --describe, --alter")
+    call.forbid("describe", "add-config", "delete-config")
+    if not call.has("bootstrap-server", "bootstrap-controller"):
+        raise UsageError("Either --bootstrap-server or --bootstrap-controller must be specified.")
+    call.one_of(
+        "bootstrap-server", "bootstrap-controller", message="Only one of --bootstrap-server or --bootstrap-controller can be specified"
+    )
+    entities = read_entities(call)
+    kind, name = next(iter(entities.items()))
+    if action == "alter":
+        _alter(call, entities, kind, name or "")
+    elif kind in settings.RESOURCES:
+        settings.describe(call, kind, name)
+    else:
+        quotas.describe(call, entities)
+        if entities.keys() == {"users"} and name != "":
+            credentials.describe(call, name)
+
+
+def _alter(call: Call, entities: Entities, kind: str, name: str) -> None:
+    changes = read_changes(call)
+    if kind in settings.RESOURCES:
+        settings.alter(call, kind, name, changes)
+    elif _changes_credentials(entities, changes):
+        credentials.alter(call, name, changes)
+    else:
+        quotas.alter(call, entities, changes)
+    target = f"config for {kind[:-1]} {name}" if name else f"default config for {kind} in the cluster"
+    data = {"entity": entities, "added": list(changes.added), "deleted": changes.deleted}
+    call.print(f"Completed updating {target}.", data, style="good")
+
+
+def _changes_credentials(entities: Entities, changes: Changes) -> bool:
+    """Whether the changes are to SCRAM credentials and not to quotas. Anything else, and a mix, is refused."""
+    kind = "clients" if "clients" in entities else next(iter(entities))
+    words, known = {
+        "ips": ("connection quota", quotas.IP_QUOTAS),
+        "clients": ("quota", quotas.CLIENT_QUOTAS),
+        "users": ("quota and SCRAM credential", (*quotas.CLIENT_QUOTAS, *credentials.MECHANISMS)),
+    }[kind]
+    for verb, keys, collection in (("added", changes.added, "Set"), ("deleted", changes.deleted, "ArrayBuffer")):
+        if unknown := [key for key in keys if key not in known]:
+            names = ",".join(unknown) if kind == "ips" else f"{collection}({', '.join(unknown)})"
+            message = f"Only {words} configs can be {verb} for '{kind}' using --bootstrap-server. Unexpected config names: {names}"
+            raise ToolError(message, hint=did_you_mean(unknown[0], known) or f"The names for {kind}: {', '.join(known)}.")
+    is_credential = [key in credentials.MECHANISMS for key in (*changes.added, *changes.deleted)]
+    if not any(is_credential):
+        return False
+    if not entities["users"]:
+        raise ToolError(
+            "The use of --entity-default or --user-defaults is not allowed with User SCRAM Credentials using --bootstrap-server."
+        )
+    if not all(is_credential):
+        raise ToolError("Cannot alter both quota and SCRAM credential configs simultaneously for 'users' using --bootstrap-server.")
+    return True
+
+
+COMMAND: Final = Command(
+    [
+        BOOTSTRAP_SERVER,
+        BOOTSTRAP_CONTROLLER,
+        COMMAND_CONFIG,
+        Option("describe", "Print what is set on an entity, or on all of a type."),
+        Option("all", "With --describe: also defaults, and values from server.properties."),
+        Option("alter", "Set or remove settings of an entity."),
+        Option("add-config", "Settings separated by commas. A value with a comma goes in brackets: a=1,b=[x,y].", "KEY=VALUE"),
+        Option("add-config-file", "A properties file with the settings to set.", "FILE"),
+        Option("delete-config", "Names of settings to remove, separated by commas.", "KEY"),
+        Option("entity-type", "May be given twice, for users and clients.", "TYPE", choices=TYPES),
+        Option("entity-name", "The name or id, one for each --entity-type.", "NAME"),
+        Option("entity-default", "In place of a name: the default of all clients, users, brokers or ips."),
+        *(
+            Option(name, f"Short for --entity-type {kind} --entity-name.", name.split("-")[0].upper())
+            for name, kind in NAME_OPTIONS.items()
+        ),
+        *(Option(name, f"Short for --entity-type {kind} --entity-default.") for name, kind in DEFAULT_OPTIONS.items()),
+    ],
+    _run,
+    examples=[
+        "--bootstrap-server localhost:9092 --alter --topic orders --add-config retention.ms=86400000",
+        "--bootstrap-server localhost:9092 --alter --client billing --add-config producer_byte_rate=1048576",
+        '--bootstrap-server localhost:9092 --alter --user alice --add-config "SCRAM-SHA-256=[password=secret]"',
+        "--bootstrap-server localhost:9092 --describe --all --broker 1",
+    ],
+)

@@ -1,0 +1,65 @@
+"""The SCRAM credentials of users (KIP-554). The password is salted here and never leaves this process."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from typing import Final
+
+from kafkalab.engine.client.errors import check
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.configs.entities import Changes
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.errors import ToolError, refusal
+
+MECHANISMS: Final = {"SCRAM-SHA-256": 1, "SCRAM-SHA-512": 2}
+_NAMES: Final = {number: name for name, number in MECHANISMS.items()}
+_ITERATIONS_MIN: Final = 4096
+_ITERATIONS_MAX: Final = 16384
+
+
+def describe(call: Call, user: str | None) -> None:
+    """Print the mechanisms of a user, or with None of all users."""
+    response = call.client.ask(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, {"users": None if user is None else [{"name": user}]})
+    check(response.error_code, response.error_message)
+    for result in response.results:
+        title = f"SCRAM credential configs for user-principal '{result.user}'"
+        if not result.error_code:
+            iterations = {_NAMES.get(one.mechanism, "UNKNOWN"): one.iterations for one in result.credential_infos}
+            listed = ", ".join(f"{name}=iterations={count}" for name, count in iterations.items())
+            call.print(f"{title} are {listed}", {"entity": {"users": result.user}, "scram_iterations": iterations})
+        elif result.error_code != Errors.RESOURCE_NOT_FOUND:
+            call.print(f"Error retrieving {title}: ExecutionException: {refusal(result.error_code, result.error_message).java_text}")
+
+
+def alter(call: Call, user: str, changes: Changes) -> None:
+    """Set or remove a credential."""
+    body = {
+        "deletions": [{"name": user, "mechanism": MECHANISMS[name]} for name in changes.deleted],
+        "upsertions": [{"name": user, "mechanism": MECHANISMS[name], **_salted(name, text)} for name, text in changes.added.items()],
+    }
+    for result in call.client.ask_controller(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, body, "results").results:
+        if result.error_code == Errors.DUPLICATE_RESOURCE:
+            raise refusal(result.error_code, result.error_message, hint="Run one command for each mechanism.")
+        check(result.error_code, result.error_message)
+
+
+def _salted(mechanism: str, text: str) -> dict[str, object]:
+    match = re.fullmatch(r"(?:iterations=(-?[0-9]{1,18}),)?password=(.*)", text)
+    if match is None:
+        # Kafka's tool repeats the value, password included.
+        hint = f"Write {mechanism}=[password=SECRET] or {mechanism}=[iterations=8192,password=SECRET]."
+        raise ToolError(f"Invalid credential property {mechanism.replace('-', '_')}", hint=hint)
+    iterations = _ITERATIONS_MIN if match[1] in (None, "-1") else int(match[1])
+    if iterations < _ITERATIONS_MIN:
+        raise ToolError(f"Iterations {iterations} is less than the minimum {_ITERATIONS_MIN} required for {mechanism}")
+    # The controller refuses these too, but hashing first could take hours.
+    if iterations > _ITERATIONS_MAX:
+        raise refusal(Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations", hint=f"Kafka takes up to {_ITERATIONS_MAX}.")
+    if not match[2]:
+        raise refusal(Errors.UNACCEPTABLE_CREDENTIAL, "Password must not be empty")
+    salt, password = os.urandom(16).hex().encode(), match[2].encode(errors="surrogateescape")
+    salted = hashlib.pbkdf2_hmac(f"sha{mechanism[-3:]}", password, salt, iterations)
+    return {"iterations": iterations, "salt": salt, "salted_password": salted}

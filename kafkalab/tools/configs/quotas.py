@@ -1,0 +1,70 @@
+"""The quotas of users, clients and IP addresses (KIP-546)."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.client.errors import check
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.configs.entities import Changes, Entities
+from kafkalab.tools.frame import java
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.errors import ToolError
+
+CLIENT_QUOTAS: Final = ("producer_byte_rate", "consumer_byte_rate", "request_percentage", "controller_mutation_rate")
+IP_QUOTAS: Final = ("connection_creation_rate",)
+_WIRE_TYPES: Final = {"users": "user", "clients": "client-id", "ips": "ip"}
+_TITLES: Final = {**_WIRE_TYPES, "users": "user-principal"}
+_MATCH_TYPES: Final = {"": 1, None: 2}
+"""The default, and any. 0 is a name."""
+
+_Entity = tuple[tuple[str, str], ...]
+
+
+def describe(call: Call, entities: Entities) -> None:
+    """Print the quotas of the entities that match."""
+    found = _quotas(call, entities)
+    for entity in java.hash_order(found, _hash_code, capacity=len(found)):
+        title = ", ".join(f"{_TITLES[kind]} '{name}'" if name else f"the default {_TITLES[kind]}" for kind, name in entity)
+        values = found[entity]
+        listed = ", ".join(f"{key}={java.show(values[key])}" for key in java.hash_order(values, capacity=len(values)))
+        call.print(f"Quota configs for {title} are {listed}", {"entity": dict(entity), "quotas": values})
+
+
+def alter(call: Call, entities: Entities, changes: Changes) -> None:
+    """Set and remove quotas."""
+    present = {key for values in _quotas(call, entities).values() for key in values} if changes.deleted else set()
+    if absent := [key for key in changes.deleted if key not in present]:
+        raise ToolError(f"Invalid config(s): {','.join(absent)}", hint="Only a quota that is set on this very entity can be deleted.")
+    ops = [{"key": key, "value": _number(key, text), "remove": False} for key, text in changes.added.items()]
+    ops += [{"key": key, "value": 0.0, "remove": True} for key in changes.deleted]
+    entity = [{"entity_type": _WIRE_TYPES[kind], "entity_name": name or None} for kind, name in entities.items()]
+    result = call.client.ask_controller(ApiKey.ALTER_CLIENT_QUOTAS, {"entries": [{"entity": entity, "ops": ops}]}, "entries").entries[0]
+    check(result.error_code, result.error_message)
+
+
+def _number(key: str, text: str) -> float:
+    try:
+        return float(text)
+    except ValueError as e:
+        hint = "A quota is a number without a unit; rates are per second."
+        raise ToolError(f"Cannot parse quota configuration value for {key}: {text}", hint=hint) from e
+
+
+def _quotas(call: Call, entities: Entities) -> dict[_Entity, dict[str, float]]:
+    components = [
+        {"entity_type": _WIRE_TYPES[kind], "match_type": _MATCH_TYPES.get(name, 0), "match": name or None}
+        for kind, name in entities.items()
+    ]
+    response = call.client.ask(ApiKey.DESCRIBE_CLIENT_QUOTAS, {"components": components, "strict": True})
+    check(response.error_code, response.error_message)
+    found = {}
+    for entry in response.entries or ():
+        names = {one.entity_type: one.entity_name or "" for one in entry.entity}
+        entity = tuple((kind, names[wire_type]) for kind, wire_type in _WIRE_TYPES.items() if wire_type in names)
+        found[entity] = {one.key: one.value for one in entry.values}
+    return found
+
+
+def _hash_code(entity: _Entity) -> int:
+    return 31 + sum(java.string_hash(_WIRE_TYPES[kind]) ^ java.string_hash(name) for kind, name in entity)

@@ -1,0 +1,114 @@
+"""The settings of topics, brokers, loggers, groups and metrics subscriptions."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from kafkalab.engine.client.errors import BrokerError, Unsupported, check
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.topic_names import invalid_topic_name
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.config_resources import Resource, alter_configs, configured_names, describe_configs, entries_of, source_name
+from kafkalab.tools.configs.entities import Changes
+from kafkalab.tools.frame import java
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.client import ToolClient
+from kafkalab.tools.frame.errors import ToolError, did_you_mean, refusal
+
+RESOURCES: Final = {
+    "topics": Resource.TOPIC,
+    "brokers": Resource.BROKER,
+    "broker-loggers": Resource.BROKER_LOGGER,
+    "client-metrics": Resource.CLIENT_METRICS,
+    "groups": Resource.GROUP,
+}
+
+
+def describe(call: Call, kind: str, wanted: str | None) -> None:
+    """Print the settings of one entity, or with None of all of a type."""
+    resource, shows_all = RESOURCES[kind], call.has("all")
+    if resource is Resource.TOPIC and wanted is not None and (complaint := invalid_topic_name(wanted)):
+        raise ToolError(complaint, error=Errors.INVALID_TOPIC_EXCEPTION)
+    if wanted is not None and not shows_all and wanted not in (known := _names(call.client, resource, wanted)):
+        call.print(f"The {kind[:-1]} '{wanted}' doesn't exist and doesn't have dynamic config.")
+        call.hint(did_you_mean(wanted, known))
+        return
+    names = _names(call.client, resource) if wanted is None else [wanted]
+    results = describe_configs(call.client, resource, names, synonyms=True)
+    for name in names:
+        title = (
+            f"{'All' if shows_all else 'Dynamic'} configs for {kind[:-1]} {name}" if name else f"Default configs for {kind} in the cluster"
+        )
+        call.layout(f"{title} are:")
+        own_source = f"DYNAMIC_{'' if name else 'DEFAULT_'}{resource.name}_CONFIG"
+        for _, entry in sorted(entries_of(results[name]).items()):
+            if shows_all or source_name(entry.config_source) == own_source:
+                _print_entry(call, {kind: name}, entry)
+
+
+def _print_entry(call: Call, entity: dict[str, str], entry: Any) -> None:
+    source = source_name(entry.config_source)
+    synonyms = [{"source": source_name(one.source), "name": one.name, "value": one.value} for one in entry.synonyms]
+    listed = ", ".join(f"{one['source']}:{one['name']}={java.show(one['value'])}" for one in synonyms)
+    call.print(
+        f"  {entry.name}={java.show(entry.value)} sensitive={java.show(entry.is_sensitive)} synonyms={{{listed}}}",
+        {
+            "entity": entity,
+            "name": entry.name,
+            "value": entry.value,
+            "source": source,
+            "sensitive": entry.is_sensitive,
+            "synonyms": synonyms,
+        },
+        style="dim" if source == "DEFAULT_CONFIG" else None,
+    )
+
+
+def alter(call: Call, kind: str, name: str, changes: Changes) -> None:
+    """Set and remove settings."""
+    resource = RESOURCES[kind]
+    if resource is Resource.BROKER_LOGGER:
+        loggers = entries_of(describe_configs(call.client, resource, [name])[name])
+        if unknown := [key for key in (*changes.deleted, *changes.added) if key not in loggers]:
+            hint = did_you_mean(unknown[0], loggers) or f"--describe --broker-logger {name} lists the loggers."
+            raise ToolError(f"Invalid broker logger(s): {','.join(unknown)}", hint=hint)
+    try:
+        alter_configs(call.client, resource, name, *changes)
+    except BrokerError as e:
+        raise refusal(e.error, e.message, hint=_cause(call, resource, name, changes, e.error)) from e
+    if resource is Resource.BROKER:
+        # Brokers accept any name, for the sake of plug-ins.
+        call.hint(_cause(call, resource, name, changes, Errors.NONE))
+
+
+def _cause(call: Call, resource: Resource, name: str, changes: Changes, error: Errors) -> str | None:
+    from kafkalab.tools.config_hints import config_hint
+
+    if error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
+        missing = did_you_mean(name, _names(call.client, resource)) or f"kafka-topics.sh --create --topic {name} creates the topic."
+        return f"{missing} {config_hint(resource, changes.added) or ''}".rstrip()
+    return config_hint(resource, changes.added)
+
+
+def _names(client: ToolClient, resource: Resource, wanted: str | None = None) -> list[str]:
+    if resource is Resource.TOPIC:
+        return java.hash_order(client.retry(client.metadata).topics)
+    if resource is Resource.CLIENT_METRICS:
+        return configured_names(client, resource)
+    if resource is Resource.GROUP:
+        try:
+            configured = configured_names(client, resource)
+        except (Unsupported, BrokerError):
+            # An older cluster, or a client without rights on the cluster: the wanted group may have settings.
+            configured = [wanted] if wanted else []
+        return sorted({*client.retry(lambda: _groups(client)), *configured})
+    return [*map(str, java.hash_order(client.retry(lambda: client.metadata(())).brokers, int)), ""]
+
+
+def _groups(client: ToolClient) -> list[str]:
+    names = []
+    for broker in client.metadata(()).brokers:
+        response = client.send(broker, ApiKey.LIST_GROUPS, {})
+        check(response.error_code)
+        names += [group.group_id for group in response.groups]
+    return names

@@ -1,0 +1,127 @@
+"""``kafka-features.sh``: the feature levels of a cluster (KIP-584, KIP-1022)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from kafkalab.engine.client.errors import Unsupported, check
+from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, SUPPORTED_FEATURES
+from kafkalab.engine.common.metadata_versions import metadata_version
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.feature_levels import LOOK_UPS, levels_of_release, parse_level
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, did_you_mean, refusal
+from kafkalab.tools.frame.java import hash_order
+from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+from kafkalab.version import __version__
+
+_UPGRADE, _SAFE_DOWNGRADE, _UNSAFE_DOWNGRADE = 1, 2, 3
+
+
+def _describe(call: Call) -> None:
+    node_id = call.number("node-id")
+    if node_id is not None and node_id < 0:
+        raise ToolError(f"Invalid node id {node_id}: must be non-negative.")
+    client, body = call.client, {"client_software_name": "kafkalab", "client_software_version": __version__}
+    response = client.ask_controller(ApiKey.API_VERSIONS, body) if node_id is None else client.ask(ApiKey.API_VERSIONS, body, node_id)
+    check(response.error_code)
+    finalized = {one.name: one.max_version_level for one in response.finalized_features}
+    epoch = response.finalized_features_epoch if response.finalized_features_epoch >= 0 else None
+    for feature in sorted(response.supported_features, key=lambda one: one.name):
+        levels = {"min_level": feature.min_version, "max_level": feature.max_version, "level": finalized.get(feature.name, 0)}
+        low, high, level = (_level_text(feature.name, one) for one in levels.values())
+        call.print(
+            f"Feature: {feature.name:40}  SupportedMinVersion: {low:15}  SupportedMaxVersion: {high:15}  "
+            f"FinalizedVersionLevel: {level:15}  Epoch: {'-' if epoch is None else epoch}",
+            {"feature": feature.name, **levels, "epoch": epoch},
+        )
+
+
+def _level_text(feature: str, level: int) -> str:
+    if feature != METADATA_VERSION_FEATURE:
+        return str(level)
+    return version.name if (version := metadata_version(level)) else f"UNKNOWN {level}"
+
+
+def _wanted_levels(call: Call) -> dict[str, int]:
+    if (release := call.text("release-version")) is not None:
+        if call.has("metadata", "feature"):
+            raise ToolError("Can not specify `release-version` with other feature flags.")
+        return {name: level for name, level in levels_of_release(release).items() if level or call.subcommand != "upgrade"}
+    levels = {}
+    if (release := call.text("metadata")) is not None:
+        call.print(" `metadata` flag is deprecated and may be removed in a future release.")
+        levels[METADATA_VERSION_FEATURE] = levels_of_release(release)[METADATA_VERSION_FEATURE]
+    for text in call.texts("feature"):
+        name, level = (text, 0) if call.subcommand == "disable" else parse_level(text)
+        if level < 0:
+            raise ToolError("Cannot specify a negative version level.")
+        if level == 0 and call.subcommand == "upgrade":
+            message = "The upgradeType flag should be set to SAFE_DOWNGRADE or UNSAFE_DOWNGRADE when the provided maxVersionLevel:0 is < 1."
+            raise ToolError(message, hint=f"Level 0 is reached with: disable --feature {name}")
+        if name in levels:
+            raise ToolError(f"Feature {name} was specified more than once.")
+        levels[name] = level
+    if not levels:
+        raise ToolError(f"You must specify at least one feature to {call.subcommand}")
+    return levels
+
+
+def _send_update(call: Call, levels: Mapping[str, int]) -> dict[str, ToolError]:
+    """The failures, by feature."""
+    client, downgrade = call.client, _UNSAFE_DOWNGRADE if call.has("unsafe") else _SAFE_DOWNGRADE
+    kind = _UPGRADE if call.subcommand == "upgrade" else downgrade
+    if call.has("dry-run") and client.retry(lambda: client.version(None, ApiKey.UPDATE_FEATURES)) == 0:
+        raise Unsupported("Brokers before Kafka 3.3 have no dry run, and would make the change.")
+    updates = [
+        {"feature": name, "max_version_level": levels[name], "upgrade_type": kind, "allow_downgrade": kind != _UPGRADE}
+        for name in hash_order(levels)
+    ]
+    body = {"feature_updates": updates, "validate_only": call.has("dry-run"), "timeout": client.broker_timeout_ms}
+    response = client.ask_controller(ApiKey.UPDATE_FEATURES, body)
+    if response.error_code:
+        return dict.fromkeys(levels, refusal(response.error_code, response.error_message))
+    # Only versions 0 and 1 have a result for each feature.
+    return {one.feature: refusal(one.error_code, one.error_message) for one in getattr(response, "results", ()) if one.error_code}
+
+
+def _update(call: Call) -> None:
+    verb, is_dry, levels = call.subcommand, call.has("dry-run"), _wanted_levels(call)
+    failures = _send_update(call, levels)
+    for name, level in sorted(levels.items()):
+        target, data = "" if verb == "disable" else f" to {level}", {"feature": name, "level": level, "dry_run": is_dry}
+        if failure := failures.get(name):
+            text = f"{'Can' if is_dry else 'Could'} not {verb} {name}{target}. {failure.message}"
+            call.print(text, {**data, "failure": failure.message}, style="bad")
+            call.hint(failure.hint if name in SUPPORTED_FEATURES else did_you_mean(name, SUPPORTED_FEATURES))
+        else:
+            call.print(f"{name} {'can be' if is_dry else 'was'} {verb}d{target}.", data, style="good")
+    if failures:
+        raise ToolError(f"{len(failures)} out of {len(levels)} operation(s) failed.")
+
+
+_DRY_RUN: Final = Option("dry-run", "Have the controller check the change without making it.")
+_UNSAFE: Final = Option("unsafe", "Accept the loss of metadata.")
+_TARGETS: Final = (
+    Option("release-version", "All features, to their levels in a release such as 4.1.", "RELEASE"),
+    Option("feature", "One feature; may be repeated.", "NAME=LEVEL"),
+    Option("metadata", "Only metadata.version, to its level in a release. Deprecated.", "RELEASE"),
+)
+
+COMMAND: Final = Command(
+    [BOOTSTRAP_SERVER, BOOTSTRAP_CONTROLLER, COMMAND_CONFIG],
+    subcommands={
+        "describe": Command([Option("node-id", "The node to ask.", "ID")], _describe, "Print the supported and the present levels."),
+        "upgrade": Command([*_TARGETS, _DRY_RUN], _update, "Raise levels."),
+        "downgrade": Command([*_TARGETS, _UNSAFE, _DRY_RUN], _update, "Lower levels."),
+        "disable": Command([Option("feature", "May be repeated.", "NAME"), _UNSAFE, _DRY_RUN], _update, "Lower levels to 0."),
+        **LOOK_UPS,
+    },
+    argparse=True,
+    examples=[
+        "--bootstrap-server localhost:9092 describe",
+        "--bootstrap-server localhost:9092 upgrade --feature group.version=1 --dry-run",
+    ],
+)

@@ -1,0 +1,95 @@
+"""``kafka-topics.sh``: its options, and which of them go together."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command, report_on_output
+from kafkalab.tools.frame.errors import UsageError
+from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+from kafkalab.tools.topics.changes import alter, create, delete
+from kafkalab.tools.topics.description import FILTERS, describe
+from kafkalab.tools.topics.selection import list_topics
+
+_ACTIONS: Final = {"list": list_topics, "describe": describe, "create": create, "alter": alter, "delete": delete}
+_ONLY_WITH: Final = {
+    "config": ("create",),
+    "partitions": ("create", "alter"),
+    "replication-factor": ("create",),
+    "replica-assignment": ("create", "alter"),
+    **dict.fromkeys((*FILTERS, "topics-with-overrides"), ("describe",)),
+    "if-exists": ("alter", "delete", "describe"),
+    "if-not-exists": ("create",),
+    "exclude-internal": ("list", "describe"),
+}
+
+
+def _run(call: Call) -> None:
+    action = call.one_of(*_ACTIONS, message="Command must include exactly one action: --list, --describe, --create, --alter or --delete")
+    if call.has("delete-config"):
+        call.warn("delete-config option is no longer supported and deprecated since version 4.0.", style="warning")
+        call.hint("kafka-configs.sh --alter --topic NAME --delete-config KEY removes a setting.")
+    if not call.has("bootstrap-server"):
+        raise UsageError("--bootstrap-server must be specified")
+    _check_options(call, action)
+    _ACTIONS[action](call)
+
+
+def _check_options(call: Call, action: str) -> None:
+    if action == "describe" and call.has("if-exists"):
+        if not call.has("topic", "topic-id"):
+            raise UsageError("--topic or --topic-id is required to describe a topic")
+        if call.has("topic") and call.has("topic-id"):
+            call.print("Only topic id will be used when both --topic and --topic-id are specified and topicId is not Uuid.ZERO_UUID")
+    if action not in ("list", "describe"):
+        call.require("topic")
+    if action == "alter":
+        if call.has("config"):
+            hint = f"Use kafka-configs.sh --alter --topic {call.text('topic')} --add-config {call.texts('config')[0]}"
+            raise UsageError('Option combination "[[bootstrap-server], [config]]" can\'t be used with option "[alter]"', hint=hint)
+        if call.has("replication-factor"):
+            call.hint("kafka-reassign-partitions.sh changes the number of replicas.")
+        call.require("partitions")
+    for option, actions in _ONLY_WITH.items():
+        if action not in actions:
+            call.forbid(option, action)
+    if action == "create":
+        call.forbid("replica-assignment", "partitions", "replication-factor")
+    for option in FILTERS:
+        call.forbid(option, "topics-with-overrides")
+
+
+COMMAND: Final = Command(
+    [
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        Option("list", "Print the names of topics."),
+        Option("describe", "Print topics with their settings, leaders and replicas."),
+        Option("create", "Create a topic."),
+        Option("alter", "Add partitions. Records with the same key may go to another partition afterwards."),
+        Option("delete", "Delete topics with all their records."),
+        Option("topic", "With --create a name, otherwise a regular expression or names separated by commas.", "TOPIC"),
+        Option("topic-id", "Describe the topic with this id.", "ID"),
+        Option("partitions", "How many partitions the topic is to have; by default the cluster's num.partitions.", "COUNT"),
+        Option("replication-factor", "Replicas of each partition; by default the cluster's default.replication.factor.", "COUNT"),
+        Option("replica-assignment", "The brokers of every partition: 1:2,2:3 is two partitions with two replicas each.", "BROKERS"),
+        Option("config", "A setting of the new topic; may be repeated.", "KEY=VALUE"),
+        Option("delete-config", "Has no effect since Kafka 4.0; use kafka-configs.sh.", "KEY"),
+        Option("if-exists", "Succeed when no topic matches."),
+        Option("if-not-exists", "Succeed when the topic to create is already there."),
+        Option("exclude-internal", "Leave out __consumer_offsets and Kafka's other own topics."),
+        Option("under-replicated-partitions", "Describe only partitions with a replica outside the ISR."),
+        Option("under-min-isr-partitions", "Describe only partitions whose ISR is smaller than min.insync.replicas."),
+        Option("at-min-isr-partitions", "Describe only partitions whose ISR is exactly as large as min.insync.replicas."),
+        Option("unavailable-partitions", "Describe only partitions without a running leader."),
+        Option("topics-with-overrides", "Describe only topics with a setting other than the default, without their partitions."),
+        Option("partition-size-limit-per-response", "Partitions to ask for in one request; 2000 by default.", "COUNT"),
+    ],
+    _run,
+    report=report_on_output("topic"),
+    examples=[
+        "--bootstrap-server localhost:9092 --create --topic orders --partitions 3",
+        "--bootstrap-server localhost:9092 --describe --under-replicated-partitions",
+    ],
+)

@@ -1,0 +1,114 @@
+"""``--create``, ``--alter`` and ``--delete``."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from kafkalab.engine.client.errors import check
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.config_resources import Resource
+from kafkalab.tools.frame import java
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.errors import ToolError, refusal
+from kafkalab.tools.topics.selection import by_name
+
+_REPLICAS_MAX: Final = 32767
+_COLLISION_WARNING: Final = (
+    "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. "
+    "To avoid issues it is best to use either, but not both."
+)
+
+
+def create(call: Call) -> None:
+    """Create one topic. The cluster judges its settings, so that those of other versions and vendors pass."""
+    name, partitions, replicas = call.text("topic", ""), call.number("partitions"), call.number("replication-factor")
+    assignment, configs = _assignment(call), _configs(call)
+    if "." in name or "_" in name:
+        call.print(_COLLISION_WARNING, style="warning")
+    if replicas is not None and not 1 <= replicas <= _REPLICAS_MAX:
+        raise ToolError(f"The replication factor must be between 1 and {_REPLICAS_MAX} inclusive")
+    if partitions is not None and partitions < 1:
+        raise ToolError("The partitions must be greater than 0")
+    if not name:
+        raise refusal(Errors.INVALID_TOPIC_EXCEPTION, "The given topic name '' cannot be represented in a request.")
+    topic = {
+        "name": name,
+        "num_partitions": partitions or -1,
+        "replication_factor": replicas or -1,
+        "assignments": [{"partition_index": index, "broker_ids": brokers} for index, brokers in enumerate(assignment)],
+        "configs": [{"name": key, "value": value} for key, value in configs.items()],
+    }
+    call.progress(f"Creating {name}")
+    result = call.client.ask_controller(
+        ApiKey.CREATE_TOPICS, {"topics": [topic], "timeout": call.client.broker_timeout_ms}, "topics"
+    ).topics[0]
+    if result.error_code == Errors.TOPIC_ALREADY_EXISTS and call.has("if-not-exists"):
+        call.data({"topic": name, "created": False})
+    elif result.error_code:
+        raise refusal(result.error_code, result.error_message, hint=_cause(call, result.error_code, configs))
+    else:
+        call.print(f"Created topic {name}.", {"topic": name, "created": True}, style="good")
+
+
+def alter(call: Call) -> None:
+    """Raise the number of partitions."""
+    count, assignment = call.number("partitions"), [{"broker_ids": brokers} for brokers in _assignment(call)]
+    topics = [
+        {"name": topic.name, "count": count, "assignments": assignment[len(topic.partitions) :] if assignment else None}
+        for topic in by_name(call, call.client.retry(call.client.metadata))
+    ]
+    if not topics:
+        return
+    body = {"topics": topics, "timeout": call.client.broker_timeout_ms}
+    results = call.client.ask_controller(ApiKey.CREATE_PARTITIONS, body, "results").results
+    for result in sorted(results, key=lambda one: bool(one.error_code)):
+        if result.error_code:
+            raise refusal(result.error_code, result.error_message, hint=_cause(call, result.error_code, {}))
+        call.data({"topic": result.name, "partitions": count})
+
+
+def delete(call: Call) -> None:
+    """Delete all topics that match."""
+    names = [topic.name for topic in by_name(call, call.client.retry(call.client.metadata))]
+    if not names:
+        return
+    body = {"topics": [{"name": name} for name in names], "topic_names": names, "timeout": call.client.broker_timeout_ms}
+    results = call.client.ask_controller(ApiKey.DELETE_TOPICS, body, "responses").responses
+    for result in sorted(results, key=lambda one: (bool(one.error_code), one.name)):
+        check(result.error_code, result.error_message)
+        call.data({"topic": result.name, "deleted": True})
+
+
+def _assignment(call: Call) -> list[list[int]]:
+    text = call.text("replica-assignment")
+    partitions = [[java.parse_int(broker.strip()) for broker in java.split(part, ":")] for part in java.split(text)] if text else []
+    for index, brokers in enumerate(partitions):
+        if twice := sorted({broker for broker in brokers if brokers.count(broker) > 1}):
+            raise ToolError(f"Partition replica lists may not contain duplicate entries: {','.join(map(str, twice))}")
+        if len(brokers) != len(partitions[0]):
+            hint = "Commas separate partitions, and colons the replicas of one."
+            raise ToolError(f"Partition {index} has different replication factor: {brokers}", hint=hint)
+    return partitions
+
+
+def _configs(call: Call) -> dict[str, str]:
+    pairs = [java.split(text, r"\s*=\s*") for text in call.texts("config")]
+    if any(len(pair) != 2 for pair in pairs):
+        message = 'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".'
+        raise ToolError(message, hint="Give each setting a --config of its own.")
+    return {key.strip(): value.strip() for key, value in pairs}
+
+
+def _cause(call: Call, error_code: int, configs: Mapping[str, str]) -> str | None:
+    if error_code == Errors.INVALID_CONFIG:
+        from kafkalab.tools.config_hints import config_hint
+
+        return config_hint(Resource.TOPIC, configs)
+    if error_code in (Errors.INVALID_REPLICATION_FACTOR, Errors.INVALID_REPLICA_ASSIGNMENT):
+        brokers = sorted(call.client.retry(lambda: call.client.metadata(())).brokers)
+        return f"Each replica of a partition needs a broker of its own. The ids of those in service: {', '.join(map(str, brokers))}."
+    if error_code == Errors.INVALID_PARTITIONS and call.has("alter"):
+        return "--partitions is the new total, and Kafka cannot remove partitions."
+    return "With --if-not-exists this is no failure." if error_code == Errors.TOPIC_ALREADY_EXISTS else None

@@ -1,0 +1,140 @@
+"""``--describe``: topics with their settings, and partitions with their replicas."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.client.errors import Unsupported, check
+from kafkalab.engine.client.metadata import TopicMetadata
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.config_resources import Resource, describe_configs, entries_of, source_name
+from kafkalab.tools.frame import java
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.client import ToolClient
+from kafkalab.tools.frame.terminal import Style
+from kafkalab.tools.topics.selection import by_id, by_name, id_text
+
+FILTERS: Final = ("under-replicated-partitions", "under-min-isr-partitions", "at-min-isr-partitions", "unavailable-partitions")
+_UNDER_REPLICATED, _UNDER_MIN_ISR, _AT_MIN_ISR, _UNAVAILABLE = FILTERS
+
+
+class _Partition(NamedTuple):
+    partition: int
+    leader: int | None
+    replicas: Sequence[int]
+    isr: Sequence[int]
+    elr: Sequence[int] | None = None
+    last_known_elr: Sequence[int] | None = None
+    adding_replicas: Sequence[int] | None = None
+    removing_replicas: Sequence[int] | None = None
+
+    @property
+    def replication_factor(self) -> int:
+        """As it was before a reassignment in progress."""
+        return len(set(self.replicas).difference(self.adding_replicas or ()))
+
+    def states(self, min_isr: int) -> set[str]:
+        """The filters that the partition passes."""
+        passes = {
+            _UNDER_REPLICATED: len(self.isr) < self.replication_factor,
+            _UNDER_MIN_ISR: self.leader is None or len(self.isr) < min_isr,
+            _AT_MIN_ISR: len(self.isr) == min_isr,
+            _UNAVAILABLE: self.leader is None,
+        }
+        return {name for name, is_passed in passes.items() if is_passed}
+
+    def line(self, topic: str) -> str:
+        """The partition as Kafka prints it."""
+        lists: dict[str, Sequence[int] | None] = {"Replicas": self.replicas, "Isr": self.isr}
+        if self.adding_replicas is not None:
+            lists |= {"Adding Replicas": self.adding_replicas, "Removing Replicas": self.removing_replicas}
+        lists |= {"Elr": self.elr, "LastKnownElr": self.last_known_elr}
+        rest = "".join(f"\t{title}: {'N/A' if ids is None else ','.join(map(str, ids))}" for title, ids in lists.items())
+        return f"\tTopic: {topic}\tPartition: {self.partition}\tLeader: {'none' if self.leader is None else self.leader}{rest}"
+
+
+def describe(call: Call) -> None:
+    """Print the selected topics."""
+    client = call.client
+    metadata = client.retry(client.metadata)
+    with_id = by_id(call, metadata)
+    topics = {topic.name: topic for topic in (by_name(call, metadata) if with_id is None else with_id)}
+    if not topics:
+        return
+    if with_id is None and client.retry(lambda: client.version(None, ApiKey.DESCRIBE_TOPIC_PARTITIONS)) is not None:
+        partitions = _with_eligible_leaders(client, topics, call.number("partition-size-limit-per-response", 2000))
+    else:
+        partitions = {
+            name: [_Partition(one.partition, one.leader, one.replicas, one.isr) for one in topic.partitions]
+            for name, topic in topics.items()
+        }
+    configs, moves = describe_configs(client, Resource.TOPIC, topics), _reassignments(call)
+    for name in java.hash_order(topics, capacity=len(topics)):
+        present = [
+            one._replace(leader=one.leader if one.leader in metadata.brokers else None, **moves.get((name, one.partition), {}))
+            for one in sorted(partitions[name])
+        ]
+        _print_topic(call, topics[name], present, entries_of(configs[name]))
+
+
+def _with_eligible_leaders(client: ToolClient, names: Collection[str], limit: int) -> dict[str, list[_Partition]]:
+    partitions: dict[str, list[_Partition]] = {name: [] for name in names}
+    body: dict[str, object] = {"topics": [{"name": name} for name in names], "response_partition_limit": max(1, limit), "cursor": None}
+    while True:
+        response = client.ask(ApiKey.DESCRIBE_TOPIC_PARTITIONS, body)
+        for topic in response.topics:
+            check(topic.error_code)
+            partitions[topic.name] += [
+                _Partition(
+                    one.partition_index, one.leader_id, one.replica_nodes, one.isr_nodes, one.eligible_leader_replicas, one.last_known_elr
+                )
+                for one in topic.partitions
+            ]
+        if response.next_cursor is None:
+            return partitions
+        body["cursor"] = {"topic_name": response.next_cursor.topic_name, "partition_index": response.next_cursor.partition_index}
+
+
+def _reassignments(call: Call) -> dict[tuple[str, int], dict[str, Any]]:
+    call.progress("Asking the active controller for reassignments")
+    try:
+        response = call.client.ask_controller(
+            ApiKey.LIST_PARTITION_REASSIGNMENTS, {"topics": None, "timeout": call.client.broker_timeout_ms}
+        )
+    except Unsupported:
+        return {}
+    if response.error_code != Errors.CLUSTER_AUTHORIZATION_FAILED:
+        check(response.error_code, response.error_message)
+    return {
+        (topic.name, one.partition_index): {"adding_replicas": one.adding_replicas, "removing_replicas": one.removing_replicas}
+        for topic in response.topics
+        for one in topic.partitions
+    }
+
+
+def _print_topic(call: Call, topic: TopicMetadata, partitions: Sequence[_Partition], entries: Mapping[str, Any]) -> None:
+    filters, only_overrides = set(call.which(*FILTERS)), call.has("topics-with-overrides")
+    configs = {name: entry.value for name, entry in entries.items() if source_name(entry.config_source) != "DEFAULT_CONFIG"}
+    min_isr = int(entries["min.insync.replicas"].value) if "min.insync.replicas" in entries else 1
+    shown = [one for one in partitions if not filters or filters & one.states(min_isr)]
+    if not shown or (only_overrides and not configs):
+        return
+    topic_id, factor = id_text(topic), partitions[0].replication_factor
+    if call.is_json:
+        summary = {"topic": topic.name, "topic_id": topic_id, "partition_count": len(partitions), "replication_factor": factor}
+        call.data({**summary, "configs": configs, "partitions": [one._asdict() for one in shown]})
+        return
+    if not filters:
+        title = f"Topic: {topic.name}" + (f"\tTopicId: {topic_id}" if topic_id else "")
+        settings = ",".join(f"{name}={java.show(value)}" for name, value in configs.items())
+        call.layout(f"{title}\tPartitionCount: {len(partitions)}\tReplicationFactor: {factor}\tConfigs: {settings}")
+    for one in () if only_overrides else shown:
+        call.print(one.line(topic.name), style=_style(one.states(min(min_isr, factor))))
+
+
+def _style(states: Collection[str]) -> Style | None:
+    if _UNDER_MIN_ISR in states:
+        return "bad"
+    return "warning" if _UNDER_REPLICATED in states else None
