@@ -3,10 +3,23 @@
 Kafka's tools are started from here, because typer alone would take longer to import than most of them take to run.
 """
 
+from __future__ import annotations
+
 import os
 import sys
+from typing import TYPE_CHECKING
 
 from kafkalab.tools.table import TOOLS, tool_of_program
+
+if TYPE_CHECKING:
+    from kafkalab.tools.frame.command import Command
+
+
+def _own_commands() -> Command:
+    from kafkalab.cli import commands
+    from kafkalab.cli.kafka_tools import as_command
+
+    return as_command(commands)
 
 
 def main() -> None:
@@ -19,7 +32,11 @@ def main() -> None:
     if name is None and words and words[0] in TOOLS and words[0] != "dump-log":
         name = words.pop(0)
         program = f"kafkalab {name}"
-    if name is None:
+    if name is None and words[:1] == ["__complete"]:
+        from kafkalab.tools.completion import LINE_VARIABLE, reply
+
+        sys.stdout.write(reply(words[-1], os.environ.get(LINE_VARIABLE, ""), _own_commands))
+    elif name is None:
         from kafkalab import cli
 
         cli.main()

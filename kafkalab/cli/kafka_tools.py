@@ -1,23 +1,69 @@
-"""Kafka's tools among the commands of ``kafkalab``."""
+"""Kafka's tools among the commands of ``kafkalab``, their launchers, and completion."""
 
 from __future__ import annotations
 
-from typing import Final
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, Final
 
 import typer
 
 from kafkalab.tools.table import TOOLS
+
+if TYPE_CHECKING:
+    from kafkalab.tools.frame.command import Command
 
 _PANEL: Final = "Kafka's tools (also as kafka-NAME.sh)"
 
 
 def add_tools(commands: typer.Typer) -> None:
     """Add a command for each tool that has none yet. Tools parse their own options."""
+    commands.command()(launchers)
+    commands.command()(completion)
     taken = {command.name for command in commands.registered_commands}
     settings = {"allow_extra_args": True, "ignore_unknown_options": True}
     for name, summary in TOOLS.items():
         if name not in taken:
             commands.command(name, help=summary, add_help_option=False, context_settings=settings, rich_help_panel=_PANEL)(_run_tool)
+
+
+def launchers(folder: Annotated[Path, typer.Argument(help="Such as kafka/bin; it is created if need be.")]) -> None:
+    """Write kafka-topics.sh and the other scripts into a folder, for PATH or for programs that expect Kafka's bin folder."""
+    from kafkalab.tools.launchers import write_launchers
+
+    try:
+        write_launchers(folder)
+    except OSError as e:
+        typer.echo(f"kafkalab launchers: {e}", err=True)
+        raise typer.Exit(1) from e
+    typer.echo(f"Wrote the scripts of {len(TOOLS)} tools to {folder.resolve()}")
+
+
+def completion(shell: Annotated[str, typer.Argument(help="bash, zsh, fish or powershell.")]) -> None:
+    """Print the script with which a shell completes commands, options, topics and groups."""
+    from kafkalab.tools.completion import SHELLS, script
+
+    if shell not in SHELLS:
+        raise typer.BadParameter(f"{shell!r} is not one of {', '.join(SHELLS)}", param_hint="SHELL")
+    # Git Bash does not take the line ends that Windows gives to text.
+    typer.echo(script(shell) if shell == "powershell" else script(shell).encode(), nl=False)
+
+
+def as_command(commands: typer.Typer) -> Command:
+    """The names of commands and options in the form that completion reads."""
+    from kafkalab.tools.frame.command import Command
+    from kafkalab.tools.frame.options import Option
+
+    def convert(command: Any) -> Command:
+        options = [
+            Option(flag[2:], one.help or "", "" if one.is_flag else "VALUE")
+            for one in command.params
+            for flag in (*one.opts, *one.secondary_opts)
+            if flag.startswith("--")
+        ]
+        below = {name: convert(one) for name, one in getattr(command, "commands", {}).items()}
+        return Command(options, summary=(command.help or "").partition("\n")[0], subcommands=below)
+
+    return convert(typer.main.get_command(commands))
 
 
 def _run_tool(context: typer.Context) -> None:

@@ -35,6 +35,7 @@ def compare(
     *,
     stdin: str = "",
     mask: str | None = None,
+    omit: str | None = None,
     any_order: bool = False,
     same_complaint: bool = True,
     prepare: Callable[[], object] = lambda: None,
@@ -45,6 +46,7 @@ def compare(
     creates or deletes its own thing; the two words have the same hash code in Java.
 
     :param mask: a regular expression for what differs from run to run.
+    :param omit: a regular expression for what only one side may print.
     :param same_complaint: on failure, our first line on standard error, hints aside, must be in what Kafka's tool said.
     :param prepare: called before each of the two runs.
     """
@@ -52,6 +54,7 @@ def compare(
 
     def lines(text: str) -> list[str]:
         text = re.sub(r"AaAa|BBBB", "@@", re.sub(r"(?m)^\t(at |\.\.\. \d+ more).*\n", "", text))
+        text = re.sub(omit, "", text) if omit else text
         return (re.sub(mask, "…", text) if mask else text).split("\n")
 
     prepare()
@@ -67,5 +70,5 @@ def compare(
     if ours.code and same_complaint:
         complaint = next(line for line in lines(ours.err) if not line.startswith("Hint: ")).split(": error: ")[-1]
         # argparse4j wraps and justifies its messages, and adds an option's short name.
-        assert "".join(complaint.split()) in re.sub(r"/-\w\b|\s", "", " ".join(lines(theirs.everything))), report
+        assert "".join(complaint.split()) in re.sub(r"/-\w\b|\s", "", " ".join([*lines(theirs.out), *lines(theirs.err)])), report
     return ours

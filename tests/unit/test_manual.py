@@ -11,6 +11,7 @@ import typer.main
 
 from kafkalab.cli import commands
 from kafkalab.engine.cluster.commands import COMMANDS as CLUSTER_COMMANDS
+from kafkalab.tools.table import TOOLS
 
 ROOT = Path(__file__).parents[2]
 MANUAL = ROOT / "resources" / "manual"
@@ -53,8 +54,9 @@ def test_options_that_are_named_exist(page: str) -> None:
 
 
 def test_every_command_has_a_page() -> None:
-    assert {command for commands_of_page in PAGE_OF.values() for command in commands_of_page} == set(COMMANDS)
-    assert all(re.search(rf"kafkalab {command}\b", "".join(PAGES.values())) for command in COMMANDS)
+    assert {command for commands_of_page in PAGE_OF.values() for command in commands_of_page} | {*TOOLS, "launchers", "completion"} == set(COMMANDS)
+    assert all(f"| `{tool}` |" in PAGES["tools.md"] for tool in TOOLS)
+    assert all(re.search(rf"kafkalab {command}\b", "".join(PAGES.values())) for command in COMMANDS.keys() - TOOLS.keys())
 
 
 @pytest.mark.parametrize("command", TABLES)
@@ -66,7 +68,7 @@ def test_tables_of_options_are_whole(command: str) -> None:
 
 
 def test_the_window_takes_the_options_of_serve_but_one() -> None:
-    assert options_of("app") - {"--attach", "--read-only", "--reset-window"} == options_of("serve") - {"--orders"}
+    assert options_of("app") - {"--attach", "--command-config", "--read-only", "--reset-window"} == options_of("serve") - {"--orders"}
 
 
 @pytest.mark.parametrize("name", CLUSTER_COMMANDS)

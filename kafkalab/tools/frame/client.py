@@ -9,6 +9,7 @@ from typing import Any, Final, TypeVar
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ConnectionFailed, check
 from kafkalab.engine.client.metadata import BrokerMetadata, ClusterMetadata
+from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import Body
@@ -27,6 +28,19 @@ def _seconds(properties: Mapping[str, str], name: str, default_ms: int) -> float
     return int(text) / 1000
 
 
+def security_of(properties: Mapping[str, str]) -> ClientSecurity:
+    """The TLS and SASL settings among a client's properties."""
+    try:
+        return ClientSecurity({key: value.strip() for key, value in properties.items()})
+    except Exception as e:
+        # Imported late, because the package loads all tables of settings.
+        from kafkalab.engine.common.config import ConfigError
+
+        if isinstance(e, ConfigError):
+            raise ToolError(str(e), exception="org.apache.kafka.common.config.ConfigException") from e
+        raise
+
+
 class ToolClient(KafkaClient):
     """A client of brokers. Like Kafka's it tries for a minute, since scripts use a tool to wait for a starting cluster.
 
@@ -37,7 +51,7 @@ class ToolClient(KafkaClient):
         timeout_s = _seconds(properties, "default.api.timeout.ms", 60_000)
         request_timeout_s = min(timeout_s, _seconds(properties, "request.timeout.ms", 30_000))
         client_id = properties.get("client.id", "adminclient-1")
-        super().__init__(bootstrap, client_id, timeout_s=timeout_s, request_timeout_s=request_timeout_s)
+        super().__init__(bootstrap, client_id, timeout_s=timeout_s, request_timeout_s=request_timeout_s, security=security_of(properties))
         self._tell = tell
 
     def retry(self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Final
 
-from kafkalab.engine.client.errors import BrokerError, ClientError, TimedOut, Unsupported
+from kafkalab.engine.client.errors import AuthenticationFailed, BrokerError, ClientError, TimedOut, TlsFailed, Unsupported
 from kafkalab.engine.common.errors import Errors
 from kafkalab.tools.frame.error_texts import CAUSES, default_message, exception_name
 
@@ -52,6 +52,10 @@ def as_tool_error(failure: ToolError | ClientError) -> ToolError:
         return refusal(Errors.REQUEST_TIMED_OUT, str(failure))
     if isinstance(failure, Unsupported):
         return refusal(Errors.UNSUPPORTED_VERSION, str(failure))
+    if isinstance(failure, TlsFailed):
+        return ToolError(str(failure), exception="org.apache.kafka.common.errors.SslAuthenticationException")
+    if isinstance(failure, AuthenticationFailed):
+        return refusal(Errors.SASL_AUTHENTICATION_FAILED, str(failure))
     return ToolError(str(failure))
 
 

@@ -1,0 +1,133 @@
+"""Completion in bash, zsh, fish and PowerShell.
+
+A shell's script runs ``kafkalab __complete SHELL`` with the line up to the cursor in a variable, which survives every shell's
+quoting. The reply has a line for each candidate, with its description after a tab. Without candidates the shell offers files.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import closing
+from itertools import pairwise
+from typing import Final
+
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.frame.options import Option
+from kafkalab.tools.launchers import own_command
+from kafkalab.tools.table import TOOLS, load, tool_of_program
+
+LINE_VARIABLE: Final = "KAFKALAB_COMPLETE"
+LOOK_UP_TIMEOUT_MS: Final = 1000
+_SCRIPTS: Final = {
+    "bash": """\
+_kafkalab() {
+    local candidate
+    COMPREPLY=()
+    while IFS= read -r candidate; do
+        [ -n "$candidate" ] && COMPREPLY+=("$(printf %q "${candidate%%$'\\t'*}")")
+    done <<< "$(KAFKALAB_COMPLETE="${COMP_LINE:0:COMP_POINT}" @ASK 2>/dev/null)"
+}
+complete -o default -F _kafkalab @PROGRAMS
+""",
+    "zsh": """\
+_kafkalab() {
+    local -a candidates
+    candidates=(${(f)"$(KAFKALAB_COMPLETE="${words[1,CURRENT-1]} $PREFIX" @ASK 2>/dev/null)"})
+    candidates=(${${candidates//:/\\\\:}/$'\\t'/:})
+    candidates=(${candidates%:})
+    if (( $#candidates )); then _describe kafkalab candidates; else _files; fi
+}
+(( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
+compdef _kafkalab @PROGRAMS
+""",
+    "fish": """\
+function __kafkalab_complete
+    set -lx KAFKALAB_COMPLETE (commandline -cp | string collect)
+    @ASK 2>/dev/null | string match '*'; or __fish_complete_path (commandline -ct)
+end
+for program in @PROGRAMS
+    complete -c $program -f -a '(__kafkalab_complete)'
+end
+""",
+    "powershell": """\
+Register-ArgumentCompleter -Native -CommandName ('@PROGRAMS' -split ' ') -ScriptBlock {
+    param($word, $command, $cursor)
+    $length = $cursor - $command.Extent.StartOffset
+    $env:KAFKALAB_COMPLETE = $command.ToString().PadRight($length).Substring(0, $length)
+    & @ASK 2>$null | ForEach-Object {
+        $name, $description = $_ -split "`t", 2
+        $text = [Management.Automation.Language.CodeGeneration]::EscapeSingleQuotedStringContent($name)
+        if ($name -match '[^\\w.=:-]') { $text = "'$text'" }
+        [Management.Automation.CompletionResult]::new($text, $name, 'ParameterValue', "$description ")
+    }
+    $env:KAFKALAB_COMPLETE = $null
+}
+""",
+}
+SHELLS: Final = tuple(_SCRIPTS)
+
+
+def script(shell: str) -> str:
+    """What a shell has to run once to complete ``kafkalab`` and the tools."""
+    words, is_powershell = [*own_command(), "__complete", shell], shell == "powershell"
+    ask = " ".join("'" + word.replace("'", "''") + "'" for word in words) if is_powershell else shlex.join(words)
+    endings = ("", ".sh", ".bat", ".exe") if is_powershell else ("", ".sh")
+    programs = ["kafkalab", *(f"kafka-{name}{ending}" for name in TOOLS for ending in endings)]
+    return _SCRIPTS[shell].replace("@PROGRAMS", " ".join(programs)).replace("@ASK", ask)
+
+
+def reply(shell: str, line: str, own_commands: Callable[[], Command]) -> str:
+    """The candidates for the last word of a line.
+
+    :param own_commands: describes ``kafkalab`` itself, which is slow and not needed for a tool.
+    """
+    # Not shlex: a quote may still be open, and backslashes separate folders on Windows. The zero marks the cursor.
+    found = re.findall(r"""(?:"[^"]*"?|'[^']*'?|\S)+""", line.replace("\\\n", " ") + "\0")
+    *words, typed = (re.sub(r"[\"'\0]", "", word) for word in found)
+    name = tool_of_program(words.pop(0)) if words else None
+    if name is None and words and words[0] in TOOLS:
+        name = words.pop(0)
+    tool = own_commands() if name is None else load(name)
+    command = next((tool.subcommands[word] for word in words if word in tool.subcommands), tool)
+    candidates = _candidates(command, [*command.options, *(tool.all_options if name else ())], words, typed)
+    # For bash a word begins after the last = or colon.
+    skipped = max(map(typed.rfind, "=:")) + 1 if shell == "bash" else 0
+    return "".join(
+        f"{word[skipped:]}\t{text}\n" for word, text in sorted(candidates.items()) if word.startswith(typed) and word.isprintable()
+    )
+
+
+def _candidates(command: Command, options: Sequence[Option], words: Sequence[str], typed: str) -> Mapping[str, str]:
+    by_flag = {f"{'-' if len(name) == 1 else '--'}{name}": option for option in options for name in (option.name, *option.aliases)}
+    parts = [part for word in words for part in (word.split("=", 1) if word.startswith("-") else [word])]
+    given = {by_flag[flag].name: value for flag, value in pairwise(parts) if flag in by_flag}
+    flag, equals, _ = typed.partition("=")
+    if equals and flag in by_flag:
+        return {f"{flag}={value}": "" for value in _values(by_flag[flag], given)}
+    if words and (option := by_flag.get(words[-1])) and option.value and not typed.startswith("-"):
+        return dict.fromkeys(_values(option, given), "")
+    if command.subcommands and not typed.startswith("-"):
+        return {name: one.summary for name, one in command.subcommands.items()}
+    return {f"--{option.name}": option.help for option in options}
+
+
+def _values(option: Option, given: Mapping[str, str]) -> Sequence[str]:
+    """Fixed choices, or names from the cluster whose address is already on the line."""
+    kind = given.get("entity-type", "").upper()[:-1] if option.name == "entity-name" else option.value.strip("[].")
+    if kind not in ("TOPIC", "GROUP") or "bootstrap-server" not in given:
+        return option.choices
+    from kafkalab.engine.client.group_descriptions import list_groups
+
+    with closing(Call("kafkalab")) as call:
+        call.given = [(name, os.path.expanduser(os.path.expandvars(value))) for name, value in given.items()]
+        try:
+            call.properties["default.api.timeout.ms"] = str(LOOK_UP_TIMEOUT_MS)
+            return list(call.client.metadata().topics) if kind == "TOPIC" else [one.group_id for one in list_groups(call.client)]
+        except (ToolError, ClientError):
+            return ()

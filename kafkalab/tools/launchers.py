@@ -1,0 +1,61 @@
+"""A folder of scripts like the ``bin`` of a Kafka distribution. Each starts KafkaLab with its own name as the first argument."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+from kafkalab.tools.table import TOOLS
+
+_MARK: Final = "Written by KafkaLab."
+
+
+def own_command() -> list[str]:
+    """The command line that starts this installation, whatever PATH and the working directory are."""
+    # An AppImage is mounted at another path each time.
+    if os.environ.get("APPIMAGE") and Path(sys.executable).is_relative_to(os.environ.get("APPDIR", "")):
+        return [os.environ["APPIMAGE"]]
+    return [sys.executable, "-I" if sys.flags.isolated else "-P", "-m", "kafkalab"]
+
+
+def write_launchers(folder: Path, *, program: str | None = None, windows: bool = os.name == "nt") -> list[Path]:
+    """Write ``kafka-NAME.sh`` and ``kafka-NAME`` for each tool, and for Windows ``kafka-NAME.bat``, also in ``windows/``.
+
+    :param program: for a folder that moves with the program, the path from it to ``kafkalab``, with forward slashes.
+    :raises FileExistsError: before anything is written, if one of the files is not a launcher of KafkaLab.
+    """
+    scripts = {folder / path: text for name in TOOLS for path, text in _scripts(f"kafka-{name}", program, windows)}
+    for path in scripts:
+        if os.path.lexists(path) and _MARK.encode() not in path.read_bytes():
+            raise FileExistsError(f"{path} exists and was not written by this command. Choose another folder.")
+    for path, text in scripts.items():
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(os.fsencode(text))
+        path.chmod(0o755)
+    return list(scripts)
+
+
+def _scripts(stem: str, program: str | None, windows: bool) -> Iterator[tuple[str, str]]:
+    start = shlex.join(own_command()) if program is None else f'"$(dirname "$(readlink -f "$0")")"/{shlex.quote(program)}'
+    for name in (f"{stem}.sh", stem):
+        yield name, f'#!/bin/sh\n# {_MARK}\nexec {start} {name} "$@"\n'
+    for below, up in (("", ""), ("windows/", "../")) if windows else ():
+        words = [word.replace("%", "%%") for word in own_command()] if program is None else [f"%~dp0{up}{program}".replace("/", "\\")]
+        yield f"{below}{stem}.bat", _batch_file(words[0], " ".join([*words[1:], f"{stem}.bat"]))
+
+
+def _batch_file(program: str, arguments: str) -> str:
+    lines = [f'set "program={program}"']
+    if not program.isascii():
+        # cmd.exe reads each line in the console's code page, so that is UTF-8 for the line with the path.
+        lines = [
+            "for /f \"tokens=2 delims=:.\" %%p in ('chcp ^<nul') do set page=%%p",
+            "chcp 65001 <nul >nul",
+            *lines,
+            "chcp %page% <nul >nul",
+        ]
+    return "\r\n".join(["@echo off", f"rem {_MARK}", "setlocal", *lines, f'"%program%" {arguments} %*', "exit /b %errorlevel%", ""])
