@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Protocol
 
+from kafkalab.engine.common.acls import CLUSTER_NAME, AclOperation, ResourceType
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.security.principal import ANONYMOUS, Principal
 from kafkalab.engine.security.protocols import SecurityProtocol
-from kafkalab.engine.telemetry.levels import PushedMetrics
+from kafkalab.engine.telemetry.levels import NEVER_THROTTLED, AppliedQuota, PushedMetrics
 from kafkalab.engine.telemetry.requests import RequestTrail
 
 if TYPE_CHECKING:
@@ -32,9 +33,11 @@ class ConnectionStats:
         "producer_epoch",
         "producer_id",
         "pushed",
+        "quotas",
         "reads",
         "requests",
         "sendfile_bytes",
+        "throttled",
         "trail",
         "writes",
     )
@@ -67,6 +70,9 @@ class ConnectionStats:
         """The topics to which the client has written, in the order of the first write."""
         self.pushed: PushedMetrics | None = None
         """The metrics that the client has pushed last."""
+        self.quotas: Callable[[], tuple[AppliedQuota, ...]] = tuple
+        """Returns the quotas that apply to the client now."""
+        self.throttled = NEVER_THROTTLED
         self.peer_node_id = -1
         """The id of the broker that fetches as a follower; -1 on other connections."""
 
@@ -134,19 +140,39 @@ class ResponseChannel(Protocol):
         """Close the connection; ``reason`` is the name of the counter to increment."""
 
 
+class Permissions(Protocol):
+    """What handlers use of :class:`~kafkalab.engine.broker.access.Access`."""
+
+    def allows(self, operation: AclOperation, resource_type: ResourceType, name: str = CLUSTER_NAME, *, audit: bool = True) -> bool: ...
+
+    def sees_topic(self, name: str) -> bool: ...
+
+
+class Quota(Protocol):
+    """What handlers use of :class:`~kafkalab.engine.broker.quotas.throttling.RequestQuota`."""
+
+    def fetch_bytes_max(self) -> int: ...
+
+    def admits_fetched(self, size_bytes: int) -> bool: ...
+
+    def mutate(self, partitions: int, *, may_refuse: bool) -> None: ...
+
+
 class RequestContext:
     """One request. Exactly one of the ``respond`` methods or :meth:`close` must be called, once."""
 
     __slots__ = (
-        "_channel",
+        "access",
         "api_key",
         "body_at",
+        "channel",
         "client_id",
         "connection",
         "correlation_id",
         "frame",
         "frame_at",
         "is_forwarded",
+        "quota",
         "request",
         "response",
         "version",
@@ -164,7 +190,11 @@ class RequestContext:
         frame_at: int = 0,
         body_at: int = 0,
     ) -> None:
-        self._channel = channel
+        self.channel = channel
+        self.access: Permissions | None = None
+        """What the client may do; None if it may do everything."""
+        self.quota: Quota | None = None
+        """None if the client has no quota."""
         self.frame = frame
         """Contains the request from ``frame_at`` on; empty once the handler is called."""
         self.frame_at = frame_at
@@ -188,19 +218,19 @@ class RequestContext:
 
     def respond(self, body: Mapping[str, Any]) -> None:
         """Send the response."""
-        self._channel.send_response(self, body)
+        self.channel.send_response(self, body)
 
     def respond_none(self) -> None:
         """Finish a request that has no response (acks=0)."""
-        self._channel.send_response(self, None)
+        self.channel.send_response(self, None)
 
     def respond_encoded(self, frame: bytes) -> None:
         """Send a response that another node has encoded for this version and correlation id."""
-        self._channel.send_encoded(self, frame)
+        self.channel.send_encoded(self, frame)
 
     def close(self, reason: str, detail: str) -> None:
         """Close the connection instead of responding."""
-        self._channel.close(reason, detail)
+        self.channel.close(reason, detail)
 
 
 Respond = Callable[[Mapping[str, Any]], None]

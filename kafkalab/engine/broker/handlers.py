@@ -6,7 +6,8 @@ An API lives in one file of :mod:`~kafkalab.engine.broker.apis` that has its nam
 - ``handle`` answers a request.
 - ``error_response`` creates the response for a request that fails as a whole, also when it was to be forwarded to the
   active controller and there is none.
-- ``handle_on_controller`` and ``error_response_on_controller`` replace them on controllers, where these differ.
+- ``authorize`` says what a client needs permission for: see :mod:`~kafkalab.engine.broker.access`.
+- The same names with ``_on_controller`` at the end replace them on controllers, where these differ.
 
 The versions and listeners of each API, and whether brokers forward it, are in :mod:`~kafkalab.engine.protocol.apis`.
 """
@@ -18,8 +19,13 @@ from importlib import import_module
 from typing import Final
 
 from kafkalab.engine.broker import apis
+from kafkalab.engine.broker.access import Rule, guarded, on_cluster
 from kafkalab.engine.broker.router import ErrorResponse, Handler
+from kafkalab.engine.broker.services import ControllerServices, Services
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.protocol.apis import ApiKey, served
+from kafkalab.engine.security.audit import Audit
+from kafkalab.engine.telemetry.levels import RefusalsKey
 
 
 def _handlers(*, on_controller: bool) -> Mapping[ApiKey, tuple[Handler, ErrorResponse]]:
@@ -36,3 +42,23 @@ def _handlers(*, on_controller: bool) -> Mapping[ApiKey, tuple[Handler, ErrorRes
 
 BROKER_HANDLERS: Final = _handlers(on_controller=False)
 CONTROLLER_HANDLERS: Final = _handlers(on_controller=True)
+
+
+def handlers_of(services: Services) -> Mapping[ApiKey, tuple[Handler, ErrorResponse]]:
+    """The handlers of a broker or a controller; behind their rules if the node has an authorizer."""
+    on_controller = isinstance(services, ControllerServices)
+    handlers = CONTROLLER_HANDLERS if on_controller else BROKER_HANDLERS
+    if services.authorizer is None:
+        return handlers
+    audit = Audit(RefusalsKey(services.node_id, on_controller), services.clock, services.sink)
+    return {
+        key: (guarded(_rule(key, on_controller=on_controller), handle, error_response, services.authorizer, audit), error_response)
+        for key, (handle, error_response) in handlers.items()
+    }
+
+
+def _rule(key: ApiKey, *, on_controller: bool) -> Rule:
+    api = import_module(f"{apis.__name__}.{key.name.lower()}")
+    # An API whose rule was forgotten must not be open to every client.
+    rule: Rule = getattr(api, "authorize", on_cluster(AclOperation.CLUSTER_ACTION))
+    return getattr(api, "authorize_on_controller", rule) if on_controller else rule

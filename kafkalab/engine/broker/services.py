@@ -25,6 +25,7 @@ from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.replica.manager import ReplicaManager
+from kafkalab.engine.security.authorizer import Authorizer
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
 if TYPE_CHECKING:
@@ -51,6 +52,7 @@ class BrokerServices:
     producer_ids: ProducerIds
     topic_creation: TopicCreation
     client_metrics: ClientMetricsManager
+    authorizer: Authorizer | None = None
 
 
 @dataclass(slots=True, kw_only=True)
@@ -65,6 +67,7 @@ class ControllerServices:
     image: MetadataImage
     controller: QuorumController
     raft: RaftNode
+    authorizer: Authorizer | None = None
     router: Router | None = None
     """Routes the requests in envelopes (KIP-590)."""
 

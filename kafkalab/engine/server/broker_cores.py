@@ -10,9 +10,11 @@ from typing import Any
 from kafkalab.engine.broker.client_metrics import ClientMetricsManager
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.error_numbers import explain
-from kafkalab.engine.broker.handlers import BROKER_HANDLERS
+from kafkalab.engine.broker.handlers import BROKER_HANDLERS, handlers_of
 from kafkalab.engine.broker.lifecycle import BrokerLifecycle
 from kafkalab.engine.broker.producer_ids import ProducerIds
+from kafkalab.engine.broker.quotas.accounts import Accounts
+from kafkalab.engine.broker.quotas.throttling import Throttling
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.services import BrokerServices
 from kafkalab.engine.broker.topic_creation import TopicCreation
@@ -27,6 +29,7 @@ from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import served
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.replica.manager import ReplicaManager
+from kafkalab.engine.security.authorizer import authorizer_of
 from kafkalab.engine.server.node_connections import NodeConnections
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.telemetry.events import LogDirectoryFailed
@@ -94,6 +97,7 @@ class BrokerCores:
         self.replica_manager.when_opened(self.lifecycle.became_ready)
         logs.directory_listener = self
         self._client_metrics = ClientMetricsManager(config, clock, rng)
+        self._authorizer = authorizer_of(config, lambda: self._is_caught_up(image))
         services = BrokerServices(
             node_id=spec.node_id,
             cluster_id=spec.cluster_id,
@@ -118,6 +122,7 @@ class BrokerCores:
             producer_ids=producer_ids,
             topic_creation=TopicCreation(forwarding, config, image, node_id=spec.node_id, clock=clock, sink=sink),
             client_metrics=self._client_metrics,
+            authorizer=self._authorizer,
         )
 
         def forward(ctx: RequestContext, frame: bytes, request: Any) -> None:
@@ -128,7 +133,7 @@ class BrokerCores:
 
         router = Router(
             services,
-            BROKER_HANDLERS,
+            handlers_of(services),
             served(on_controller=False),
             node_id=spec.node_id,
             clock=clock,
@@ -136,6 +141,7 @@ class BrokerCores:
             forward=forward,
             explain=partial(explain, services),
         )
+        self._throttling = Throttling(router, Accounts(config, image), clock, on_controller=False)
         first, *others = spec.broker_endpoints
         connections.add_listener(first, router, 0)
         for number, endpoint in enumerate(others, 2):
@@ -193,8 +199,11 @@ class BrokerCores:
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Pass new metadata to the cores, in the order that they need."""
+        if self._authorizer is not None:
+            self._authorizer.publish(delta, image)
         self.replica_manager.apply(delta, image)
         self.group_coordinator.on_image(delta, image)
+        self._throttling.publish(delta, image)
         self._client_metrics.publish(delta, image)
         self.lifecycle.publish(delta, image)
 

@@ -6,15 +6,20 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from kafkalab.engine.broker.controller_registrar import ControllerRegistrar
-from kafkalab.engine.broker.handlers import CONTROLLER_HANDLERS
+from kafkalab.engine.broker.handlers import handlers_of
+from kafkalab.engine.broker.quotas.accounts import Accounts
+from kafkalab.engine.broker.quotas.throttling import Throttling
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.features import METADATA_VERSION_FEATURE
 from kafkalab.engine.common.ids import own_incarnation_id
 from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE
 from kafkalab.engine.metadata.loader import MetadataLoader
 from kafkalab.engine.protocol.apis import served
 from kafkalab.engine.protocol.metadata_records import MetadataRecord
 from kafkalab.engine.raft.node import RaftNode
+from kafkalab.engine.security.authorizer import authorizer_of
 from kafkalab.engine.server.node_connections import NodeConnections
 from kafkalab.engine.server.node_context import NodeContext
 
@@ -50,6 +55,11 @@ class ControllerCores:
             in_transaction=lambda: loader.in_transaction,
             file_names=context.machine.file_names(metadata_dir),
         )
+        self._incarnation_id = own_incarnation_id(rng)
+        authorizer = authorizer_of(config, lambda: self._is_caught_up(raft))
+        if authorizer is not None:
+            # Before the controller, whose next plan reads the entries from it.
+            loader.add_publisher(authorizer)
         loader.controller = self.controller
         loader.add_publisher(self.controller)
         services = ControllerServices(
@@ -61,19 +71,34 @@ class ControllerCores:
             image=image,
             controller=self.controller,
             raft=raft,
+            authorizer=authorizer,
         )
-        services.router = Router(services, CONTROLLER_HANDLERS, served(on_controller=True), node_id=spec.node_id, clock=clock, sink=sink)
+        services.router = Router(services, handlers_of(services), served(on_controller=True), node_id=spec.node_id, clock=clock, sink=sink)
+        loader.add_publisher(Throttling(services.router, Accounts(config, image), clock, on_controller=True))
         endpoint = spec.controller_endpoint
         assert endpoint is not None
         connections.add_listener(endpoint, services.router, 1)
         self._registrar = ControllerRegistrar(
             node_id=spec.node_id,
-            incarnation_id=own_incarnation_id(rng),
+            incarnation_id=self._incarnation_id,
             listeners={endpoint.name: endpoint.advertised or endpoint.local_address},
             clock=clock,
             channel=connections.controller_channel(f"controller-{spec.node_id}-registration", raft),
         )
         loader.add_publisher(self._registrar)
+
+    def _is_caught_up(self, raft: RaftNode) -> bool:
+        """Whether the image has everything that was committed before this node started.
+
+        The node's own registration proves it. A follower's high watermark does not: it is never beyond the follower's log.
+        """
+        controller, image = self.controller, self.controller.image
+        if controller.is_active:
+            return True
+        if 0 < image.features.get(METADATA_VERSION_FEATURE, 0) < CONTROLLERS_REGISTER_SINCE:
+            return 0 < raft.high_watermark <= image.offset + 1
+        registration = image.controllers.get(controller.node_id)
+        return registration is not None and registration.incarnation_id == self._incarnation_id
 
     def close(self) -> None:
         """Stop both cores."""

@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 
 LEVEL_INTERVAL_MS: Final = 50.0
@@ -123,6 +124,12 @@ class ClockKey(NamedTuple):
     kind: str = "clock"
 
 
+class RefusalsKey(NamedTuple):
+    node_id: int
+    on_controller: bool  # a node with both roles has two authorizers
+    kind: str = "refusals"
+
+
 LevelKey = (
     NodeKey
     | QuorumKey
@@ -139,6 +146,7 @@ LevelKey = (
     | LogsKey
     | LinksKey
     | ClockKey
+    | RefusalsKey
 )
 
 
@@ -279,6 +287,31 @@ class PushedMetrics(NamedTuple):
     metrics: tuple[ClientMetric, ...]
 
 
+class AppliedQuota(NamedTuple):
+    """A quota that applies to a client on each node."""
+
+    name: str  # such as "producer_byte_rate"
+    limit: float
+    entity: tuple[tuple[str, str | None], ...]  # for whom it was set: (type, name), where None names the default
+
+
+class Throttled(NamedTuple):
+    """How a connection was throttled."""
+
+    times: int = 0
+    total_ms: int = 0
+    quota: str = ""  # the quota that was exceeded last
+    last_ms: int = 0  # the last throttle time
+    at_ms: float = 0.0  # when that began
+
+    def after(self, quota: str, throttle_ms: int, now_ms: float) -> Throttled:
+        """With one more throttled response."""
+        return Throttled(self.times + 1, self.total_ms + throttle_ms, quota, throttle_ms, now_ms)
+
+
+NEVER_THROTTLED: Final = Throttled()
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConnectionLevel:
     """One open TCP connection, reported by the node that accepted it."""
@@ -307,6 +340,10 @@ class ConnectionLevel:
     held_ms: float = 0.0  # how long the connection quotas made its first request wait
     last_requests: bytes = b""  # read with kafkalab.engine.telemetry.requests.unpack_requests
     errors: tuple[GivenError, ...] = ()  # the newest last
+    principal: str = ""  # such as "User:alice"
+    security: str = ""  # the protocol, and the mechanism of the login: "SASL_SSL, SCRAM-SHA-256"
+    quotas: tuple[AppliedQuota, ...] = ()
+    throttled: Throttled = NEVER_THROTTLED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -411,6 +448,14 @@ class ClockLevel:
     offset_seconds: float
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RefusalsLevel:
+    """What a node's authorizer has refused since the node started, the newest last."""
+
+    refusals: tuple[Refusal, ...]
+    omitted: int  # refusals that were dropped to make room
+
+
 Level = (
     NodeLevel
     | QuorumLevel
@@ -427,4 +472,5 @@ Level = (
     | LogsLevel
     | LinksLevel
     | ClockLevel
+    | RefusalsLevel
 )

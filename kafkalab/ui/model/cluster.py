@@ -57,6 +57,7 @@ class ClusterModel:
         self.quorum: Final = Quorum()
         self.failover: Final = FailoverHistory()
         self.faults: Final = Faults()
+        self.refusals: Final[dict[lv.RefusalsKey, lv.RefusalsLevel]] = {}  # those of a node stay when it has ended
         self.attachment: Attachment | None = None
         """Set if the window is only a client of the cluster."""
         self.health = Health()
@@ -328,6 +329,7 @@ class ClusterModel:
         self._groups.apply_offsets(kinds, change)
         self._transactions.apply_levels(kinds, change)
         self._clients.apply_levels(kinds, now_ms, change)
+        self.refusals.update((key, level) for key, level in kinds.get("refusals", ()) if level is not None)
 
     # --- what concerns several parts ---------------------------------------------------------------
 

@@ -9,7 +9,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TopicPartition
 from kafkalab.engine.coordinator.transaction import AddedPartitions, Producer
@@ -19,6 +21,12 @@ if TYPE_CHECKING:
 
 FENCED_FROM: Final = 2
 """Clients of earlier versions do not know PRODUCER_FENCED."""
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Write on the transactional id and Read on the group."""
+    access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
+    access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

@@ -10,19 +10,39 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.peers import note_peer
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.ids import INTERNAL_TOPICS, TopicPartition
 from kafkalab.engine.coordinator.transaction import AddedPartitions, Producer
 
 if TYPE_CHECKING:
-    from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.broker.services import BrokerServices, Services
 
 BATCHED_FROM: Final = 4
 FENCED_FROM: Final = 2
 """Clients of earlier versions do not know PRODUCER_FENCED."""
 Results = Mapping[TopicPartition, Errors]
+
+
+def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
+    """Brokers need ClusterAction. Producers need Write on the transactional id and on all topics, or nothing is added."""
+    if access.ctx.version >= BATCHED_FROM:
+        access.require(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER)
+        return None
+    access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.v3_and_below_transactional_id)
+    topics = request.v3_and_below_topics
+    refused = [
+        topic for topic in topics if topic.name in INTERNAL_TOPICS or not access.allows(AclOperation.WRITE, ResourceType.TOPIC, topic.name)
+    ]
+    if not refused:
+        return None
+    partitions = _partitions_of(topics)
+    results = dict(_unknown(access.services, partitions) or dict.fromkeys(partitions, Errors.OPERATION_NOT_ATTEMPTED))
+    results.update(dict.fromkeys(_partitions_of(refused), Errors.TOPIC_AUTHORIZATION_FAILED))
+    return {"results_by_topic_v3_and_below": _by_topic(results, access.ctx.version)}
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any] | None:
@@ -98,7 +118,7 @@ def _partitions_of(topics: Any) -> list[TopicPartition]:
     return [TopicPartition(topic.name, partition) for topic in topics for partition in topic.partitions]
 
 
-def _unknown(services: BrokerServices, partitions: list[TopicPartition]) -> Results | None:
+def _unknown(services: Services, partitions: list[TopicPartition]) -> Results | None:
     """The results when a partition does not exist; None when all do."""
     missing = {tp for tp in partitions if services.image.partition(*tp) is None}
     if not missing:

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
@@ -14,6 +16,8 @@ from kafkalab.engine.protocol.metadata_records import ProducerIdsRecord
 
 PRODUCER_ID_BLOCK_LENGTH: Final = 1_000
 _PRODUCER_ID_MAX: Final = 2**63 - 1
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

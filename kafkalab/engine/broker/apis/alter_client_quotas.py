@@ -1,6 +1,6 @@
 """AlterClientQuotas, versions 0 and 1: changes the quotas of users, client ids and addresses (KIP-546, KIP-612).
 
-v1 is flexible. All quotas are stored and can be described, but only ``connection_creation_rate`` is enforced yet.
+v1 is flexible. The quotas of users and client ids are enforced by :mod:`~kafkalab.engine.broker.quotas`.
 """
 
 from __future__ import annotations
@@ -10,16 +10,17 @@ from ipaddress import ip_address
 from types import MappingProxyType
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.quotas.accounts import CLIENT_ID, FETCH, MUTATION, PRODUCE, REQUEST, USER
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Body, Plan
 from kafkalab.engine.metadata.image import QuotaEntityKey
 from kafkalab.engine.protocol.metadata_records import ClientQuotaRecord, QuotaEntity
 
-USER: Final = "user"
-CLIENT_ID: Final = "client-id"
 IP: Final = "ip"
 ENTITY_TYPES: Final = (USER, CLIENT_ID, IP)
 
@@ -29,13 +30,15 @@ _FRACTION_MAX: Final = 1e-6
 # The largest integer of each quota and the name of its type; None where fractions are allowed.
 _CLIENT_LIMITS: Final[Mapping[str, tuple[int, str] | None]] = MappingProxyType(
     {
-        "producer_byte_rate": (_LONG_MAX, "a LONG"),
-        "consumer_byte_rate": (_LONG_MAX, "a LONG"),
-        "request_percentage": None,
-        "controller_mutation_rate": None,
+        PRODUCE: (_LONG_MAX, "a LONG"),
+        FETCH: (_LONG_MAX, "a LONG"),
+        REQUEST: None,
+        MUTATION: None,
     }
 )
 _IP_LIMITS: Final[Mapping[str, tuple[int, str] | None]] = MappingProxyType({"connection_creation_rate": (_INT_MAX, "an INT")})
+
+authorize = on_cluster(AclOperation.ALTER_CONFIGS)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

@@ -10,7 +10,10 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from kafkalab.engine.broker import config_changes
+from kafkalab.engine.broker.access import Access, anyone
+from kafkalab.engine.broker.config_access import sift_resources
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller import configs
 from kafkalab.engine.controller.configs import Changes
@@ -19,6 +22,14 @@ from kafkalab.engine.controller.operation import Body, Plan
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices, ControllerServices
+
+authorize = anyone
+"""Brokers only validate and forward; the controller decides."""
+
+
+def authorize_on_controller(access: Access, request: Any) -> None:
+    """AlterConfigs on each topic or group, and on the cluster for other resources."""
+    sift_resources(access, request, request.resources, AclOperation.ALTER_CONFIGS)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

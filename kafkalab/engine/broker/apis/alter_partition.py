@@ -13,8 +13,10 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicIdPartition
 from kafkalab.engine.controller.brokers import check_broker_epoch
@@ -26,6 +28,8 @@ from kafkalab.engine.protocol.metadata_records import LEADER_RECOVERED, LEADER_R
 
 CAUSES_KEPT: Final = 256
 """The size of the cache of causes: when a replica catches up, it usually does so in hundreds of partitions."""
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

@@ -12,8 +12,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Body, Plan
@@ -21,6 +23,8 @@ from kafkalab.engine.controller.partition_change import Target
 from kafkalab.engine.controller.placement import check_assignment
 from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
 from kafkalab.engine.protocol.metadata_records import PartitionChangeRecord
+
+authorize = on_cluster(AclOperation.ALTER)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

@@ -8,17 +8,21 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import SCRAM_SINCE, metadata_version_of
 from kafkalab.engine.controller.operation import Body, Plan
-from kafkalab.engine.protocol.metadata_records import MetadataRecord, RemoveUserScramCredentialRecord
 from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MAX, ITERATIONS_MIN, SCRAM_MECHANISMS
+from kafkalab.engine.protocol.metadata_records import MetadataRecord, RemoveUserScramCredentialRecord
 
 MECHANISMS: Final = {mechanism.number: mechanism for mechanism in SCRAM_MECHANISMS.values()}
 _DUPLICATE_USER: Final = "A user credential cannot be altered twice in the same request"
+
+authorize = on_cluster(AclOperation.ALTER)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

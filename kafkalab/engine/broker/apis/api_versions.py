@@ -11,6 +11,7 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices, Services
 from kafkalab.engine.common.errors import Errors
@@ -30,6 +31,8 @@ def _api_keys(*, on_controller: bool) -> list[dict[str, int]]:
 
 _ON_BROKER: Final = _api_keys(on_controller=False)
 _ON_CONTROLLER: Final = _api_keys(on_controller=True)
+
+authorize = anyone
 
 
 def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

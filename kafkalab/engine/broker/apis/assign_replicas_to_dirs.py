@@ -10,8 +10,10 @@ import uuid
 from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE
 from kafkalab.engine.controller.brokers import check_broker_epoch
@@ -20,6 +22,8 @@ from kafkalab.engine.controller.levels import metadata_version_of
 from kafkalab.engine.controller.operation import Body, Plan
 from kafkalab.engine.metadata.image import BrokerRegistration
 from kafkalab.engine.protocol.metadata_records import MetadataRecord
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

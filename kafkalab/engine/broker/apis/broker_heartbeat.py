@@ -9,8 +9,10 @@ import uuid
 from collections.abc import Iterable
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE
 from kafkalab.engine.controller import brokers
@@ -24,6 +26,8 @@ from kafkalab.engine.protocol.metadata_records import BrokerRegistrationChangeRe
 
 _UNFENCE: Final = -1
 CONTROLLED_SHUTDOWN: Final = "controlled shutdown"
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

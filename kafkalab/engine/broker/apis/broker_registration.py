@@ -12,8 +12,10 @@ import uuid
 from collections.abc import Sequence
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE, KRAFT_VERSION_FEATURE
 from kafkalab.engine.common.ids import uuid_to_text
@@ -32,6 +34,8 @@ from kafkalab.engine.protocol.metadata_records import (
 )
 
 _RESERVED_DIRECTORIES: Final = frozenset({DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED, DIRECTORY_LOST})
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

@@ -8,13 +8,30 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.apis.consumer_group_heartbeat import refuse_unless_enabled
-from kafkalab.engine.broker.authorized_operations import GROUP_OPERATIONS, NOT_ASKED
+from kafkalab.engine.broker.authorized_operations import NOT_ASKED, authorized_operations
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Describe on each group, and on all topics that are assigned to its members."""
+    access.sift(request, "group_ids", AclOperation.DESCRIBE, ResourceType.GROUP)
+
+    def visible(group: Mapping[str, Any]) -> Mapping[str, Any]:
+        assignments = [member[kind] for member in group.get("members", ()) for kind in ("assignment", "target_assignment")]
+        topics = {topic["topic_name"] for assignment in assignments for topic in assignment["topic_partitions"]}
+        if all(access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic) for topic in sorted(topics)):
+            return group
+        message = "The group has described topic(s) that the client is not authorized to describe."
+        return {"group_id": group["group_id"], "error_code": Errors.TOPIC_AUTHORIZATION_FAILED, "error_message": message}
+
+    access.amend(lambda body: {"groups": [visible(group) for group in body["groups"]]})
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
@@ -24,7 +41,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     def respond(body: Mapping[str, Any]) -> None:
         for group in body["groups"]:
             is_asked = request.include_authorized_operations and not group["error_code"]
-            group["authorized_operations"] = GROUP_OPERATIONS if is_asked else NOT_ASKED
+            group["authorized_operations"] = authorized_operations(ctx, ResourceType.GROUP, group["group_id"]) if is_asked else NOT_ASKED
         ctx.respond(body)
 
     services.group_coordinator.describe_consumer_groups(request.group_ids, respond)

@@ -10,7 +10,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group import Caller
 
@@ -18,11 +20,18 @@ if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
 
 
+def authorize(access: Access, request: Any) -> None:
+    """Read on the group and Describe on the subscribed topics. A regular expression matches only topics that the client may describe."""
+    access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
+    for name in request.subscribed_topic_names or ():
+        access.require(AclOperation.DESCRIBE, ResourceType.TOPIC, name)
+
+
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     """Pass the request to the group coordinator."""
     refuse_unless_enabled(services)
     ctx.connection.stats.takes_part(request.group_id, request.member_id)
-    caller = Caller(ctx.client_id, f"/{ctx.connection.client_host}", ctx.version)
+    caller = Caller(ctx.client_id, f"/{ctx.connection.client_host}", ctx.version, None if ctx.access is None else ctx.access.sees_topic)
     services.group_coordinator.consumer_group_heartbeat(caller, request, ctx.respond)
 
 

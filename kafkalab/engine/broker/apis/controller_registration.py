@@ -4,13 +4,17 @@ from __future__ import annotations
 
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE, metadata_version_of
 from kafkalab.engine.controller.operation import Body, Plan
 from kafkalab.engine.protocol.metadata_records import BrokerEndpoint, FeatureRange, RegisterControllerRecord
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

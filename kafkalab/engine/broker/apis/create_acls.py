@@ -1,22 +1,71 @@
 """CreateAcls, versions 1 to 3: creates entries in the access control lists.
 
 v1 has prefixed patterns (KIP-290), v2 is flexible, v3 has the resource type "user". Brokers forward the request to the
-active controller, which rejects it because it has no authorizer.
+active controller, which rejects it if it has no authorizer.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.services import Services
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import CLUSTER_NAME, Acl, AclOperation, ResourceType
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.ids import random_uuid
+from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
+from kafkalab.engine.protocol.metadata_records import AccessControlEntryRecord
+from kafkalab.engine.security.authorizer import Authorizer
+
+authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
-    """Reject every entry."""
-    return error_response(request, Errors.SECURITY_DISABLED, "No Authorizer is configured.", ctx.version)
+def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+    """Each entry succeeds or fails separately. One that exists already succeeds without a record."""
+    if services.authorizer is None:
+        raise ApiError(Errors.SECURITY_DISABLED, "No Authorizer is configured.")
+    services.submit(ctx, request, partial(_plan, services.authorizer), error_response)
+
+
+def _plan(authorizer: Authorizer, controller: QuorumController, request: Any) -> Plan:
+    existing = set(authorizer.index.acls.values())
+    records, rows = [], []
+    for creation in request.creations:
+        acl = Acl.of(creation, creation, creation.resource_pattern_type)
+        fault = _fault(acl)
+        rows.append({"error_code": Errors.INVALID_REQUEST if fault else Errors.NONE, "error_message": fault})
+        if not fault and acl not in existing:
+            existing.add(acl)
+            records.append(AccessControlEntryRecord(id=random_uuid(controller.rng), **acl._asdict()))
+    if len(records) > RECORDS_PER_REQUEST_MAX:
+        raise ApiError(Errors.POLICY_VIOLATION, TOO_MANY_RECORDS)
+    return Plan(response={"results": rows}, records=records)
+
+
+def _fault(acl: Acl) -> str:
+    """Kafka's message for an invalid entry; empty for a valid one."""
+    if acl.resource_type is ResourceType.CLUSTER and acl.resource_name != CLUSTER_NAME:
+        return f"The only valid name for the CLUSTER resource is {CLUSTER_NAME}"
+    if not acl.resource_name:
+        return "Invalid empty resource name"
+    codes = {
+        "resourceType": acl.resource_type,
+        "patternType": acl.pattern_type,
+        "operation": acl.operation,
+        "permissionType": acl.permission_type,
+    }
+    for what, code in codes.items():
+        if code.name in ("UNKNOWN", "ANY", "MATCH"):
+            return f"Invalid {what} {code.name}"
+    if ":" not in acl.principal:
+        return (
+            f"Could not parse principal from `{acl.principal}` (no colon is present separating the principal type from the principal name)"
+        )
+    return ""
 
 
 def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:

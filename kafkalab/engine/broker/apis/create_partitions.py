@@ -6,24 +6,30 @@ v1 responds before throttling, v2 is flexible, v3 can return THROTTLING_QUOTA_EX
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
-from typing import Any
+from functools import partial
+from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_topics
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.new_partitions import automatic_placements, check_partition_count, checked_assignment, partition_record
 from kafkalab.engine.controller.operation import Body, Plan
 from kafkalab.engine.protocol.metadata_records import MetadataRecord
 
+QUOTA_ERROR_FROM: Final = 3
+
+authorize = on_topics(AclOperation.ALTER)
+
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
     """Each topic succeeds or fails separately."""
-    services.submit(ctx, request, _plan, error_response, timeout_ms=request.timeout)
+    services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Plan:
     counts = Counter(topic.name for topic in request.topics)
     growth = 0
     for wanted in request.topics:
@@ -41,14 +47,17 @@ def _plan(controller: QuorumController, request: Any) -> Plan:
         try:
             if counts[name] > 1:
                 raise ApiError(Errors.INVALID_REQUEST, "Duplicate topic name.")
-            records += _more_partitions(controller, wanted)
+            added = _more_partitions(controller, wanted)
+            if ctx.quota is not None:
+                ctx.quota.mutate(len(added), may_refuse=ctx.version >= QUOTA_ERROR_FROM)
+            records += added
         except ApiError as refusal:
             row |= {"error_code": int(refusal.error), "error_message": refusal.message}
         rows.append(row)
     return Plan(response={"throttle_time": 0, "results": rows}, records=() if request.validate_only else records)
 
 
-def _more_partitions(controller: QuorumController, wanted: Any) -> Iterable[MetadataRecord]:
+def _more_partitions(controller: QuorumController, wanted: Any) -> list[MetadataRecord]:
     topic = controller.image.topic(wanted.name)
     if topic is None:
         raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION)

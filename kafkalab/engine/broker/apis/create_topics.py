@@ -10,10 +10,13 @@ from __future__ import annotations
 import uuid
 from collections import Counter
 from collections.abc import Mapping
-from typing import Any
+from functools import partial
+from typing import Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.config import BrokerConfig, topic_config_view, validate_topic_configs
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC, METADATA_TOPIC_ID, ZERO_UUID, random_uuid
@@ -26,13 +29,29 @@ from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MA
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.metadata_records import CONFIG_TOPIC, ClearElrRecord, ConfigRecord, MetadataRecord, TopicRecord
 
+QUOTA_ERROR_FROM: Final = 6
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Create on the cluster or on each topic. The response has a topic's settings only with DescribeConfigs on it."""
+    if not access.allows(AclOperation.CREATE, ResourceType.CLUSTER, audit=False):
+        access.sift_topics(request, AclOperation.CREATE, message="Authorization failed.")
+
+    def visible(row: Body) -> Body:
+        if row["error_code"] or access.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, row["name"], audit=False):
+            return row
+        hidden = {"num_partitions": -1, "replication_factor": -1, "configs": ()}
+        return {**row, **hidden, "topic_config_error_code": Errors.TOPIC_AUTHORIZATION_FAILED}
+
+    access.amend(lambda body: {**body, "topics": [visible(row) for row in body["topics"]]})
+
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
     """Each topic succeeds or fails separately."""
-    services.submit(ctx, request, _plan, error_response, timeout_ms=request.timeout)
+    services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Plan:
     default_partitions = controller.config.get_int("num.partitions")
     total = sum(
         len(topic.assignments) or (default_partitions if topic.num_partitions == -1 else max(0, topic.num_partitions))
@@ -60,6 +79,8 @@ def _plan(controller: QuorumController, request: Any) -> Plan:
             _check_name(controller.image, topic.name, by_collision_key)
             _check_directory_name(controller.file_names, topic.name, by_lower_case)
             topic_records, row = _create_one(controller, topic, default_partitions)
+            if ctx.quota is not None:
+                ctx.quota.mutate(row["num_partitions"], may_refuse=ctx.version >= QUOTA_ERROR_FROM)
         except ApiError as refusal:
             rows.append(_refused(topic.name, refusal))
         else:

@@ -1,22 +1,55 @@
 """DeleteAcls, versions 1 to 3: deletes the entries of access control lists that match filters.
 
 v1 has prefixed patterns (KIP-290), v2 is flexible, v3 has the resource type "user". Brokers forward the request to the
-active controller, which rejects it because it has no authorizer.
+active controller, which rejects it if it has no authorizer.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
+from kafkalab.engine.broker.apis.describe_acls import filter_of
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.services import Services
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, Plan
+from kafkalab.engine.protocol.metadata_records import RemoveAccessControlEntryRecord
+from kafkalab.engine.security.authorizer import Authorizer
+
+authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
-    """Reject every filter."""
-    return error_response(request, Errors.SECURITY_DISABLED, "No Authorizer is configured.", ctx.version)
+def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+    """Each filter succeeds or fails separately. An entry that matches several is in the result of each."""
+    if services.authorizer is None:
+        raise ApiError(Errors.SECURITY_DISABLED, "No Authorizer is configured.")
+    services.submit(ctx, request, partial(_plan, services.authorizer), error_response)
+
+
+def _plan(authorizer: Authorizer, controller: QuorumController, request: Any) -> Plan:
+    removals = {}
+    rows: list[Mapping[str, Any]] = []
+    listed = 0
+    for asked in request.filters:
+        try:
+            matching = authorizer.index.matching(filter_of(asked))
+            if listed + len(matching) > RECORDS_PER_REQUEST_MAX:
+                raise ApiError(
+                    Errors.INVALID_REQUEST, f"Cannot remove more than {RECORDS_PER_REQUEST_MAX} acls in a single delete operation."
+                )
+        except ApiError as refusal:
+            rows.append({"error_code": refusal.error, "error_message": refusal.message, "matching_acls": ()})
+            continue
+        listed += len(matching)
+        removals.update({acl_id: RemoveAccessControlEntryRecord(id=acl_id) for acl_id in matching})
+        deleted = [{"error_code": Errors.NONE, "error_message": None, **acl._asdict()} for acl in matching.values()]
+        rows.append({"error_code": Errors.NONE, "error_message": None, "matching_acls": deleted})
+    return Plan(response={"filter_results": rows}, records=list(removals.values()))
 
 
 def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:

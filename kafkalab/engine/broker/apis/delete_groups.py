@@ -11,11 +11,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Delete on each group."""
+    access.sift(request, "groups_names", AclOperation.DELETE, ResourceType.GROUP)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

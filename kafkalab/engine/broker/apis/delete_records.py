@@ -9,12 +9,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import on_topics
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.replica.delayed_delete import INVALID_LOW_WATERMARK, DeletionResult
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+
+authorize = on_topics(AclOperation.DELETE)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

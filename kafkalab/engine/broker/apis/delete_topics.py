@@ -1,7 +1,7 @@
 """DeleteTopics, versions 1 to 6: deletes topics by name or by id.
 
-v2 responds before throttling, v3 can return TOPIC_DELETION_DISABLED, v4 is flexible, v5 returns error messages, v6 accepts
-topic ids.
+v2 responds before throttling, v3 can return TOPIC_DELETION_DISABLED, v4 is flexible, v5 returns error messages and
+THROTTLING_QUOTA_EXCEEDED (KIP-599), v6 accepts topic ids.
 """
 
 from __future__ import annotations
@@ -9,15 +9,23 @@ from __future__ import annotations
 import uuid
 from collections import Counter
 from collections.abc import Mapping
-from typing import Any
+from functools import partial
+from typing import Any, Final
 
-from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.access import MESSAGES, in_handler
+from kafkalab.engine.broker.context import Permissions, RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Body, Plan
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.metadata_records import MetadataRecord, RemoveTopicRecord
+
+QUOTA_ERROR_FROM: Final = 5
+
+authorize = in_handler
+"""See :func:`_refusal`. A topic may be created while the request waits in the controller's queue."""
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
@@ -26,7 +34,7 @@ def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> N
         # Older clients do not know the code that says so.
         error = Errors.TOPIC_DELETION_DISABLED if ctx.version >= 3 else Errors.INVALID_REQUEST
         raise ApiError(error, "Topic deletion is disabled.")
-    services.submit(ctx, request, _plan, error_response, timeout_ms=request.timeout)
+    services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout)
 
 
 def _asked(request: Any) -> list[tuple[Any, Any]]:
@@ -35,10 +43,29 @@ def _asked(request: Any) -> list[tuple[Any, Any]]:
     return [(topic.name, topic.topic_id) for topic in request.topics] + [(name, None) for name in getattr(request, "topic_names", ())]
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _refusal(access: Permissions, image: MetadataImage, name: str | None, topic_id: uuid.UUID | None) -> Body | None:
+    """The result for a topic without Delete on it or on the cluster. Only a client with Describe learns whether a name
+    exists, or which name an id has."""
+    known = image.topic_name(topic_id) if name is None else name
+    if known is None or access.allows(AclOperation.DELETE, ResourceType.CLUSTER, audit=False):
+        return None
+    may_delete = access.allows(AclOperation.DELETE, ResourceType.TOPIC, known)
+    is_visible = access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, known, audit=may_delete and name is not None)
+    is_allowed = may_delete if name is None else is_visible and (may_delete or image.topic(name) is None)
+    if is_allowed:
+        return None
+    error = {"error_code": Errors.TOPIC_AUTHORIZATION_FAILED, "error_message": MESSAGES[ResourceType.TOPIC]}
+    return {"name": known if is_visible else name, "topic_id": topic_id, **error}
+
+
+def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Plan:
     image = controller.image
     asked = _asked(request)
     rows: list[Mapping[str, Any]] = []
+    if ctx.access is not None:
+        refused = {topic: refusal for topic in asked if (refusal := _refusal(ctx.access, image, *topic)) is not None}
+        asked = [topic for topic in asked if topic not in refused]
+        rows += refused.values()
     records: list[MetadataRecord] = []
     name_counts = Counter(name for name, topic_id in asked if name is not None and topic_id is None)
     id_counts = Counter(topic_id for name, topic_id in asked if name is None and topic_id is not None)
@@ -54,6 +81,8 @@ def _plan(controller: QuorumController, request: Any) -> Plan:
         row = {"name": name, "topic_id": named[name] if is_ambiguous else topic_id, "error_code": 0, "error_message": None}
         try:
             topic = _topic_to_delete(image, name, topic_id, name_counts, id_counts)
+            if ctx.quota is not None:
+                ctx.quota.mutate(len(image.topics_by_id[topic[1]].partitions), may_refuse=ctx.version >= QUOTA_ERROR_FROM)
         except ApiError as refusal:
             row |= {"error_code": int(refusal.error), "error_message": refusal.message}
         else:

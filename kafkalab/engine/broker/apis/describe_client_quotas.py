@@ -8,8 +8,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
-from kafkalab.engine.broker.apis.alter_client_quotas import CLIENT_ID, ENTITY_TYPES, IP, USER
+from kafkalab.engine.broker.access import on_cluster
+from kafkalab.engine.broker.apis.alter_client_quotas import ENTITY_TYPES, IP
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.quotas.accounts import CLIENT_ID, USER
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.metadata.image import QuotaEntityKey
 
@@ -19,6 +22,8 @@ if TYPE_CHECKING:
 _EXACT: Final = 0
 _DEFAULT: Final = 1
 _SPECIFIED: Final = 2
+
+authorize = on_cluster(AclOperation.DESCRIBE_CONFIGS)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

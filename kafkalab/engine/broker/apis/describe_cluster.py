@@ -8,15 +8,20 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from kafkalab.engine.broker.authorized_operations import CLUSTER_OPERATIONS, NOT_ASKED
+from kafkalab.engine.broker.access import anyone, on_cluster
+from kafkalab.engine.broker.authorized_operations import NOT_ASKED, cluster_operations
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices, Services
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE, metadata_version_of
 
 BROKERS: Final = 1
 CONTROLLERS: Final = 2
 _KINDS: Final = {BROKERS: "BROKER", CONTROLLERS: "CONTROLLER"}
+
+authorize = anyone
+authorize_on_controller = on_cluster(AclOperation.ALTER)
 
 
 def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
@@ -59,7 +64,7 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str
         "cluster_id": services.cluster_id,
         "controller_id": controller_id,
         "brokers": nodes,
-        "cluster_authorized_operations": CLUSTER_OPERATIONS if request.include_cluster_authorized_operations else NOT_ASKED,
+        "cluster_authorized_operations": cluster_operations(ctx) if request.include_cluster_authorized_operations else NOT_ASKED,
     }
 
 

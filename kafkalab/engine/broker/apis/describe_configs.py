@@ -10,10 +10,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import Access
+from kafkalab.engine.broker.config_access import sift_resources
 from kafkalab.engine.broker.config_resources import ConfigResourceType, broker_id_of
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.loggers import logger_levels
 from kafkalab.engine.broker.services import Services
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.config import (
     ConfigEntry,
     ConfigSource,
@@ -32,6 +35,11 @@ _MALFORMED: Final = (
     "This most likely occurs because of a request being malformed by the client library or the message was sent to an "
     "incompatible broker. See the broker logs for more details."
 )
+
+
+def authorize(access: Access, request: Any) -> None:
+    """DescribeConfigs on each topic or group, and on the cluster for other resources."""
+    sift_resources(access, request, request.resources, AclOperation.DESCRIBE_CONFIGS)
 
 
 def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

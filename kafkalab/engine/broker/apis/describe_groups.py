@@ -10,12 +10,19 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from kafkalab.engine.broker.authorized_operations import GROUP_OPERATIONS, NOT_ASKED
+from kafkalab.engine.broker.access import Access
+from kafkalab.engine.broker.authorized_operations import NOT_ASKED, authorized_operations
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Describe on each group."""
+    access.sift(request, "groups", AclOperation.DESCRIBE, ResourceType.GROUP)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
@@ -25,7 +32,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
         groups = [
             {
                 **group,
-                "authorized_operations": GROUP_OPERATIONS
+                "authorized_operations": authorized_operations(ctx, ResourceType.GROUP, group["group_id"])
                 if request.include_authorized_operations and not group["error_code"]
                 else NOT_ASKED,
             }

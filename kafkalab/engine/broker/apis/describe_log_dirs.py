@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import on_cluster
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.levels import CORDONED_DIRECTORIES_SINCE, metadata_version_of
 
@@ -16,6 +18,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices
     from kafkalab.engine.replica.hosted import PartitionKey
+
+authorize = on_cluster(AclOperation.DESCRIBE)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

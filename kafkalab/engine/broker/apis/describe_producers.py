@@ -9,10 +9,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker.access import MESSAGES, on_topics
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.names import validate_topic_name
+
+authorize = on_topics(AclOperation.READ, message=MESSAGES[ResourceType.TOPIC])
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
@@ -51,7 +55,12 @@ def error_response(request: Any, error: Errors, message: str | None, version: in
     """The error is returned for each partition."""
     return {
         "topics": [
-            {"name": topic.name, "partitions": [{"partition_index": index, "error_code": error} for index in topic.partition_indexes]}
+            {
+                "name": topic.name,
+                "partitions": [
+                    {"partition_index": index, "error_code": error, "error_message": message} for index in topic.partition_indexes
+                ],
+            }
             for topic in request.topics
         ]
     }

@@ -11,9 +11,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
+
+authorize = on_cluster(AclOperation.DESCRIBE)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

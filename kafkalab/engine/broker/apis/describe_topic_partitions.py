@@ -8,13 +8,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker.access import in_handler
 from kafkalab.engine.broker.apis.metadata import is_reachable
-from kafkalab.engine.broker.authorized_operations import TOPIC_OPERATIONS
+from kafkalab.engine.broker.authorized_operations import authorized_operations
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.metadata.image import NO_LEADER, MetadataImage, PartitionRegistration
+
+authorize = in_handler
+"""Describe on each topic. Other topics are left out before the pages are made, so that no cursor names them."""
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
@@ -36,6 +41,12 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
                 Errors.INVALID_REQUEST, f"DescribeTopicPartitionsRequest cursor partition must be valid: {cursor.partition_index}"
             )
         names = [name for name in names if name >= cursor.topic_name]
+    refused: list[str] = []
+    if ctx.access is not None:
+        refused = [
+            name for name in names if not ctx.access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name, audit=bool(request.topics))
+        ]
+        names = sorted(set(names).difference(refused))
     topics: list[Mapping[str, Any]] = []
     next_cursor: Mapping[str, Any] | None = None
     for name in names:
@@ -43,9 +54,10 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
             next_cursor = {"topic_name": name, "partition_index": 0}
             break
         topic = image.topic(name)
+        operations = authorized_operations(ctx, ResourceType.TOPIC, name)
         if topic is None:
             error = Errors.INVALID_TOPIC_EXCEPTION if invalid_topic_name(name) else Errors.UNKNOWN_TOPIC_OR_PARTITION
-            topics.append({"error_code": error, "name": name, "partitions": [], "topic_authorized_operations": TOPIC_OPERATIONS})
+            topics.append({"error_code": error, "name": name, "partitions": [], "topic_authorized_operations": operations})
             continue
         first = cursor.partition_index if cursor is not None and cursor.topic_name == name else 0
         indexes = [index for index in sorted(topic.partitions) if index >= first]
@@ -58,12 +70,14 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
                 "topic_id": topic.topic_id,
                 "is_internal": topic.is_internal,
                 "partitions": [_partition(image, index, topic.partitions[index], listener) for index in page],
-                "topic_authorized_operations": TOPIC_OPERATIONS,
+                "topic_authorized_operations": operations,
             }
         )
         if rest:
             next_cursor = {"topic_name": name, "partition_index": rest[0]}
             break
+    if request.topics:
+        topics += [{"error_code": Errors.TOPIC_AUTHORIZATION_FAILED, "name": name, "partitions": []} for name in refused]
     return {"topics": topics, "next_cursor": next_cursor}
 
 

@@ -5,11 +5,23 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Describe on each transactional id. Topics that the client may not describe are left out."""
+    access.sift(request, "transactional_ids", AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID)
+
+    def visible(state: Mapping[str, Any]) -> Mapping[str, Any]:
+        return {**state, "topics": [topic for topic in state.get("topics", ()) if access.sees_topic(topic["topic"])]}
+
+    access.amend(lambda body: {"transaction_states": [visible(state) for state in body["transaction_states"]]})
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

@@ -11,8 +11,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import is_called_for
@@ -24,6 +26,8 @@ _KINDS: Final[Mapping[int, Election]] = {0: Election.PREFERRED, 1: Election.UNCL
 _NOT_NEEDED: Final = "Leader election not needed for topic partition."
 _NO_PREFERRED: Final = "The preferred leader was not available."
 _NO_ELIGIBLE: Final = "Eligible topic partition leaders are not available."
+
+authorize = on_cluster(AclOperation.ALTER)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

@@ -10,7 +10,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.transaction import Producer
 
@@ -20,6 +22,11 @@ if TYPE_CHECKING:
 FENCED_FROM: Final = 2
 """Clients of earlier versions do not know PRODUCER_FENCED."""
 EPOCH_BUMP_FROM: Final = 5
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Write on the transactional id."""
+    access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

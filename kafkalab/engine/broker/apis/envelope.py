@@ -6,8 +6,10 @@ from collections.abc import Mapping
 from ipaddress import ip_address
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS
@@ -33,6 +35,10 @@ class _EnvelopeChannel:
 
     def close(self, reason: str, detail: str) -> None:
         self._outer.respond({"response_data": None, "error_code": Errors.INVALID_REQUEST})
+
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
+"""For the broker. The forwarded request has its own rule, for the client."""
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any] | None:
@@ -64,7 +70,7 @@ def _says_not_controller(body: Mapping[str, Any]) -> bool:
     client does not notice."""
     if body.get("error_code") == Errors.NOT_CONTROLLER:
         return True
-    parts = [part for name in ("topics", "responses", "results", "entries") for part in body.get(name) or ()]
+    parts = [part for name in ("topics", "responses", "results", "entries", "filter_results") for part in body.get(name) or ()]
     return any(part.get("error_code") == Errors.NOT_CONTROLLER for part in parts)
 
 

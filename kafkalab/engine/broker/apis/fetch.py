@@ -18,6 +18,9 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access, on_cluster
+from kafkalab.engine.broker.context import Permissions
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.log.region import NO_REGIONS, REGION_BYTES_MIN
 from kafkalab.engine.replica.delayed_fetch import FetchOperation
@@ -37,6 +40,18 @@ REPLICA_STATE_FROM: Final = 15
 CURRENT_LEADER_FROM: Final = 16
 
 _WRONG_LEADER: Final = frozenset({Errors.NOT_LEADER_OR_FOLLOWER, Errors.FENCED_LEADER_EPOCH})
+
+
+def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
+    """Followers need ClusterAction. Consumers need Read on each topic, also on those in their sessions: see :func:`_refuse_unreadable`."""
+    replica_id = request.replica_state.replica_id if access.ctx.version >= REPLICA_STATE_FROM else request.replica_id
+    if replica_id < 0 or access.allows(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER):
+        return None
+    access.ctx.connection.stats.last_error = Errors.TOPIC_AUTHORIZATION_FAILED.name
+    return {"session_id": NO_SESSION, "responses": _failed_topics(request, Errors.TOPIC_AUTHORIZATION_FAILED)}
+
+
+authorize_on_controller = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
@@ -109,6 +124,10 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
         ctx.connection.stats.peer_node_id = replica_id
     else:
         ctx.connection.stats.reads = context.items
+        if ctx.access is not None:
+            _refuse_unreadable(ctx.access, context.items)
+        if ctx.quota is not None:
+            max_bytes = min(max_bytes, ctx.quota.fetch_bytes_max())
     manager.reader.fetch(
         FetchOperation(
             context.items,
@@ -134,6 +153,18 @@ def handle_on_controller(services: ControllerServices, ctx: RequestContext, requ
     services.raft.handle_fetch(request, ctx.respond)
 
 
+def _refuse_unreadable(access: Permissions, items: list[FetchItem]) -> None:
+    """Decide anew for each request, because ACLs may change while a session lasts."""
+    refused = int(Errors.TOPIC_AUTHORIZATION_FAILED)
+    errors: dict[str, int] = {}
+    for item in items:
+        if item.error in (0, refused):
+            name = item.key[0]
+            if name not in errors:
+                errors[name] = 0 if access.allows(AclOperation.READ, ResourceType.TOPIC, name) else refused
+            item.error = errors[name]
+
+
 def _rename(services: BrokerServices, items: list[FetchItem]) -> None:
     """Update the topics of a session that were created or deleted since its last request."""
     image = services.image
@@ -152,6 +183,9 @@ def _rename(services: BrokerServices, items: list[FetchItem]) -> None:
 def _respond(
     services: BrokerServices, ctx: RequestContext, context: FetchContext, results: list[PartitionResponse | None], size: int
 ) -> None:
+    if ctx.quota is not None and not ctx.quota.admits_fetched(size):
+        ctx.respond({"session_id": context.session_id if context.is_incremental else NO_SESSION, "responses": ()})
+        return
     if not context.settle(results):
         ctx.respond({"error_code": int(Errors.INVALID_FETCH_SESSION_EPOCH), "session_id": context.session_id, "responses": ()})
         return
@@ -195,20 +229,21 @@ def _respond(
     ctx.respond(body)
 
 
+def _failed_topics(request: Any, error: Errors) -> list[dict[str, Any]]:
+    failed = {"error_code": int(error), "high_watermark": -1, "records": b""}
+    return [
+        {
+            "topic": getattr(topic, "topic", ""),
+            "topic_id": topic.topic_id,
+            "partitions": [{"partition_index": part.partition, **failed} for part in topic.partitions],
+        }
+        for topic in request.topics
+    ]
+
+
 def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
     """The error is returned at the top level, and before version 13 for each partition too."""
-    responses: list[dict[str, Any]] = []
-    if version < TOPIC_IDS_FROM:
-        responses = [
-            {
-                "topic": topic.topic,
-                "partitions": [
-                    {"partition_index": part.partition, "error_code": int(error), "high_watermark": -1, "records": b""}
-                    for part in topic.partitions
-                ],
-            }
-            for topic in request.topics
-        ]
+    responses = _failed_topics(request, error) if version < TOPIC_IDS_FROM else []
     return {"error_code": int(error), "session_id": request.session_id, "responses": responses}
 
 

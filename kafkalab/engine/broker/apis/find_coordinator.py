@@ -10,7 +10,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import ERRORS, MESSAGES, Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC
 
@@ -23,6 +25,18 @@ SHARE: Final = 2
 BATCHED_FROM: Final = 4
 SHARE_FROM: Final = 6
 NOT_AVAILABLE_MESSAGE: Final = "The coordinator is not available."
+
+
+def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
+    """Describe on each group or transactional id. Only brokers look for other coordinators."""
+    kind = {GROUP: ResourceType.GROUP, TRANSACTION: ResourceType.TRANSACTIONAL_ID}.get(request.key_type)
+    if kind is None:
+        access.require(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER)
+    elif access.ctx.version >= BATCHED_FROM:
+        access.sift(request, "coordinator_keys", AclOperation.DESCRIBE, kind)
+    elif not access.allows(AclOperation.DESCRIBE, kind, request.key):
+        return _none(ERRORS[kind], MESSAGES[kind])
+    return None
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

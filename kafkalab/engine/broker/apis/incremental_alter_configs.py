@@ -12,9 +12,12 @@ from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
 from kafkalab.engine.broker import config_changes
+from kafkalab.engine.broker.access import Access
+from kafkalab.engine.broker.config_access import sift_resources
 from kafkalab.engine.broker.config_resources import ConfigResourceType
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.loggers import change_levels
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.config import ConfigDefinition, ConfigType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller import configs
@@ -26,6 +29,18 @@ if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices, ControllerServices
 
 
+def authorize(access: Access, request: Any) -> None:
+    """AlterConfigs on the cluster for the broker's loggers. The controller decides on the other resources."""
+    sift_resources(access, request, _loggers(request), AclOperation.ALTER_CONFIGS)
+
+
+def authorize_on_controller(access: Access, request: Any) -> None:
+    """AlterConfigs on each topic or group, and on the cluster for other resources; ClusterAction for the controller's loggers."""
+    stored = [resource for resource in request.resources if resource.resource_type != ConfigResourceType.BROKER_LOGGER]
+    sift_resources(access, request, _loggers(request), AclOperation.CLUSTER_ACTION)
+    sift_resources(access, request, stored, AclOperation.ALTER_CONFIGS)
+
+
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     """Brokers handle a part of the request themselves."""
     config_changes.handle(services, ctx, request, is_incremental=True)
@@ -33,7 +48,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
 
 def handle_on_controller(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
     """Controllers handle the whole request."""
-    loggers = [resource for resource in request.resources if resource.resource_type == ConfigResourceType.BROKER_LOGGER]
+    loggers = _loggers(request)
     if not loggers:
         services.submit(ctx, request, partial(_plan, ctx.is_forwarded), error_response)
         return
@@ -48,6 +63,10 @@ def handle_on_controller(services: ControllerServices, ctx: RequestContext, requ
         services.submit(ctx, rest, partial(_plan, ctx.is_forwarded), error_response, respond=respond)
     else:
         respond({"throttle_time": 0, "responses": ()})
+
+
+def _loggers(request: Any) -> list[Any]:
+    return [resource for resource in request.resources if resource.resource_type == ConfigResourceType.BROKER_LOGGER]
 
 
 def _change_levels(services: ControllerServices, resource: Any, *, validate_only: bool) -> Body:

@@ -10,8 +10,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.transaction import Producer
 
@@ -19,6 +21,14 @@ NONE: Final = -1
 """The previous id or epoch of a new producer."""
 FENCED_FROM: Final = 4
 """Clients of earlier versions do not know PRODUCER_FENCED."""
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Write on the transactional id. Without one, Write on any topic or IdempotentWrite on the cluster (KIP-679)."""
+    if request.transactional_id is not None:
+        access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
+    elif not access.allows_on_any(AclOperation.WRITE, ResourceType.TOPIC):
+        access.require(AclOperation.IDEMPOTENT_WRITE, ResourceType.CLUSTER)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

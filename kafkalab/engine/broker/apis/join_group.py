@@ -15,7 +15,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import on_group
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group import Caller
 
@@ -23,6 +25,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
 
 NULLABLE_PROTOCOL_FROM: Final = 7
+
+authorize = on_group(AclOperation.READ)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
@@ -32,7 +36,8 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     def respond(body: Mapping[str, Any]) -> None:
         ctx.respond(_for_version(body, ctx.version))
 
-    services.group_coordinator.join_group(Caller(ctx.client_id, f"/{ctx.connection.client_host}", ctx.version), request, respond)
+    caller = Caller(ctx.client_id, f"/{ctx.connection.client_host}", ctx.version, None if ctx.access is None else ctx.access.sees_topic)
+    services.group_coordinator.join_group(caller, request, respond)
 
 
 def _for_version(body: Mapping[str, Any], version: int) -> Mapping[str, Any]:

@@ -9,8 +9,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.config_resources import ConfigResourceType
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.metadata.image import MetadataImage
 
@@ -27,6 +29,8 @@ _KINDS: Final[Mapping[int, tuple[ConfigResourceType, ...]]] = {
         ConfigResourceType.TOPIC,
     ),
 }
+
+authorize = on_cluster(AclOperation.DESCRIBE_CONFIGS)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

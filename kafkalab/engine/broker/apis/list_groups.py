@@ -11,11 +11,19 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Describe on the cluster shows all groups; without it, Describe on a group shows that group."""
+    if not access.allows(AclOperation.DESCRIBE, ResourceType.CLUSTER, audit=False):
+        access.keep("groups", lambda group: access.allows(AclOperation.DESCRIBE, ResourceType.GROUP, group["group_id"], audit=False))
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

@@ -11,6 +11,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import on_topics
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.replica.offsets import MIN_VERSIONS, reads_committed
 
@@ -19,6 +21,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
 
 NOT_AVAILABLE_FROM: Final = 5
+
+authorize = on_topics(AclOperation.DESCRIBE)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

@@ -5,12 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Body, Plan
 from kafkalab.engine.metadata.image import TopicImage
+
+authorize = on_cluster(AclOperation.DESCRIBE)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

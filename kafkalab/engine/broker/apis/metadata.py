@@ -11,9 +11,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from kafkalab.engine.broker.authorized_operations import CLUSTER_OPERATIONS, NOT_ASKED, TOPIC_OPERATIONS
-from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.access import in_handler
+from kafkalab.engine.broker.authorized_operations import NOT_ASKED, authorized_operations, cluster_operations
+from kafkalab.engine.broker.context import Permissions, RequestContext
 from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.common.topic_names import invalid_topic_name
@@ -21,6 +23,9 @@ from kafkalab.engine.metadata.image import NO_LEADER, MetadataImage, PartitionRe
 
 BY_ID_FROM: Final = 12
 """Versions 10 and 11 already have the field, but must not use it."""
+
+authorize = in_handler
+"""See :func:`_is_refused`. A request for all topics gets those that the client may describe."""
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
@@ -36,28 +41,47 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     wanted = request.topics
     # All topics are requested with an empty list in version 0, and with null in later versions.
     if wanted is None or (version == 0 and not wanted):
-        topics = [_topic(image, topic, listener, version) for topic in sorted(image.topics_by_name.values(), key=lambda topic: topic.name)]
+        names = image.topics_by_name if ctx.access is None else filter(ctx.access.sees_topic, image.topics_by_name)
+        topics = [_topic(image, image.topics_by_name[name], listener, version) for name in sorted(names)]
     else:
-        topics = _asked_for(services, image, request, listener, version)
+        topics = _asked_for(services, ctx, request)
     alive = [broker["node_id"] for broker in brokers]
     return {
         "brokers": brokers,
         "cluster_id": services.cluster_id,
         # Clients do not see controllers: every broker forwards requests to the active one (KIP-590).
         "controller_id": services.rng.choice(alive) if alive else -1,
-        "topics": topics if not request.include_topic_authorized_operations else [_with_operations(topic) for topic in topics],
-        "cluster_authorized_operations": CLUSTER_OPERATIONS
+        "topics": topics if not request.include_topic_authorized_operations else [_with_operations(ctx, topic) for topic in topics],
+        "cluster_authorized_operations": cluster_operations(ctx)
         if getattr(request, "include_cluster_authorized_operations", False)
         else NOT_ASKED,
     }
 
 
-def _with_operations(topic: Mapping[str, Any]) -> Mapping[str, Any]:
+def _with_operations(ctx: RequestContext, topic: Mapping[str, Any]) -> Mapping[str, Any]:
     # Kafka also returns them for a topic that does not exist, but not for an unknown id.
-    return topic if topic["name"] is None else {**topic, "topic_authorized_operations": TOPIC_OPERATIONS}
+    if topic["name"] is None or topic["error_code"] == Errors.TOPIC_AUTHORIZATION_FAILED:
+        return topic
+    return {**topic, "topic_authorized_operations": authorized_operations(ctx, ResourceType.TOPIC, topic["name"])}
 
 
-def _asked_for(services: BrokerServices, image: MetadataImage, request: Any, listener: str, version: int) -> list[Mapping[str, Any]]:
+def _is_refused(access: Permissions, image: MetadataImage, asked: Any, *, may_create: bool) -> bool:
+    """A client needs Describe on a topic; to have a missing one created, also Create on it or on the cluster."""
+    name = asked.name if asked.topic_id is None else image.topic_name(asked.topic_id)
+    if name is None:
+        return False
+    if not access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name):
+        return True
+    if not may_create or name in image.topics_by_name:
+        return False
+    return not (
+        access.allows(AclOperation.CREATE, ResourceType.CLUSTER, audit=False)
+        or access.allows(AclOperation.CREATE, ResourceType.TOPIC, name)
+    )
+
+
+def _asked_for(services: BrokerServices, ctx: RequestContext, request: Any) -> list[Mapping[str, Any]]:
+    image, listener, version = services.image, ctx.connection.listener_name, ctx.version
     may_create = (version < 4 or request.allow_auto_topic_creation) and services.config.get_boolean("auto.create.topics.enable")
     topics: list[Mapping[str, Any]] = []
     missing: list[str] = []
@@ -74,6 +98,10 @@ def _asked_for(services: BrokerServices, image: MetadataImage, request: Any, lis
         if key in seen:
             continue
         seen.add(key)
+        if ctx.access is not None and _is_refused(ctx.access, image, asked, may_create=may_create):
+            told = asked.name if topic_id is None else None
+            topics.append({"error_code": Errors.TOPIC_AUTHORIZATION_FAILED, "name": told, "topic_id": topic_id, "partitions": []})
+            continue
         if topic_id is not None:
             topic = image.topic_by_id(topic_id)
             topics.append(

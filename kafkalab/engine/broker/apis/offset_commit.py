@@ -10,7 +10,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.coordinator.group import OffsetCommit, PartitionOffset
@@ -19,6 +21,12 @@ if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
 
 TOPIC_IDS_FROM: Final = 10
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Read on the group and on each topic."""
+    access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
+    access.sift_topics(request, AclOperation.READ)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any] | None:

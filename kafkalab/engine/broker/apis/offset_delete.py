@@ -5,12 +5,19 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Delete on the group. The handler asks for Read on each topic."""
+    access.require(AclOperation.DELETE, ResourceType.GROUP, request.group_id)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
@@ -20,9 +27,12 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     partitions = []
     for topic in request.topics:
         known = services.image.topic(topic.name)
+        is_allowed = ctx.access is None or ctx.access.allows(AclOperation.READ, ResourceType.TOPIC, topic.name)
         for partition in topic.partitions:
             index = partition.partition_index
-            if known is None or index not in known.partitions:
+            if not is_allowed:
+                answers.setdefault(topic.name, []).append((index, Errors.TOPIC_AUTHORIZATION_FAILED))
+            elif known is None or index not in known.partitions:
                 answers.setdefault(topic.name, []).append((index, Errors.UNKNOWN_TOPIC_OR_PARTITION))
             else:
                 partitions.append(TopicPartition(topic.name, index))

@@ -12,7 +12,9 @@ from collections.abc import Callable, Container, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.metadata.image import MetadataImage
@@ -29,6 +31,32 @@ TOPIC_IDS_FROM: Final = 10
 _Offsets = Mapping[TopicPartition, OffsetCommitValue]
 _SEEN_BY_FETCHERS: Final = {Errors.COORDINATOR_NOT_AVAILABLE: Errors.NOT_COORDINATOR}
 """Older consumers do not expect COORDINATOR_NOT_AVAILABLE here. With NOT_COORDINATOR they look for the coordinator again."""
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Describe on each group and topic. A request for all offsets gets those of the topics that the client may describe."""
+    version = access.ctx.version
+    if version >= BATCHED_FROM:
+        access.sift(request, "groups", AclOperation.DESCRIBE, ResourceType.GROUP, lambda group: group.group_id)
+    else:
+        access.require(AclOperation.DESCRIBE, ResourceType.GROUP, request.group_id)
+
+    def visible(group: Any, answer: Mapping[str, Any]) -> Mapping[str, Any]:
+        is_named = group.topics is not None
+        topics = []
+        for topic in answer["topics"]:
+            name = access.services.image.topic_name(topic["topic_id"]) if version >= TOPIC_IDS_FROM else topic["name"]
+            if name is not None and access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name, audit=is_named):
+                topics.append(topic)
+            elif is_named:
+                error = Errors.UNKNOWN_TOPIC_ID if name is None else Errors.TOPIC_AUTHORIZATION_FAILED
+                topics.append({**topic, "partitions": [_partition(one["partition_index"], None, error) for one in topic["partitions"]]})
+        return {**answer, "topics": topics}
+
+    if version >= BATCHED_FROM:
+        access.amend(lambda body: {"groups": [visible(*pair) for pair in zip(request.groups, body["groups"], strict=True)]})
+    else:
+        access.amend(partial(visible, request))
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

@@ -9,11 +9,19 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from kafkalab.engine.broker.access import Access
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices
+
+
+def authorize(access: Access, request: Any) -> None:
+    """ClusterAction, or Describe on each topic."""
+    if not access.allows(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, audit=False):
+        access.sift(request, "topics", AclOperation.DESCRIBE, ResourceType.TOPIC, lambda topic: topic.topic)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

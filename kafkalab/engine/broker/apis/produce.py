@@ -13,7 +13,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.transaction_verifier import PartitionErrors, Writer
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.replica.delayed_produce import ProduceResult
@@ -50,6 +52,16 @@ _ACKS: Final = (-1, 0, 1)
 _COORDINATOR_AWAY: Final = frozenset(
     {Errors.NETWORK_EXCEPTION, Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_COORDINATOR}
 )
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Write on the transactional id, if there is one, and on each topic."""
+    if request.transactional_id is not None and not access.allows(
+        AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id
+    ):
+        # Not an ApiError, to which a request with acks=0 would get a response.
+        access.refuse(request, "topic_data", list(request.topic_data), Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
+    access.sift(request, "topic_data", AclOperation.WRITE, ResourceType.TOPIC, access.topic_name)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

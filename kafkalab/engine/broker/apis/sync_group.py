@@ -13,13 +13,17 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import on_group
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
 
 PROTOCOL_REQUIRED_FROM: Final = 5
+
+authorize = on_group(AclOperation.READ)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

@@ -10,8 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.transaction_verifier import PartitionErrors, Writer
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TopicPartition
 from kafkalab.engine.coordinator.group import OffsetCommit, PartitionOffset
@@ -38,6 +40,13 @@ _FOR_OLDER_PRODUCERS: Final = {
     Errors.STALE_MEMBER_EPOCH: (EXACT_GROUP_ERRORS_FROM, Errors.ILLEGAL_GENERATION),
 }
 """The first version that returns an error, and what earlier versions return instead."""
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Write on the transactional id, and Read on the group and on each topic."""
+    access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
+    access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
+    access.sift_topics(request, AclOperation.READ)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from typing import Any
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Body, Plan
 from kafkalab.engine.protocol.metadata_records import UnregisterBrokerRecord
+
+authorize = on_cluster(AclOperation.ALTER)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

@@ -15,8 +15,10 @@ from enum import IntEnum
 from functools import partial
 from typing import Any, Final
 
+from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
+from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import (
     KRAFT_VERSION_FEATURE,
@@ -45,6 +47,9 @@ class UpgradeType(IntEnum):
     UPGRADE = 1
     SAFE_DOWNGRADE = 2
     UNSAFE_DOWNGRADE = 3
+
+
+authorize = on_cluster(AclOperation.ALTER)
 
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:

@@ -10,7 +10,9 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.peers import note_peer
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC
 from kafkalab.engine.record.control import end_transaction_batch
@@ -28,6 +30,12 @@ _COORDINATOR_AWAY: Final = frozenset({Errors.COORDINATOR_NOT_AVAILABLE, Errors.C
 
 Results = dict[int, dict["PartitionKey", int]]
 """The error of each partition, by producer id."""
+
+
+def authorize(access: Access, request: Any) -> None:
+    """Alter on the cluster for administrators, ClusterAction for brokers."""
+    if not access.allows(AclOperation.ALTER, ResourceType.CLUSTER, audit=False):
+        access.require(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER)
 
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:

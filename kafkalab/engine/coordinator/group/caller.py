@@ -16,3 +16,5 @@ class Caller(NamedTuple):
     client_host: str
     """The client's address in Kafka's format: ``/127.0.0.1``."""
     version: int
+    sees_topic: Callable[[str], bool] | None = None
+    """Whether the client may describe a topic; None if it may describe all."""

@@ -31,6 +31,8 @@ def ask(
         client_id="t",
         connection=SimpleNamespace(listener_name=LISTENER, client_host="127.0.0.1", stats=SimpleNamespace()),
         is_forwarded=is_forwarded,
+        access=None,
+        quota=None,
         respond=answers.append,
     )
     request = codec.decode_request(api_key, version, codec.encode_request_body(api_key, version, body))

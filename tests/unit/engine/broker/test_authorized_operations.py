@@ -22,7 +22,7 @@ SERVICES: Any = SimpleNamespace(
 
 
 def ask(handler: Any, key: ApiKey, version: int, body: dict[str, Any]) -> Any:
-    context = SimpleNamespace(version=version, connection=SimpleNamespace(listener_name="PLAINTEXT"))
+    context = SimpleNamespace(access=None, version=version, connection=SimpleNamespace(listener_name="PLAINTEXT"))
     request = codec.decode_request(key, version, codec.encode_request_body(key, version, body))
     answer = handler.handle(SERVICES, context, request)
     return codec.decode_response(key, version, codec.encode_response_body(key, version, answer))

@@ -24,7 +24,7 @@ SERVICES: Any = SimpleNamespace(
 
 
 def ask(version: int, *topics: dict[str, Any]) -> Any:
-    context: Any = SimpleNamespace(version=version, connection=SimpleNamespace(listener_name="PLAINTEXT"))
+    context: Any = SimpleNamespace(access=None, version=version, connection=SimpleNamespace(listener_name="PLAINTEXT"))
     request = codec.decode_request(ApiKey.METADATA, version, codec.encode_request_body(ApiKey.METADATA, version, {"topics": topics}))
     try:
         answer = metadata.handle(SERVICES, context, request)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -40,13 +41,15 @@ def test_a_sasl_token_is_rejected_on_a_plaintext_listener(version: int) -> None:
 
 @pytest.mark.parametrize("version", [1, 2, 3])
 def test_access_control_lists_are_disabled(version: int) -> None:
-    described = ask(None, ApiKey.DESCRIBE_ACLS, version, ANYTHING)
+    described = ask(SimpleNamespace(authorizer=None), ApiKey.DESCRIBE_ACLS, version, ANYTHING)
     assert (described.error_code, described.error_message) == (Errors.SECURITY_DISABLED, "No Authorizer is configured on the broker")
-    created = ask(None, ApiKey.CREATE_ACLS, version, {"creations": [ENTRY, ENTRY]}, on_controller=True)
+    created = ask(SimpleNamespace(authorizer=None), ApiKey.CREATE_ACLS, version, {"creations": [ENTRY, ENTRY]}, on_controller=True)
     assert [(one.error_code, one.error_message) for one in created.results] == [
         (Errors.SECURITY_DISABLED, "No Authorizer is configured.")
     ] * 2
-    (deleted,) = ask(None, ApiKey.DELETE_ACLS, version, {"filters": [ANYTHING]}, on_controller=True).filter_results
+    (deleted,) = ask(
+        SimpleNamespace(authorizer=None), ApiKey.DELETE_ACLS, version, {"filters": [ANYTHING]}, on_controller=True
+    ).filter_results
     assert (deleted.error_code, deleted.error_message) == (Errors.SECURITY_DISABLED, "No Authorizer is configured.")
 
 

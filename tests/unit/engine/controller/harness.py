@@ -131,7 +131,9 @@ class ControllerHarness:
             encoded = codec.encode_response_body(api_key, version, response)
             answers.append(codec.decode_response(api_key, version, encoded, 0))
 
-        ctx = cast(Any, SimpleNamespace(api_key=api_key, version=version, is_forwarded=is_forwarded, respond=respond))
+        ctx = cast(
+            Any, SimpleNamespace(api_key=api_key, version=version, is_forwarded=is_forwarded, access=None, quota=None, respond=respond)
+        )
         handle, error_response = CONTROLLER_HANDLERS[api_key]
         try:
             response = handle(self.services, ctx, request)

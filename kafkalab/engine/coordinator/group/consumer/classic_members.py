@@ -75,7 +75,7 @@ class ClassicMembers:
                 client_host=caller.client_host,
                 classic=classic_metadata(request.session_timeout, protocols),
             )
-            has_changed = self._groups.update_member(change, before, member)
+            has_changed = self._groups.update_member(caller, change, before, member)
             owned = ((self._topics.image.topic_id(name), partitions) for name, partitions in subscription.owned.items())
             reported = {topic_id: partitions for topic_id, partitions in owned if topic_id is not None}
             after = self._groups.update_assignment(change, member_id, reported, has_subscription_changed=has_changed)

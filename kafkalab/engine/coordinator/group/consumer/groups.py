@@ -261,7 +261,7 @@ class ConsumerGroups:
             client_host=caller.client_host,
             classic=None,
         )
-        has_subscription_changed = self.update_member(change, before, member)
+        has_subscription_changed = self.update_member(caller, change, before, member)
         after = self.update_assignment(change, member_id, reported, has_subscription_changed=has_subscription_changed)
         self.await_heartbeat(group, after)
         body: dict[str, Any] = {
@@ -327,7 +327,7 @@ class ConsumerGroups:
 
     # --- subscriptions -------------------------------------------------------------------------
 
-    def update_member(self, change: Change, before: ConsumerMember, member: ConsumerMember) -> bool:
+    def update_member(self, caller: Caller, change: Change, before: ConsumerMember, member: ConsumerMember) -> bool:
         """Store what a member asks for, and increment the group epoch if that matters for the assignment. Returns whether the
         member's subscription has changed.
 
@@ -346,7 +346,7 @@ class ConsumerGroups:
                 compile_regex(member.topic_regex)
             # An expression that is not resolved yet increments the epoch when it is.
             needs_assignment |= not member.topic_regex or member.topic_regex in group.resolved
-        self._regexes.refresh_if_due(group)
+        self._regexes.refresh_if_due(group, caller.sees_topic)
         if needs_assignment or not group.is_metadata_current:
             self.update_epoch(change, needs_assignment=needs_assignment)
         return member.topic_names != before.topic_names or has_regex_changed

@@ -43,7 +43,8 @@ def compile_regex(regex: str) -> Callable[[str], bool]:
 class Resolution:
     """Finds the topics that match a group's regular expressions, slice by slice."""
 
-    def __init__(self, regexes: Iterable[str], image: MetadataImage, clock: Clock) -> None:
+    def __init__(self, regexes: Iterable[str], image: MetadataImage, clock: Clock, sees_topic: Callable[[str], bool] | None = None) -> None:
+        self._sees_topic = sees_topic
         self.matches: dict[str, set[str]] = {}
         """The topics of each regular expression."""
         self._matchers: list[tuple[Callable[[str], bool], set[str]]] = []
@@ -65,7 +66,7 @@ class Resolution:
         started_ms = self._clock.now_ms()
         for topic in self._topics:
             for matches, found in self._matchers:
-                if matches(topic):
+                if matches(topic) and (self._sees_topic is None or self._sees_topic(topic)):
                     found.add(topic)
             elapsed_ms = self._clock.now_ms() - started_ms
             if elapsed_ms >= SLICE_MS_MAX:
@@ -103,8 +104,11 @@ class RegexRefresh:
         self._clock = clock
         self._on_resolved = on_resolved
 
-    def refresh_if_due(self, group: ConsumerGroup) -> None:
-        """Start if there are new expressions or new topics, or the last time is long ago."""
+    def refresh_if_due(self, group: ConsumerGroup, sees_topic: Callable[[str], bool] | None) -> None:
+        """Start if there are new expressions or new topics, or the last time is long ago.
+
+        As in Kafka, the permissions of the member whose request starts it count for the whole group.
+        """
         timer = ("regex", group.group_id)
         if not group.regexes or self._timers.is_scheduled(timer):
             return
@@ -118,7 +122,7 @@ class RegexRefresh:
             )
             if is_current or 0 <= age_ms <= REFRESH_INTERVAL_MIN_MS:
                 return
-        resolution = Resolution(group.regexes, self._topics.image, self._clock)
+        resolution = Resolution(group.regexes, self._topics.image, self._clock, sees_topic)
 
         def next_slice() -> None:
             if resolution.next_slice():

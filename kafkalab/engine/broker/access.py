@@ -1,0 +1,191 @@
+"""Enforces the authorizer's decisions on requests.
+
+The file of each API has its rule, ``authorize(access, request)``, which runs before the handler. A rule can refuse the
+whole request, take the refused parts out of it, and amend the response. So a handler sees only what the client may do.
+Nodes without an authorizer run no rule, and neither do requests of super users.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from copy import copy
+from typing import TYPE_CHECKING, Any, Final
+
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.acls import CLUSTER_NAME, AclOperation, Action, ResourceType, acl_host
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.protocol.apis import API_SPECS
+
+if TYPE_CHECKING:
+    from kafkalab.engine.broker.router import ErrorResponse, Handler
+    from kafkalab.engine.broker.services import Services
+    from kafkalab.engine.security.audit import Audit
+    from kafkalab.engine.security.authorizer import Authorizer
+
+Body = Mapping[str, Any]
+Rule = Callable[["Access", Any], Body | None]
+"""Raises :class:`ApiError` or returns a response to keep the handler from running."""
+
+ERRORS: Final = {
+    ResourceType.TOPIC: Errors.TOPIC_AUTHORIZATION_FAILED,
+    ResourceType.GROUP: Errors.GROUP_AUTHORIZATION_FAILED,
+    ResourceType.CLUSTER: Errors.CLUSTER_AUTHORIZATION_FAILED,
+    ResourceType.TRANSACTIONAL_ID: Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+}
+MESSAGES: Final = {
+    ResourceType.TOPIC: "Topic authorization failed.",
+    ResourceType.GROUP: "Group authorization failed.",
+    ResourceType.CLUSTER: "Cluster authorization failed.",
+    ResourceType.TRANSACTIONAL_ID: "Transactional Id authorization failed.",
+}
+"""Kafka's messages, which only some responses have."""
+
+
+class Access:
+    """What the client of one request may do."""
+
+    __slots__ = ("_audit", "_authorizer", "_error_response", "_host", "_principal", "ctx", "services")
+
+    def __init__(
+        self, authorizer: Authorizer, audit: Audit, services: Services, ctx: RequestContext, error_response: ErrorResponse
+    ) -> None:
+        self._authorizer = authorizer
+        self._audit = audit
+        self._error_response = error_response
+        self._principal = str(ctx.principal)
+        self._host = acl_host(ctx.connection.client_host)
+        self.services = services
+        self.ctx = ctx
+
+    def allows(self, operation: AclOperation, resource_type: ResourceType, name: str = CLUSTER_NAME, *, audit: bool = True) -> bool:
+        """Whether the client may do it. ``audit`` is false where the client has not asked for this resource.
+
+        :raises ApiError: while the ACLs are not loaded. The code is Kafka's; clients would take a refusal for final.
+        """
+        action = Action(self._principal, self._host, operation, resource_type, name)
+        denial = self._authorizer.denial(action)
+        if denial is None:
+            return True
+        if audit:
+            self._audit.refused(action, denial, API_SPECS[self.ctx.api_key].name, self.ctx.client_id)
+        if denial.cause == "not_loaded":
+            raise ApiError(Errors.UNKNOWN_SERVER_ERROR, "This node has not loaded the ACLs yet, and serves only super.users until then.")
+        return False
+
+    def allows_on_any(self, operation: AclOperation, resource_type: ResourceType) -> bool:
+        """Whether the client may do it to at least one resource of the type."""
+        return self._authorizer.allows_on_any(Action(self._principal, self._host, operation, resource_type, ""))
+
+    def sees_topic(self, name: str) -> bool:
+        """Whether a topic that the client has not named may appear in a response."""
+        return self.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name, audit=False)
+
+    def require(self, operation: AclOperation, resource_type: ResourceType, name: str = CLUSTER_NAME) -> None:
+        """Refuse the whole request unless the client may do it."""
+        if not self.allows(operation, resource_type, name):
+            message = f"Request {API_SPECS[self.ctx.api_key].name} of {self._principal} needs {operation.name} permission."
+            raise ApiError(ERRORS[resource_type], message if resource_type is ResourceType.CLUSTER else None)
+
+    def topic_name(self, topic: Any) -> str | None:
+        """The name of a topic that a request has by name or by id; None for an unknown id."""
+        if getattr(topic, "topic_id", None) is None:
+            return getattr(topic, "name", None)
+        return self.services.image.topic_name(topic.topic_id)
+
+    def sift(
+        self,
+        request: Any,
+        field: str,
+        operation: AclOperation,
+        resource_type: ResourceType,
+        name_of: Callable[[Any], str | None] = str,
+        *,
+        message: str | None = None,
+    ) -> None:
+        """Refuse the items of a request's list to which the client may not do it. Items without a name are left to the handler."""
+        refused = [
+            item
+            for item in getattr(request, field)
+            if (name := name_of(item)) is not None and not self.allows(operation, resource_type, name)
+        ]
+        self.refuse(request, field, refused, ERRORS[resource_type], message)
+
+    def sift_topics(self, request: Any, operation: AclOperation, *, message: str | None = None) -> None:
+        """:meth:`sift` for the usual list ``topics``."""
+        self.sift(request, "topics", operation, ResourceType.TOPIC, self.topic_name, message=message)
+
+    def refuse(self, request: Any, field: str, items: list[Any], error: Errors, message: str | None = None) -> None:
+        """Take items out of a request's list. The response gets the rows that the API's ``error_response`` has for them."""
+        if not items:
+            return
+        refused = copy(request)
+        setattr(refused, field, items)
+        taken = set(map(id, items))
+        setattr(request, field, [item for item in getattr(request, field) if id(item) not in taken])
+        response = self._error_response(refused, error, message, self.ctx.version)
+        rows = {key: value for key, value in response.items() if isinstance(value, list)}
+        self.ctx.connection.stats.last_error = error.name
+        self.amend(lambda body: {**body, **{key: [*body[key], *more] for key, more in rows.items()}})
+
+    def keep(self, field: str, is_visible: Callable[[Body], bool]) -> None:
+        """Leave only some rows in a list of the response."""
+        self.amend(lambda body: {**body, field: [row for row in body.get(field, ()) if is_visible(row)]})
+
+    def amend(self, change: Callable[[Body], Body]) -> None:
+        """Change the response before it is sent. The change that is added last is applied first."""
+        self.ctx.channel = _AmendingChannel(self.ctx, change)
+
+
+class _AmendingChannel:
+    def __init__(self, ctx: RequestContext, change: Callable[[Body], Body]) -> None:
+        self._channel = ctx.channel
+        self._change = change
+
+    def send_response(self, ctx: RequestContext, body: Body | None) -> None:
+        if body is None:
+            # A producer with acks=0 learns of an error only from the closed connection.
+            self.close("produce_without_acks_failed", f"a produce request with acks=0: {ctx.connection.stats.last_error}")
+        else:
+            self._channel.send_response(ctx, self._change(body))
+
+    def send_encoded(self, ctx: RequestContext, frame: bytes) -> None:
+        raise AssertionError("forwarded requests are authorized by the controller, which encodes the response")
+
+    def close(self, reason: str, detail: str) -> None:
+        self._channel.close(reason, detail)
+
+
+def guarded(rule: Rule, handle: Handler, error_response: ErrorResponse, authorizer: Authorizer, audit: Audit) -> Handler:
+    """A handler that runs the rule first."""
+
+    def handle_if_allowed(services: Services, ctx: RequestContext, request: Any) -> Body | None:
+        if not authorizer.is_super_user(str(ctx.principal)):
+            access = ctx.access = Access(authorizer, audit, services, ctx, error_response)
+            if (refusal := rule(access, request)) is not None:
+                return refusal
+        return handle(services, ctx, request)
+
+    return handle_if_allowed
+
+
+def anyone(access: Access, request: Any) -> None:
+    """The rule of an API that needs no permission."""
+
+
+def in_handler(access: Access, request: Any) -> None:
+    """The rule of an API whose handler asks ``ctx.access`` itself, because the permissions depend on what it finds."""
+
+
+def on_cluster(operation: AclOperation) -> Rule:
+    """The rule of an API that needs one operation on the cluster."""
+    return lambda access, request: access.require(operation, ResourceType.CLUSTER)
+
+
+def on_group(operation: AclOperation) -> Rule:
+    """The rule of an API that needs one operation on the request's group."""
+    return lambda access, request: access.require(operation, ResourceType.GROUP, request.group_id)
+
+
+def on_topics(operation: AclOperation, *, message: str | None = None) -> Rule:
+    """The rule of an API that needs one operation on each of the request's topics."""
+    return lambda access, request: access.sift_topics(request, operation, message=message)

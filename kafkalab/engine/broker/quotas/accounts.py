@@ -1,0 +1,72 @@
+"""Finds the quotas that apply to a client, and keeps one meter for all clients that share a quota on this node."""
+
+from __future__ import annotations
+
+from collections import OrderedDict
+from typing import Final, NamedTuple
+
+from kafkalab.engine.broker.quotas.meters import Rate, TokenBucket, Windows
+from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.metadata.image import MetadataImage, QuotaEntityKey
+from kafkalab.engine.telemetry.levels import AppliedQuota
+
+USER: Final = "user"
+CLIENT_ID: Final = "client-id"
+
+PRODUCE: Final = "producer_byte_rate"
+FETCH: Final = "consumer_byte_rate"
+REQUEST: Final = "request_percentage"
+MUTATION: Final = "controller_mutation_rate"
+
+METERS_KEPT_MAX: Final = 10_000
+"""Clients choose their ids, so the meters that were unused for longest are dropped."""
+
+
+class Account(NamedTuple):
+    """A quota, and the use of it."""
+
+    limit: float
+    meter: Rate | TokenBucket
+
+
+def _entities(user: str, client_id: str) -> list[QuotaEntityKey]:
+    """The entities that may have a client's quota, in Kafka's order of precedence. None names the default."""
+    clients = [((CLIENT_ID, client_id),), ((CLIENT_ID, None),)]
+    return [*((*client, (USER, name)) for name in (user, None) for client in (*clients, ())), *clients]
+
+
+class Accounts:
+    """The quotas in a node's metadata."""
+
+    def __init__(self, config: BrokerConfig, image: MetadataImage) -> None:
+        self._image = image
+        self.windows, self._mutation_windows = (
+            Windows(config.get_int(f"{prefix}.num"), config.get_int(f"{prefix}.size.seconds") * 1_000.0)
+            for prefix in ("quota.window", "controller.quota.window")
+        )
+        self._meters: OrderedDict[int, Rate | TokenBucket] = OrderedDict()
+
+    def applied(self, user: str, client_id: str) -> tuple[AppliedQuota, ...]:
+        """A client's quotas. Each comes from the first entity that has it."""
+        found: dict[str, AppliedQuota] = {}
+        for entity in _entities(user, client_id):
+            for name, limit in self._image.client_quotas.get(entity, {}).items():
+                # The comparison also leaves out NaN, which Kafka's controllers accept.
+                if name not in found and limit > 0:
+                    found[name] = AppliedQuota(name, limit, entity)
+        return tuple(found.values())
+
+    def of(self, user: str, client_id: str) -> dict[str, Account]:
+        """A client's accounts by quota. A default gives each user or client id an account of its own."""
+        accounts = {}
+        for name, limit, entity in self.applied(user, client_id):
+            # Only the hash is kept, because a client id may have 32 KB.
+            key = hash((name, *((kind, user if kind == USER else client_id) for kind, _ in entity)))
+            meter = self._meters.get(key)
+            if meter is None:
+                meter = self._meters[key] = TokenBucket(self._mutation_windows) if name == MUTATION else Rate(self.windows)
+                if len(self._meters) > METERS_KEPT_MAX:
+                    self._meters.popitem(last=False)
+            self._meters.move_to_end(key)
+            accounts[name] = Account(limit, meter)
+        return accounts

@@ -1,0 +1,68 @@
+"""Measures a client's use of a quota, and computes throttle times with Kafka's formulas."""
+
+from __future__ import annotations
+
+from collections import deque
+from typing import NamedTuple
+
+
+class Windows(NamedTuple):
+    """The samples over which a quota is measured."""
+
+    number: int
+    size_ms: float
+
+
+class Rate:
+    """An amount per second over the last windows.
+
+    The measured time is never shorter than all windows but one, so a client that was idle may use that time's quota at once.
+    """
+
+    __slots__ = ("_samples", "_windows")
+
+    def __init__(self, windows: Windows) -> None:
+        self._windows = windows
+        self._samples: deque[list[float]] = deque(maxlen=windows.number + 1)
+        """[start in ms, last use in ms, amount], oldest first."""
+
+    def add(self, amount: float, now_ms: float) -> None:
+        """Count an amount; a negative one takes back what was just counted."""
+        samples = self._samples
+        if not samples or now_ms - samples[-1][0] >= self._windows.size_ms:
+            samples.append([now_ms, now_ms, amount])
+        else:
+            samples[-1][1] = now_ms
+            samples[-1][2] += amount
+
+    def throttle_ms(self, limit: float, now_ms: float) -> float:
+        """How long the client must pause for its rate to fall to the limit; 0 if it is within."""
+        samples, (number, size_ms) = self._samples, self._windows
+        while samples and now_ms - samples[0][1] >= number * size_ms:
+            samples.popleft()
+        if not samples:
+            return 0.0
+        span_ms = now_ms - samples[0][0]
+        span_ms += max(0, number - 1 - span_ms // size_ms) * size_ms
+        return max(0.0, sum(sample[2] for sample in samples) * 1_000.0 / limit - max(span_ms, 1.0))
+
+
+class TokenBucket:
+    """Allows a burst of all windows' quota. The last amount may overdraw it, so a large topic can be created at all."""
+
+    __slots__ = ("_at_ms", "_burst_ms", "_used")
+
+    def __init__(self, windows: Windows) -> None:
+        self._burst_ms = windows.number * windows.size_ms
+        self._used = 0.0
+        self._at_ms = 0.0
+
+    def add(self, amount: float, now_ms: float) -> None:
+        """Take tokens, after :meth:`throttle_ms` has refilled the bucket."""
+        self._used += amount
+
+    def throttle_ms(self, limit: float, now_ms: float) -> float:
+        """How long the bucket stays overdrawn."""
+        self._used = max(0.0, self._used - limit * (now_ms - self._at_ms) / 1_000.0)
+        self._at_ms = now_ms
+        return max(0.0, self._used * 1_000.0 / limit - self._burst_ms)

@@ -1,0 +1,171 @@
+"""Charges requests to their clients' quotas.
+
+A client over its quota gets its response at once, with the throttle time, and its connection is muted for that time (KIP-219).
+For a forwarded request the controller computes the time, and the broker mutes the client's connection.
+"""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Callable, Mapping
+from dataclasses import fields
+from functools import cache, partial
+from typing import Any, Final, Protocol, cast
+
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.quotas.accounts import CLIENT_ID, FETCH, MUTATION, PRODUCE, REQUEST, USER, Account, Accounts
+from kafkalab.engine.broker.quotas.meters import Windows
+from kafkalab.engine.broker.router import Router
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.schemas import response_schema
+
+_INT32: Final = struct.Struct(">i")
+_INT32_MAX: Final = 2**31 - 1
+_PERCENT_PER_MS: Final = 0.1
+"""A request of 1 ms takes this percentage of one thread's second."""
+_EXEMPT: Final = frozenset(
+    # The principal may be unknown during the first three. Throttling the requests of nodes would endanger the cluster.
+    {ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE} | {spec.key for spec in API_SPECS.values() if not spec.on_broker}
+)
+_ALSO_OF_BROKERS: Final = frozenset({ApiKey.FETCH, ApiKey.WRITE_TXN_MARKERS, ApiKey.ADD_PARTITIONS_TO_TXN})
+
+
+class _Connection(Protocol):
+    def mute(self, duration_ms: float) -> None:
+        """Begin no further request for this long."""
+
+
+class Throttling:
+    """A publisher of metadata that meters a router's requests while any user or client id has a quota."""
+
+    def __init__(self, router: Router, accounts: Accounts, clock: Clock, *, on_controller: bool) -> None:
+        self._router = router
+        self._accounts = accounts
+        self._clock = clock
+        self._exempt = _EXEMPT | {ApiKey.FETCH} if on_controller else _EXEMPT
+
+    def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
+        """Begin or end metering."""
+        if delta.changed_quotas:
+            has_quotas = any(kind in (USER, CLIENT_ID) for entity in image.client_quotas for kind, _ in entity)
+            self._router.meter = self._meter if has_quotas else None
+
+    def _meter(self, ctx: RequestContext, run: Callable[[RequestContext], None]) -> None:
+        client = (ctx.principal.name, ctx.client_id)
+        if ctx.api_key in self._exempt or not (accounts := self._accounts.of(*client)):
+            run(ctx)
+            return
+        if not ctx.is_forwarded:
+            ctx.connection.stats.quotas = partial(self._accounts.applied, *client)
+        quota = ctx.quota = ctx.channel = RequestQuota(ctx, accounts, self._accounts.windows, self._clock)
+        run(ctx)
+        quota.charge_time()
+
+
+class RequestQuota:
+    """The quotas of one request's client, and the channel that throttles its response."""
+
+    def __init__(self, ctx: RequestContext, accounts: Mapping[str, Account], windows: Windows, clock: Clock) -> None:
+        self._channel = ctx.channel
+        self._api_key = ctx.api_key
+        self._stats = ctx.connection.stats
+        self._accounts = accounts
+        self._windows = windows
+        self._clock = clock
+        self._began_ms = clock.now_ms()
+        self._throttle_ms = 0
+        self._exceeded = ""
+        if ctx.api_key is ApiKey.PRODUCE:
+            self._charge(PRODUCE, len(ctx.frame) - ctx.frame_at)
+
+    # --- charges -------------------------------------------------------------------------------
+
+    def charge_time(self) -> None:
+        """Charge the time in which the request was decoded and handled. Time in which it waits is free."""
+        self._charge(REQUEST, (self._clock.now_ms() - self._began_ms) * _PERCENT_PER_MS)
+
+    def fetch_bytes_max(self) -> int:
+        """The most bytes that a fetch can return without being throttled for its own size."""
+        account = self._account(FETCH)
+        return _INT32_MAX if account is None else int(account.limit * (self._windows.number - 1) * self._windows.size_ms / 1_000.0)
+
+    def admits_fetched(self, size_bytes: int) -> bool:
+        """Charge a fetch's records. A throttled fetch returns none, and is not charged."""
+        self._charge(FETCH, size_bytes)
+        if self._look(FETCH) | self._look(REQUEST):
+            self._charge(FETCH, -size_bytes)
+            return False
+        return True
+
+    def mutate(self, partitions: int, *, may_refuse: bool) -> None:
+        """Charge the creation or deletion of partitions. Clients that do not know the error are only throttled.
+
+        :raises ApiError: THROTTLING_QUOTA_EXCEEDED if the quota was already used up.
+        """
+        if self._look(MUTATION) and may_refuse:
+            raise ApiError(Errors.THROTTLING_QUOTA_EXCEEDED, "The throttling quota has been exceeded.")
+        self._charge(MUTATION, partitions)
+        if not may_refuse:
+            self._look(MUTATION)
+
+    def _account(self, name: str) -> Account | None:
+        return None if self._stats.peer_node_id >= 0 and self._api_key in _ALSO_OF_BROKERS else self._accounts.get(name)
+
+    def _charge(self, name: str, amount: float) -> None:
+        if (account := self._account(name)) is not None:
+            account.meter.add(amount, self._clock.now_ms())
+
+    def _look(self, name: str) -> bool:
+        """Whether a quota is exceeded. The longest throttle time of all quotas applies."""
+        if (account := self._account(name)) is None:
+            return False
+        # As in Kafka, one slow request, such as during a garbage collection, costs at most one window.
+        most_ms = self._windows.size_ms if name == REQUEST else _INT32_MAX
+        throttle_ms = round(min(account.meter.throttle_ms(account.limit, self._clock.now_ms()), most_ms))
+        self._raise_to(throttle_ms, name)
+        return throttle_ms > 0
+
+    def _raise_to(self, throttle_ms: int, name: str) -> None:
+        if throttle_ms > self._throttle_ms:
+            self._throttle_ms, self._exceeded = throttle_ms, name
+
+    # --- the channel ---------------------------------------------------------------------------
+
+    def send_response(self, ctx: RequestContext, body: Mapping[str, Any] | None) -> None:
+        """Send the response with the throttle time. As in Kafka, only bytes throttle a produce request with acks=0."""
+        if ctx.api_key is ApiKey.PRODUCE:
+            self._look(PRODUCE)
+        if body is not None:
+            self._look(REQUEST)
+            body = {**body, "throttle_time": self._throttle_ms}
+        self._mute(ctx)
+        self._channel.send_response(ctx, body)
+
+    def send_encoded(self, ctx: RequestContext, frame: bytes) -> None:
+        """Send a controller's response, with its throttle time or this broker's, whichever is longer."""
+        self._look(REQUEST)
+        _, at = codec.read_response_header(ctx.api_key, ctx.version, frame)
+        if _begins_with_throttle_time(ctx.api_key, ctx.version) and len(frame) >= at + _INT32.size:
+            self._raise_to(_INT32.unpack_from(frame, at)[0], MUTATION if MUTATION in self._accounts else REQUEST)
+            frame = b"".join((frame[:at], _INT32.pack(self._throttle_ms), frame[at + _INT32.size :]))
+        self._mute(ctx)
+        self._channel.send_encoded(ctx, frame)
+
+    def close(self, reason: str, detail: str) -> None:
+        """Close the connection."""
+        self._channel.close(reason, detail)
+
+    def _mute(self, ctx: RequestContext) -> None:
+        if self._throttle_ms and not ctx.is_forwarded:
+            self._stats.throttled = self._stats.throttled.after(self._exceeded, self._throttle_ms, self._clock.wall_ms())
+            # The channel of a request that was not forwarded is its connection.
+            cast(_Connection, self._channel).mute(self._throttle_ms)
+
+
+@cache
+def _begins_with_throttle_time(api_key: ApiKey, version: int) -> bool:
+    return fields(response_schema(api_key, version))[0].name == "throttle_time"

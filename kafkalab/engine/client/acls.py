@@ -1,0 +1,56 @@
+"""Listing, creating and deleting access control entries."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import check
+from kafkalab.engine.common.acls import Acl, AclFilter
+from kafkalab.engine.protocol.apis import ApiKey
+
+
+def describe_acls(client: KafkaClient, wanted: AclFilter | None = None, *, node_id: int | None = None) -> list[Acl]:
+    """The entries that a filter selects, or all, as a broker knows them. Without an authorizer the error is SECURITY_DISABLED."""
+
+    def attempt() -> list[Acl]:
+        response = client.send(node_id, ApiKey.DESCRIBE_ACLS, filter_body(wanted or AclFilter()))
+        check(response.error_code, response.error_message)
+        return [Acl.of(resource, entry, resource.pattern_type) for resource in response.resources for entry in resource.acls]
+
+    return client.retry(attempt)
+
+
+def create_acls(client: KafkaClient, acls: Sequence[Acl]) -> None:
+    """Create entries, unless they exist. Brokers apply them a moment later."""
+
+    def attempt() -> None:
+        for result in client.send(None, ApiKey.CREATE_ACLS, {"creations": [creation_body(acl) for acl in acls]}).results:
+            check(result.error_code, result.error_message)
+
+    client.retry(attempt)
+
+
+def delete_acls(client: KafkaClient, filters: Sequence[AclFilter]) -> list[Acl]:
+    """Delete the entries that any of the filters selects, and return them."""
+
+    def attempt() -> list[Acl]:
+        deleted = []
+        for result in client.send(None, ApiKey.DELETE_ACLS, {"filters": [filter_body(one) for one in filters]}).filter_results:
+            for part in (result, *result.matching_acls):
+                check(part.error_code, part.error_message)
+            deleted += [Acl.of(entry, entry, entry.pattern_type) for entry in result.matching_acls]
+        return deleted
+
+    return client.retry(attempt)
+
+
+def creation_body(acl: Acl) -> dict[str, Any]:
+    """An entry as CreateAcls has it."""
+    return {**acl._asdict(), "resource_pattern_type": acl.pattern_type}
+
+
+def filter_body(wanted: AclFilter) -> dict[str, Any]:
+    """A filter as DescribeAcls and DeleteAcls have it."""
+    return {name if name in ("operation", "permission_type") else f"{name}_filter": value for name, value in wanted._asdict().items()}

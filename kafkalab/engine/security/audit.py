@@ -1,0 +1,89 @@
+"""Keeps, logs and reports what a node's authorizer refuses, in bounded memory however many requests are refused."""
+
+from __future__ import annotations
+
+import logging
+from collections import Counter
+from typing import Final
+
+from kafkalab.engine.common.acls import AclOperation, Action
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.security.authorizer import Denial
+from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.levels import RefusalsKey, RefusalsLevel
+from kafkalab.engine.telemetry.refusals import NAME_KEPT_MAX, Refusal
+
+log = logging.getLogger(__name__)
+
+REFUSALS_KEPT_MAX: Final = 200
+REPORT_INTERVAL_MS: Final = 250.0
+LINES_PER_REPORT_MAX: Final = 5
+STUCK_AFTER_MS: Final = 3_000.0
+"""After this time, refusals of requests between nodes are no longer part of a normal start."""
+_CAUSES: Final = {
+    "not_allowed": "no ACL of the resource allows it",
+    "no_acl": "the resource has no ACL",
+    "not_loaded": "the ACLs are not loaded yet",
+}
+
+
+class Audit:
+    """Counts refusals by action. Only the first refusal of an action is logged."""
+
+    def __init__(self, key: RefusalsKey, clock: Clock, sink: TelemetrySink) -> None:
+        self._key = key
+        self._clock = clock
+        self._sink = sink
+        self._refusals: dict[Action, Refusal] = {}
+        """In the order of their last occurrence."""
+        self._kept_of: Counter[str] = Counter()
+        self._omitted = 0
+        self._lines = 0
+        self._is_report_due = False
+        self._has_warned = False
+
+    def refused(self, action: Action, denial: Denial, api: str, client_id: str) -> None:
+        """Record one refusal."""
+        if len(action.resource_name) > NAME_KEPT_MAX:
+            action = action._replace(resource_name=action.resource_name[:NAME_KEPT_MAX])
+        now_ms = self._clock.wall_ms()
+        before = self._refusals.pop(action, None)
+        times, first_ms = (1, now_ms) if before is None else (before.times + 1, before.first_ms)
+        refusal = self._refusals[action] = Refusal(action, *denial, api, client_id[:NAME_KEPT_MAX], times, first_ms, now_ms)
+        if before is None:
+            self._kept_of[action.principal] += 1
+            self._log(refusal)
+            if len(self._refusals) > REFUSALS_KEPT_MAX:
+                self._drop_one()
+        elif not self._has_warned and now_ms - first_ms >= STUCK_AFTER_MS and action.operation is AclOperation.CLUSTER_ACTION:
+            self._has_warned = True
+            message = "node %d keeps refusing %s of %r: if that is the principal of the cluster's nodes, add it to super.users"
+            log.warning(message, self._key.node_id, api, action.principal)
+        if not self._is_report_due:
+            self._is_report_due = True
+            self._clock.call_later(REPORT_INTERVAL_MS, self._report)
+
+    def _drop_one(self) -> None:
+        """Drop the oldest action of the principal that has most, so that one client's flood displaces no other's refusals."""
+        ((principal, kept),) = self._kept_of.most_common(1)
+        oldest = next(action for action in self._refusals if action.principal == principal)
+        self._omitted += self._refusals.pop(oldest).times
+        if kept == 1:
+            del self._kept_of[principal]
+        else:
+            self._kept_of[principal] -= 1
+
+    def _log(self, refusal: Refusal) -> None:
+        self._lines += 1
+        if self._lines > LINES_PER_REPORT_MAX:
+            return
+        acl = refusal.acl
+        why = _CAUSES[refusal.cause] if acl is None else f"an ACL denies {acl.principal!r} {acl.operation.word} on {acl.resource_name!r}"
+        principal, host, operation, resource_type, name = refusal.action
+        what = f"{operation.word} on {resource_type.word} {name!r}"
+        log.info("node %d refuses %r from %s %s (%s): %s", self._key.node_id, principal, host, what, refusal.api, why)
+
+    def _report(self) -> None:
+        self._is_report_due = False
+        self._lines = 0
+        self._sink.level(self._key, RefusalsLevel(refusals=tuple(self._refusals.values()), omitted=self._omitted))

@@ -1,0 +1,96 @@
+"""Decides whether a principal may do something, as Kafka's StandardAuthorizer does (KIP-801).
+
+Super users may do everything. For other principals an entry that denies wins over one that allows. Without either, the
+action is refused, unless the resource has no entry at all and ``allow.everyone.if.no.acl.found`` is set.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Callable
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.acl_index import AclIndex
+from kafkalab.engine.common.acls import Acl, Action, PatternType, Permission
+from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
+from kafkalab.engine.telemetry.refusals import NAME_KEPT_MAX, Cause
+
+DECISIONS_KEPT_MAX: Final = 10_000
+
+
+class Denial(NamedTuple):
+    """Why an action is refused."""
+
+    cause: Cause
+    acl: Acl | None = None
+
+
+class Authorizer:
+    """A publisher of metadata that remembers its decisions until an entry changes.
+
+    :param is_caught_up: whether the node has all metadata that was committed before its start. Until then an entry that
+        denies may be missing, so only super users are allowed.
+    """
+
+    def __init__(self, config: BrokerConfig, is_caught_up: Callable[[], bool]) -> None:
+        # Semicolons, because the names from certificates contain commas.
+        self._super_users = frozenset(filter(None, map(str.strip, (config.get_string("super.users") or "").split(";"))))
+        self._is_open_without_acl = config.get_boolean("allow.everyone.if.no.acl.found")
+        self._is_caught_up = is_caught_up
+        self._is_loaded = False
+        self.index: AclIndex[uuid.UUID] = AclIndex()
+        self._decisions: dict[Action, Denial | None] = {}
+
+    def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
+        """Take over the entries that were created and deleted."""
+        if not delta.changed_acls:
+            return
+        self._decisions.clear()
+        for acl_id in sorted(delta.changed_acls):
+            record = image.acls.get(acl_id)
+            self.index.put(acl_id, None if record is None else Acl.of(record, record, record.pattern_type))
+
+    def is_super_user(self, principal: str) -> bool:
+        """Whether the principal is in ``super.users``."""
+        return principal in self._super_users
+
+    def denial(self, action: Action) -> Denial | None:
+        """Why the action is refused; None if it is allowed."""
+        if action.principal in self._super_users:
+            return None
+        if not self._is_loaded:
+            if not self._is_caught_up():
+                return Denial("not_loaded")
+            self._is_loaded = True
+        try:
+            return self._decisions[action]
+        except KeyError:
+            denial = self._decide(action)
+        if len(action.resource_name) <= NAME_KEPT_MAX:
+            if len(self._decisions) >= DECISIONS_KEPT_MAX:
+                self._decisions.clear()
+            self._decisions[action] = denial
+        return denial
+
+    def allows_on_any(self, action: Action) -> bool:
+        """Whether the action is allowed on some resource of its type, whatever the name (KIP-679)."""
+        # No pattern but the wildcard matches the empty name. A prefix is tried with a name that no literal entry has.
+        names = (
+            acl.resource_name + ("\0" if acl.pattern_type is PatternType.PREFIXED else "")
+            for acl in self.index.acls.values()
+            if acl.resource_type is action.resource_type and acl.concerns(*action[:3])
+        )
+        return any(self.denial(action._replace(resource_name=name)) is None for name in ("", *names))
+
+    def _decide(self, action: Action) -> Denial | None:
+        if (acl := self.index.deciding(action)) is not None:
+            return None if acl.permission_type is Permission.ALLOW else Denial("denied", acl)
+        if any(self.index.of_resource(action.resource_type, action.resource_name)):
+            return Denial("not_allowed")
+        return None if self._is_open_without_acl else Denial("no_acl")
+
+
+def authorizer_of(config: BrokerConfig, is_caught_up: Callable[[], bool]) -> Authorizer | None:
+    """The node's authorizer, if its settings name one."""
+    return Authorizer(config, is_caught_up) if config.get("authorizer.class.name") else None
