@@ -19,7 +19,8 @@ class AttachedSession(Session):
     """Has no sample traffic, and leaves the cluster running at its end."""
 
     def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings) -> None:
-        attachment, reader = Attachment(switcher.current.address, switcher.current.is_read_only), DeferredReader()
+        entry = switcher.current
+        attachment, reader = Attachment(entry.address, entry.is_read_only, entry.properties_file), DeferredReader()
         cluster, host = AttachedModel(attachment), AttachedHost(attachment, reader)
         super().__init__(app, switcher, settings, cluster, CommandGateway(host, node_name=cluster.node_name), reader)
         self.host = host

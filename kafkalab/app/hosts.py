@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from kafkalab.app.places import with_folder
+from kafkalab.engine.client.security import PLAINTEXT, Access, ClientSecurity
 from kafkalab.engine.cluster.child_process import ChildProcess
 from kafkalab.engine.cluster.commands import ForwardedCommands
 from kafkalab.engine.cluster.errors import ClusterStartError, HostError
@@ -108,6 +109,11 @@ class RestartableHost(ForwardedCommands):
         return self.running().bootstrap_servers
 
     @property
+    def access(self) -> Access:
+        """How the window's clients connect."""
+        return self.running().access
+
+    @property
     def reach(self) -> tuple[ListenerReach, ...]:
         """For each listener, which machines can connect and which addresses it advertises."""
         return self.running().reach
@@ -154,6 +160,8 @@ class AttachedHost(ForwardedCommands):
 
     def __init__(self, attachment: Attachment, reader: DeferredReader) -> None:
         self._address = attachment.address
+        self._properties_file = attachment.properties_file
+        self._security = PLAINTEXT
         self._is_read_only = attachment.is_read_only
         self._reader = reader
         self._cluster: AttachedCluster | None = None
@@ -165,15 +173,25 @@ class AttachedHost(ForwardedCommands):
         """The addresses of all brokers that are known."""
         return self._address if self._cluster is None else self._cluster.bootstrap_servers
 
+    @property
+    def access(self) -> Access:
+        """How the window's clients connect."""
+        if not self._properties_file:
+            return Access(self.bootstrap_servers)
+        if self._cluster is None:
+            raise HostError(translatable("The cluster is not attached."))
+        return Access(self.bootstrap_servers, self._security, self._security.protocol, Path(self._properties_file))
+
     def start(self) -> None:
         """Begin to poll. The telemetry says whether the cluster answers."""
         from kafkalab.engine.cluster.attached.host import AttachedCluster
 
         with self._starting:
             if self._cluster is None and not self._is_closed:
+                self._security = ClientSecurity.of_file(self._properties_file)
                 hub = TelemetryHub()
                 self._reader.attach(hub)
-                self._cluster = AttachedCluster(self._address, hub, is_read_only=self._is_read_only)
+                self._cluster = AttachedCluster(self._address, hub, is_read_only=self._is_read_only, security=self._security)
 
     def wait_until_ready(self, timeout: float) -> None:
         """Return at once: no test record is written to a cluster of others."""

@@ -143,7 +143,7 @@ def run(
     logging.getLogger("librdkafka").setLevel(logging.CRITICAL)
     library = Library(path.parent / "saved-clusters", default_data_dir())
     if isinstance(options, Attachment):
-        entry = library.of_address(options.address, is_read_only=options.is_read_only)
+        entry = library.of_address(options.address, is_read_only=options.is_read_only, properties_file=options.properties_file)
     elif (free := with_free_folder(app, options or ClusterOptions(), settings)) is not None:
         entry = library.of_options(free)
     else:

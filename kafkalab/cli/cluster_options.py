@@ -49,6 +49,10 @@ def _declared(
     log_dirs: Annotated[
         int, typer.Option("--log-dirs", metavar="N", help="How many log directories each node has; one may fail by itself.")
     ] = 1,
+    secure: Annotated[
+        bool | None,
+        typer.Option("--secure/--no-secure", help="TLS, users and ACLs, with new keys and passwords. A data folder remembers it."),
+    ] = None,
 ) -> None:
     """Declares the options; only the signature is used."""
 
@@ -107,21 +111,25 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
     return options
 
 
-def read_attachment(address: str | None, is_read_only: bool, given: Given) -> Attachment:
+def read_attachment(address: str | None, is_read_only: bool, given: Given, command_config: Path | None = None) -> Attachment:
     """The cluster of ``--attach``. If the options do not fit, the command prints the error and exits."""
+    from kafkalab.engine.client.security import ClientSecurity
     from kafkalab.engine.cluster.errors import HostError
     from kafkalab.engine.cluster.saved.library import bootstrap_address
+    from kafkalab.engine.common.config import ConfigError
     from kafkalab.ui.model.attachment import Attachment
 
     others = [f"--{name.replace('_', '-')}" for name, value in given.items() if value not in (NOTHING_GIVEN[name], [])]
     if address is None:
-        complaint = "--read-only needs --attach."
+        complaint = f"{'--read-only' if is_read_only else '--command-config'} needs --attach."
     elif others:
         complaint = f"--attach starts no cluster: leave out {', '.join(others)}."
     else:
         try:
-            return Attachment(bootstrap_address(address), is_read_only)
-        except HostError as e:
+            properties_file = "" if command_config is None else str(command_config.absolute())
+            ClientSecurity.of_file(properties_file)
+            return Attachment(bootstrap_address(address, has_properties=bool(properties_file)), is_read_only, properties_file)
+        except (ConfigError, HostError) as e:
             complaint = str(e)
     typer.echo(f"kafkalab app: {complaint}", err=True)
     raise typer.Exit(EXIT_USAGE)

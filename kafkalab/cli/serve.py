@@ -10,6 +10,7 @@ import os
 import queue
 import signal
 import sys
+import textwrap
 import threading
 import time
 from contextlib import suppress
@@ -18,9 +19,11 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.cli.session_end import session_end_heard
+from kafkalab.engine.client.login import ADMIN, CODE_LINES, USERS, language_title, languages_for
 from kafkalab.engine.cluster.collector import collect_rarely
 from kafkalab.engine.cluster.errors import ClusterStartError, HostError
 from kafkalab.engine.cluster.host import ClusterHost
+from kafkalab.engine.cluster.listeners import OWN_TLS_LISTENER
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.signals import end_signals, heard_signals
 
@@ -76,6 +79,7 @@ def _serve(host: ClusterHost, started_at: float, ends: queue.SimpleQueue[int | N
                 _print(f"LISTENER {name} {addresses}")
         ready_at = host.wait_until_ready(READY_TIMEOUT_S)
         bootstrap = ",".join(node.address for node in running if "broker" in node.roles)
+        _tell_security(host)
         _print(f"READY bootstrap={bootstrap} seconds={ready_at - started_at:.2f}")
         if orders:
             from kafkalab.cli.orders import obey
@@ -90,6 +94,19 @@ def _serve(host: ClusterHost, started_at: float, ends: queue.SimpleQueue[int | N
     except Exception:
         _log.exception("serving failed")
     ends.put(EXIT_FAILED)
+
+
+def _tell_security(host: ClusterHost) -> None:
+    access = host.access
+    if access.login is None:
+        if access.security.tls is not None:
+            _print(f"LISTENER {OWN_TLS_LISTENER} {access.bootstrap_servers}")
+        return
+    _print(f"SECURITY protocol={access.protocol} users={','.join(USERS)} folder={access.login.folder}")
+    _say(f"\nTo connect as the super user {ADMIN}, add these lines to a client. The other users need ACLs first.\n")
+    for language in languages_for(access.protocol):
+        lines = str(CODE_LINES[language](access.login)).replace("\n\n", "\n")
+        _say(f"{language_title(language)}\n{textwrap.indent(lines, '    ')}\n")
 
 
 def _process_age_s() -> float:

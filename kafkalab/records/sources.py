@@ -10,6 +10,7 @@ from functools import partial
 from typing import Final
 
 from kafkalab.engine.client.errors import Cancelled, ClientError
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.logs import NO_LEADER, covered, open_logs
@@ -41,10 +42,10 @@ def read_query(query: Query, cancel: threading.Event, progress: Progress) -> Ite
         _refuse(scan.problems)
 
 
-def topic_source(bootstrap: str, topic: str, partition: int | None = None) -> RecordSource:
+def topic_source(bootstrap: str, topic: str, partition: int | None = None, security: ClientSecurity = PLAINTEXT) -> RecordSource:
     """A whole topic or partition. Nothing is asked of the cluster until it is read."""
     title = topic if partition is None else f"{topic}-{partition}"
-    return RecordSource(title, topic, 0, partial(read_query, Query(bootstrap, topic, partition)))
+    return RecordSource(title, topic, 0, partial(read_query, Query(bootstrap, topic, partition, security=security)))
 
 
 def _refuse(problems: Mapping[int, str]) -> None:

@@ -310,7 +310,7 @@ class MainWindow(QMainWindow):
     def _show_ways_in(self) -> None:
         from kafkalab.ui.dialogs.connect import ConnectDialog
 
-        dialog = ConnectDialog(self, self.gateway.ways_in(), self.theme, is_open=self.gateway.is_open())
+        dialog = ConnectDialog(self, self.gateway.ways_in(), self.theme, is_open=self.gateway.is_open(), access=self.gateway.access())
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.open()
 

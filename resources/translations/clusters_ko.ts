@@ -77,13 +77,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/engine/cluster/attached/poller.py</name>
-    <message>
-      <source>The broker hangs up after the greeting. It may need SASL: use a PLAINTEXT listener.</source>
-      <translation>브로커가 첫 응답 뒤에 연결을 끊습니다. SASL이 필요할 수 있으니 PLAINTEXT 리스너를 사용하세요.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/engine/cluster/attached/sightings.py</name>
     <message>
       <source>It has replicas, but the cluster does not list it as in service.</source>
@@ -173,8 +166,8 @@
       <translation>localhost:9092와 같은 브로커 주소를 입력하세요.</translation>
     </message>
     <message>
-      <source>KafkaLab attaches without TLS and SASL only. Enter the address of a PLAINTEXT listener.</source>
-      <translation>KafkaLab은 TLS와 SASL 없이만 연결합니다. PLAINTEXT 리스너의 주소를 입력하세요.</translation>
+      <source>A listener with TLS or SASL needs a file of client properties.</source>
+      <translation>TLS나 SASL을 사용하는 리스너에는 클라이언트 설정 파일이 필요합니다.</translation>
     </message>
     <message>
       <source>{path} is not a saved cluster: {reason}. Correct or delete it.</source>
@@ -210,6 +203,14 @@
     <message>
       <source>Broker and controller in one. The lightest cluster to develop against.</source>
       <translation>브로커와 컨트롤러가 하나입니다. 개발용으로 가장 가볍습니다.</translation>
+    </message>
+    <message>
+      <source>Secure</source>
+      <translation>보안</translation>
+    </message>
+    <message>
+      <source>TLS, users and ACLs. Certificates and passwords are made for you.</source>
+      <translation>TLS, 사용자, ACL을 사용합니다. 인증서와 비밀번호는 자동으로 생성됩니다.</translation>
     </message>
   </context>
   <context>
@@ -449,6 +450,10 @@
       <translation>나머지 브로커는 그다음 포트를 사용합니다. 0이면 임의의 빈 포트를 사용합니다.</translation>
     </message>
     <message>
+      <source>Secure: TLS, users and ACLs</source>
+      <translation>보안: TLS, 사용자, ACL</translation>
+    </message>
+    <message>
       <source>Edit attached cluster</source>
       <translation>외부 클러스터 편집</translation>
     </message>
@@ -473,12 +478,24 @@
       <translation>주소와 같음</translation>
     </message>
     <message>
+      <source>Client properties</source>
+      <translation>클라이언트 설정 파일</translation>
+    </message>
+    <message>
+      <source>only for TLS or SASL</source>
+      <translation>TLS 또는 SASL에만 필요</translation>
+    </message>
+    <message>
+      <source>The file that Kafka's tools take with --command-config. KafkaLab keeps only its path.</source>
+      <translation>Kafka 도구의 --command-config에 지정하는 파일입니다. KafkaLab은 경로만 저장합니다.</translation>
+    </message>
+    <message>
       <source>Read-only: change nothing in this cluster</source>
       <translation>읽기 전용: 이 클러스터를 변경하지 않음</translation>
     </message>
     <message>
-      <source>KafkaLab connects as a client, without TLS or SASL. It creates and writes nothing unless you ask it to.</source>
-      <translation>KafkaLab은 TLS나 SASL 없이 클라이언트로 연결합니다. 요청하지 않는 한 아무것도 생성하거나 쓰지 않습니다.</translation>
+      <source>KafkaLab connects as a client. It creates and writes nothing unless you ask it to.</source>
+      <translation>KafkaLab은 클라이언트로 연결합니다. 요청하지 않으면 아무것도 생성하거나 쓰지 않습니다.</translation>
     </message>
     <message>
       <source>Connecting to {address}…</source>

@@ -8,6 +8,10 @@
       <translation>▲ 이 컴퓨터에 접근할 수 있는 모든 컴퓨터가 인증과 암호화 없이 연결할 수 있습니다.</translation>
     </message>
     <message>
+      <source>Clients also need security.protocol={protocol}, with your certificates and credentials.</source>
+      <translation>클라이언트에는 security.protocol={protocol} 설정과 인증서, 자격 증명도 필요합니다.</translation>
+    </message>
+    <message>
       <source>This machine</source>
       <translation>이 컴퓨터</translation>
     </message>

@@ -143,6 +143,11 @@ CODE_LINES: Final[Mapping[str, Callable[[Login], CodeLines]]] = {
 LIBRARIES: Final = {"Python": "confluent-kafka", "Java": "kafka-clients", "Go": "franz-go", "JavaScript": "KafkaJS"}
 
 
+def languages_for(protocol: str) -> list[str]:
+    """The languages whose lines suit a listener. Tools read their settings from a file, which is written for any protocol."""
+    return [language for language in CODE_LINES if protocol == PROTOCOL or language not in LIBRARIES]
+
+
 def language_title(language: str) -> str:
     """A language with the library that its lines are for."""
     return f"{language} ({LIBRARIES[language]})" if language in LIBRARIES else language

@@ -16,6 +16,7 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.configs import TOPIC_RESOURCE, alter_request
 from kafkalab.engine.client.connection import Connection, preferred_version
 from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.cluster.errors import HostError, RequestRefused
 from kafkalab.engine.cluster.moves import ReplicaMoves
 from kafkalab.engine.common.config.definition import ConfigSource
@@ -59,14 +60,17 @@ def _has_configs(connection: Connection, topic: str, configs: Mapping[str, str |
 class AdminClient:
     """Sends requests to any broker that responds, and retries until the timeout where that can help."""
 
-    def __init__(self, addresses: Callable[[], Sequence[Address]], gone: threading.Event) -> None:
+    def __init__(self, addresses: Callable[[], Sequence[Address]], gone: threading.Event, security: ClientSecurity = PLAINTEXT) -> None:
+        self.security = security
         self._addresses = addresses
         self._gone = gone
         """Set when the cluster is being closed, which ends all waiting."""
         self.moves = ReplicaMoves(lambda: self._client(ANSWER_TIMEOUT_S))
 
     def _client(self, timeout_s: float) -> KafkaClient:
-        return KafkaClient(self._addresses, CLIENT_ID, timeout_s=timeout_s, request_timeout_s=ANSWER_TIMEOUT_S, cancel=self._gone)
+        return KafkaClient(
+            self._addresses, CLIENT_ID, timeout_s=timeout_s, request_timeout_s=ANSWER_TIMEOUT_S, cancel=self._gone, security=self.security
+        )
 
     @contextmanager
     def session(self, what: str, timeout_s: float) -> Iterator[KafkaClient]:
@@ -85,7 +89,7 @@ class AdminClient:
             make_ready(api_key, preferred_version(api_key))
 
     def _connect(self, address: Address, timeout_s: float) -> Connection:
-        return Connection(address, CLIENT_ID, min(ANSWER_TIMEOUT_S, timeout_s), self._gone.is_set)
+        return Connection(address, CLIENT_ID, min(ANSWER_TIMEOUT_S, timeout_s), self._gone.is_set, security=self.security)
 
     def create_topic(self, name: str, partitions: int, replication_factor: int, configs: Mapping[str, str], *, timeout_s: float) -> None:
         """Create a topic; -1 takes the broker's default for partitions or replication factor.
@@ -162,17 +166,24 @@ class AdminClient:
             return result.error_code, result.error_message
 
         self._retry(what, ask, timeout_s, final=_NO_SUCH_TOPIC)
+        self.wait_until_applied(
+            what, lambda connection: _has_configs(connection, name, configs), timeout_s=round(max(0.1, deadline - time.monotonic()), 1)
+        )
+
+    def wait_until_applied(self, what: str, is_applied: Callable[[Connection], bool], *, timeout_s: float) -> None:
+        """Wait until every broker that responds has applied a change of the metadata."""
+        deadline = time.monotonic() + timeout_s
         for address in self._addresses():
-            while not self._has_applied(address, name, configs, max(0.1, deadline - time.monotonic())):
+            while not self._has_applied(address, is_applied, max(0.1, deadline - time.monotonic())):
                 if time.monotonic() >= deadline or self._gone.is_set():
                     raise HostError(f"{what} was accepted, but within {timeout_s:g} s not all brokers went by it.")
                 self._gone.wait(RETRY_WAIT_S)
 
-    def _has_applied(self, address: Address, name: str, configs: Mapping[str, str | None], timeout_s: float) -> bool:
-        """Whether a broker has applied a topic's settings. One that does not respond counts as if it had."""
+    def _has_applied(self, address: Address, is_applied: Callable[[Connection], bool], timeout_s: float) -> bool:
+        """Whether a broker has applied a change. One that does not respond counts as if it had."""
         try:
             with self._connect(address, timeout_s) as connection:
-                return _has_configs(connection, name, configs)
+                return is_applied(connection)
         except ClientError:
             return True
 

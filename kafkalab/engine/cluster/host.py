@@ -17,8 +17,10 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from random import Random, SystemRandom
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
+from kafkalab.engine.client.login import ADMIN
+from kafkalab.engine.client.security import Access
 from kafkalab.engine.cluster.absent_brokers import find_absent_brokers
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.broker_removal import BrokerRemoval
@@ -49,9 +51,11 @@ from kafkalab.engine.cluster.process_runner import ProcessRunner
 from kafkalab.engine.cluster.quorum_admin import QuorumAdmin
 from kafkalab.engine.cluster.reach import reach_of, warning_of_reach
 from kafkalab.engine.cluster.runner import RunnerFactory
+from kafkalab.engine.cluster.secure.folder import FOLDER_NAME, unmark_secure
+from kafkalab.engine.cluster.secure.users import set_passwords
 from kafkalab.engine.cluster.settings import node_settings
 from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
-from kafkalab.engine.common.config import settings_without_effect, warning_of
+from kafkalab.engine.common.config import ConfigError, settings_without_effect, warning_of
 from kafkalab.engine.common.endpoints import LOOPBACK, Address, ListenerReach, address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
@@ -64,6 +68,9 @@ from kafkalab.engine.telemetry.events import BrokersAbsent
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, QuorumKey
 from kafkalab.engine.telemetry.membership import NodeRemoved
+
+if TYPE_CHECKING:
+    from kafkalab.engine.cluster.secure.setup import SecuritySetup
 
 _log = logging.getLogger(__name__)
 
@@ -111,6 +118,9 @@ class ClusterHost(ClusterCommands):
         self._data_dir: Path | None = None
         self._dir_lock: DirLock | None = None
         self._plan: ClusterPlan | None = None
+        self._security: SecuritySetup | None = None
+        self._temporary_keys: Path | None = None
+        self._users_to_make: Mapping[str, str] = {}
         self._closing = threading.Event()
         self._closed = False
         self._admin = AdminClient(self._reachable_brokers, self._closing)
@@ -140,7 +150,7 @@ class ClusterHost(ClusterCommands):
             if unheeded := settings_without_effect(self._settings):
                 _log.warning(warning_of(unheeded))
             cluster = self._prepare()
-            if warning := warning_of_reach(cluster):
+            if warning := warning_of_reach(cluster, self._listeners.protocols):
                 _log.warning(warning)
             if absent := find_absent_brokers(self.data_dir, cluster):
                 _log.warning("%s holds %s", self.data_dir, absent)
@@ -192,6 +202,9 @@ class ClusterHost(ClusterCommands):
         self._admin.make_ready(ApiKey.CREATE_TOPICS, ApiKey.METADATA, ApiKey.PRODUCE, ApiKey.DELETE_TOPICS)
         self._wait_until_healthy(deadline, partitions=False, only_running=True)
         self._wait_until_listening(deadline)
+        if self._users_to_make:
+            set_passwords(self._admin, self._users_to_make, seconds_left(deadline))
+            self._users_to_make = {}
         brokers = sum(1 for node in self._supervisor.facts() if BROKER in node.roles and node.state == RunState.RUNNING)
         try:
             self._admin.create_topic(READY_TOPIC, 1, min(3, brokers), {}, timeout_s=seconds_left(deadline))
@@ -232,6 +245,8 @@ class ClusterHost(ClusterCommands):
             self._dir_lock.release()
         if self.options.data_dir is None and self._data_dir is not None:
             shutil.rmtree(self._data_dir, ignore_errors=True)
+        if self._temporary_keys is not None:
+            shutil.rmtree(self._temporary_keys, ignore_errors=True)
         if self._old_switch_interval is not None:
             sys.setswitchinterval(self._old_switch_interval)
 
@@ -259,12 +274,35 @@ class ClusterHost(ClusterCommands):
     @property
     def reach(self) -> tuple[ListenerReach, ...]:
         """For each listener, which machines can connect and which addresses it advertises."""
-        return reach_of(self._planned())
+        return reach_of(self._planned(), self._listeners.protocols)
 
     @property
     def own_bootstrap_servers(self) -> str:
-        """The loopback addresses of all brokers, which do not depend on the network."""
+        """The loopback addresses of all brokers for KafkaLab's own clients, which do not depend on the network."""
         return ",".join(address_text(*node.own_address) for node in self._planned().brokers if node.own_address is not None)
+
+    @property
+    def access(self) -> Access:
+        """How KafkaLab's own clients connect, and which files the user's need."""
+        if self._security is None:
+            return Access(self.bootstrap_servers)
+        login = self._security.login
+        properties_file = None if login is None else login.properties_file
+        return Access(self.own_bootstrap_servers, self._security.own_client, self._listeners.first_protocol, properties_file, login)
+
+    def client_config(self, user: str = ADMIN) -> dict[str, str]:
+        """The settings for a client on librdkafka, such as confluent-kafka: the address and, in a secure cluster, a user's login.
+
+        Where security comes from the settings alone, the client connects as KafkaLab itself does, as a super user.
+        """
+        if self._security is None:
+            return {"bootstrap.servers": self.bootstrap_servers}
+        servers = self.bootstrap_servers if self._listeners.is_secure else self.own_bootstrap_servers
+        return {"bootstrap.servers": servers, **self._security.client_config(user)}
+
+    def client_environment(self) -> dict[str, str]:
+        """The security settings for :attr:`bootstrap_servers` as environment variables; empty for a cluster without security."""
+        return {} if self._security is None else self._security.client_environment()
 
     @property
     def cluster_id(self) -> str:
@@ -452,6 +490,7 @@ class ClusterHost(ClusterCommands):
             racks=self._racks,
             left_by_kafka=left_by_kafka,
         )
+        self._prepare_security(data_dir, cluster)
         for node_plan in cluster.nodes:
             self._supervisor.add(node_plan, self._spec_of(cluster, node_plan))
         interval_s = OWN_PROCESS_SWITCH_INTERVAL_S if self.has_own_process else SWITCH_INTERVAL_S
@@ -459,6 +498,25 @@ class ClusterHost(ClusterCommands):
             self._old_switch_interval = sys.getswitchinterval()
             sys.setswitchinterval(interval_s)
         return cluster
+
+    def _prepare_security(self, data_dir: Path, cluster: ClusterPlan) -> None:
+        folder = data_dir.absolute() / FOLDER_NAME
+        try:
+            if self.options.secure is False:
+                unmark_secure(data_dir)
+            if not self._listeners.protocols:
+                return
+            from kafkalab.engine.cluster.secure.setup import SecuritySetup
+
+            if cluster.is_left_by_kafka:
+                # Apache Kafka does not start with a foreign folder in its log directory.
+                folder = self._temporary_keys = Path(tempfile.mkdtemp(prefix=f"{FOLDER_NAME}-"))
+            self._security = security = SecuritySetup(folder, self._listeners, self._settings)
+        except OSError as e:
+            raise HostError(f"The keys in {folder} cannot be written: {e.strerror or e}. Change its owner or its permissions.") from e
+        except ConfigError as e:
+            raise HostError(str(e)) from e
+        self._settings, self._admin.security, self._users_to_make = security.node_settings, security.own_client, security.scram_users
 
     def _spec_of(self, cluster: ClusterPlan, node_plan: NodePlan) -> NodeSpec:
         assert self._data_dir is not None, "nodes have a folder"
@@ -511,9 +569,8 @@ class ClusterHost(ClusterCommands):
         if not self._has_sockets:
             return
         for node in self._supervisor.facts():
-            address, _, port = node.address.rpartition(":")
             while BROKER in node.roles and only in (None, node.node_id) and self._supervisor.node(node.node_id).state is RunState.RUNNING:
-                if accepts_connections(address.strip("[]"), int(port)):
+                if accepts_connections(*self._supervisor.node(node.node_id).plan.listeners[0].local_address):
                     break
                 if self._closing.wait(LISTENING_RETRY_S) or seconds_left(deadline) <= 0:
                     raise HostError(f"Broker {node.node_id} does not accept connections on {node.address}.")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
+from kafkalab.engine.client.security import Access
 from kafkalab.engine.common.endpoints import ListenerReach
 
 
@@ -13,6 +14,7 @@ class HostFacts:
     """The properties of :class:`~kafkalab.engine.cluster.host.ClusterHost` of the same names."""
 
     bootstrap_servers: str
+    access: Access
     reach: tuple[ListenerReach, ...]
     cluster_id: str
     data_dir: Path

@@ -79,7 +79,9 @@ class HostProcess:
         with self._making_workload:
             if self._workload is None:
                 module, _, name = address.partition(":")
-                self._workload = getattr(importlib.import_module(module), name)(self._host.own_bootstrap_servers)
+                self._workload = getattr(importlib.import_module(module), name)(
+                    self._host.own_bootstrap_servers, security=self._host.access.security
+                )
 
     def call_workload(self, method: str, *args: Any) -> Any:
         """Call a method of the traffic."""
@@ -98,6 +100,7 @@ class HostProcess:
             self._workload.bootstrap_servers = host.own_bootstrap_servers
         facts = HostFacts(
             bootstrap_servers=host.bootstrap_servers,
+            access=host.access,
             reach=host.reach,
             cluster_id=host.cluster_id,
             data_dir=host.data_dir,

@@ -34,6 +34,7 @@ class Lab(ClusterHost):
         on this machine can connect.
     :param advertised_host: the host that brokers advertise to clients, if it is not the one on which they listen.
     :param log_dirs: how many log directories each node has; the first one holds the metadata log.
+    :param secure: TLS, users and the authorizer; :meth:`client_config` has what a client needs. None is as at the folder's last start.
     """
 
     def __init__(
@@ -50,6 +51,7 @@ class Lab(ClusterHost):
         advertised_host: str | None = None,
         racks: Sequence[str] = (),
         log_dirs: int = 1,
+        secure: bool | None = None,
     ) -> None:
         super().__init__(
             ClusterOptions(
@@ -64,6 +66,7 @@ class Lab(ClusterHost):
                 isolation=isolation,
                 racks=tuple(racks),
                 log_dirs=log_dirs,
+                secure=secure,
             )
         )
 

@@ -16,7 +16,7 @@ from random import Random
 from typing import Any, Final
 
 from kafkalab.engine.cluster.errors import HostError, PortInUse
-from kafkalab.engine.cluster.listeners import OWN_LISTENER, ListenerPlans, plan_listeners
+from kafkalab.engine.cluster.listeners import OWN_LISTENER, OWN_TLS_LISTENER, ListenerPlans, plan_listeners
 from kafkalab.engine.cluster.ports import PORT_MAX, busy_address, free_ports, is_port_free, propose_port
 from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENER, LOOPBACK, Address, Endpoint, address_text
 from kafkalab.engine.common.ids import random_uuid, uuid_from_text, uuid_to_text
@@ -94,8 +94,9 @@ class NodePlan:
 
     @property
     def own_address(self) -> Address | None:
-        """The address for clients on this machine, which does not depend on the network."""
-        return next((listener.advertised for listener in self.broker_listeners if listener.serves_this_machine), None)
+        """The address for KafkaLab's own clients, which does not depend on the network."""
+        listeners = sorted(self.broker_listeners, key=lambda listener: listener.name != OWN_TLS_LISTENER)
+        return next((listener.advertised for listener in listeners if listener.serves_this_machine), None)
 
     @property
     def directory_name(self) -> str:

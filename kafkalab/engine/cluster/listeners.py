@@ -5,13 +5,16 @@ then collide, the distance between brokers is larger. A port of 0 takes free por
 
 Clients on this machine, including the cluster's own, must always be able to connect. If no configured listener advertises a
 loopback address, brokers have one more listener, :data:`OWN_LISTENER`.
+
+With TLS, SASL or an authorizer, nodes and KafkaLab's own clients use :data:`OWN_TLS_LISTENER`, and controllers have mutual TLS
+too, unless the settings name other listeners for them.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from kafkalab.engine.cluster.errors import HostError
@@ -26,16 +29,19 @@ PROTOCOLS: Final = "listener.security.protocol.map"
 BETWEEN_BROKERS: Final = "inter.broker.listener.name"
 PROTOCOL_BETWEEN_BROKERS: Final = "security.inter.broker.protocol"
 OF_CONTROLLERS: Final = "controller.listener.names"
+AUTHORIZER: Final = "authorizer.class.name"
 LISTENER_KEYS: Final = frozenset({LISTENERS, ADVERTISED, PROTOCOLS, BETWEEN_BROKERS, PROTOCOL_BETWEEN_BROKERS, OF_CONTROLLERS})
 
 DEFAULT_PORT: Final = 9092
 OWN_LISTENER: Final = "KAFKALAB"
+OWN_TLS_LISTENER: Final = "KAFKALAB_TLS"
 NEIGHBOURS_MAX: Final = 99
 """The largest number of brokers after the first, and so the longest run of ports."""
-SERVED_PROTOCOL: Final = "PLAINTEXT"
-KNOWN_PROTOCOLS: Final = (SERVED_PROTOCOL, "SSL", "SASL_PLAINTEXT", "SASL_SSL")
+PLAINTEXT: Final = "PLAINTEXT"
+SSL: Final = "SSL"
+SASL_SSL: Final = "SASL_SSL"
+KNOWN_PROTOCOLS: Final = (PLAINTEXT, SSL, "SASL_PLAINTEXT", SASL_SSL)
 _HOST: Final = re.compile(r"[\w.%-]*|[0-9a-fA-F:.]*:[0-9a-fA-F:.%\w-]*")
-_NOT_SERVED: Final = "KafkaLab serves PLAINTEXT only, no TLS and no SASL yet"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +52,17 @@ class ListenerPlans:
     """The first gives the address that users and programs on this machine get."""
     controller: Endpoint
     inter_broker: str
+    protocols: Mapping[str, str] = field(default_factory=dict)
+    """The security protocols of all listeners by name; empty for a cluster without TLS, SASL and authorizer."""
+    is_secure: bool = False
+    """Whether KafkaLab makes the keys and users of all listeners."""
+    controller_alias: str = ""
+    """The name of the controllers' listener in the settings, if they have one."""
+
+    @property
+    def first_protocol(self) -> str:
+        """The protocol at the address that users get."""
+        return self.protocols.get(self.brokers[0].name, PLAINTEXT)
 
     @property
     def step(self) -> int:
@@ -78,19 +95,23 @@ def default_port(config: Mapping[str, str]) -> int | None:
 
 
 def plan_listeners(
-    config: Mapping[str, str], *, port: int | None = None, host: str | None = None, advertised_host: str | None = None
+    config: Mapping[str, str], *, port: int | None = None, host: str | None = None, advertised_host: str | None = None, secure: bool = False
 ) -> ListenerPlans:
     """The listeners by settings and options.
 
     :param port: the port of broker 1; 0 takes free ports for all listeners. None leaves it to the settings.
-    :raises ConfigError: when a setting is invalid, or asks for a protocol that KafkaLab does not support.
+    :param secure: listeners have SASL_SSL unless the settings give another protocol, and none may have PLAINTEXT.
+    :raises ConfigError: when a setting is invalid.
     :raises HostError: when an option is invalid.
     """
     named, controller = _configured(config)
-    brokers = named or [_Named(BROKER_LISTENER, LOCALHOST, 0)]
+    brokers = named or [_Named(SASL_SSL if secure else BROKER_LISTENER, LOCALHOST, 0)]
+    protocols = _protocols_of(config, named, controller, secure=secure)
+    if not named:
+        protocols[brokers[0].name] = SASL_SSL if secure else PLAINTEXT
     told = _configured_addresses(config, [*brokers, *controller])
     if not named and host is None and told is None:
-        told = {BROKER_LISTENER: (LOOPBACK, 0)}
+        told = {brokers[0].name: (LOOPBACK, 0)}
     if host is not None or advertised_host is not None:
         brokers, told = _with_options(brokers, told, host=host, advertised_host=advertised_host)
     plans = [_planned(one, told) for one in brokers]
@@ -98,14 +119,23 @@ def plan_listeners(
         main = min(plans, key=_preference)
         plans = [plan.moved_to(port) if plan is main or not port else plan for plan in plans]
     here = next((plan for plan in plans if plan.serves_this_machine), None)
-    if here is None:
+    is_guarded = set(protocols.values()) != {PLAINTEXT} or bool(config.get(AUTHORIZER, "").strip())
+    # A plaintext listener beside secured ones would be a way around them.
+    if here is None and (secure or all(protocols[plan.name] == PLAINTEXT for plan in plans)):
         here = Endpoint.at(OWN_LISTENER, LOOPBACK, 0)
+        plans.append(here)
+        protocols[OWN_LISTENER] = SASL_SSL if secure else PLAINTEXT
+    if here is None or is_guarded:
+        here = Endpoint.at(OWN_TLS_LISTENER, LOOPBACK, 0)
         plans.append(here)
     quorum = _planned(controller[0] if controller else _Named(CONTROLLER_LISTENER, LOOPBACK, 0), None)
     return ListenerPlans(
         brokers=tuple(sorted(plans, key=_preference)),
         controller=replace(quorum, name=CONTROLLER_LISTENER),
         inter_broker=_inter_broker_name(config, plans, default=here.name),
+        protocols={CONTROLLER_LISTENER: SSL, **protocols, OWN_TLS_LISTENER: SSL} if is_guarded else {},
+        is_secure=secure,
+        controller_alias=controller[0].name if controller else "",
     )
 
 
@@ -131,7 +161,7 @@ def _with_options(
 def _preference(plan: Endpoint) -> int:
     """Orders listeners by their use for programs on this machine: loopback first, then other addresses of this machine."""
     if plan.serves_this_machine:
-        return 2 if plan.name == OWN_LISTENER else 0
+        return {OWN_LISTENER: 2, OWN_TLS_LISTENER: 5}.get(plan.name, 0)
     if plan.advertised is None:
         return 4
     host, port = plan.advertised
@@ -156,24 +186,32 @@ def _configured(config: Mapping[str, str]) -> tuple[list[_Named], list[_Named]]:
     if LISTENERS not in config:
         return [], []
     named = _endpoints(config, LISTENERS)
-    protocols = _protocols(config)
     of_controllers = {name.strip().upper() for name in config.get(OF_CONTROLLERS, CONTROLLER_LISTENER).split(",")}
     brokers = [one for one in named if one.name not in of_controllers]
     controllers = [one for one in named if one.name in of_controllers]
-    for one in named:
-        protocol = protocols.get(one.name, SERVED_PROTOCOL if one in controllers else "")
-        if not protocol:
-            raise _refusal(config, LISTENERS, f"no protocol is known for listener {one.name}: add {PROTOCOLS}={one.name}:PLAINTEXT")
-        if protocol != SERVED_PROTOCOL:
-            way_out = f"Leave it out of {LISTENERS}, or map it to PLAINTEXT in {PROTOCOLS}"
-            raise _refusal(config, LISTENERS, f"listener {one.name} has protocol {protocol}, and {_NOT_SERVED}. {way_out}")
-        if one in brokers and one.name in (OWN_LISTENER, CONTROLLER_LISTENER):
+    for one in brokers:
+        if one.name in (OWN_LISTENER, OWN_TLS_LISTENER, CONTROLLER_LISTENER):
             raise _refusal(config, LISTENERS, f"{one.name} is the name of a listener of KafkaLab's own: call it something else")
     if len(controllers) > 1:
         names = " and ".join(one.name for one in controllers)
         raise _refusal(config, LISTENERS, f"{names} are listeners of controllers, which have one in KafkaLab: leave the others out")
     _check_apart(config, named)
     return brokers, controllers
+
+
+def _protocols_of(config: Mapping[str, str], brokers: Sequence[_Named], controllers: Sequence[_Named], *, secure: bool) -> dict[str, str]:
+    """The protocols of the configured listeners, by the names that they have in KafkaLab."""
+    found = {}
+    for one in (*brokers, *controllers):
+        default = (SSL if secure else PLAINTEXT) if one in controllers else (SASL_SSL if secure else "")
+        protocol = _protocols(config).get(one.name, default)
+        if not protocol:
+            raise _refusal(config, LISTENERS, f"no protocol is known for listener {one.name}: add {PROTOCOLS}={one.name}:PLAINTEXT")
+        if secure and protocol == PLAINTEXT:
+            way_out = f"map it to SASL_SSL or SSL in {PROTOCOLS}, or start with --no-secure"
+            raise _refusal(config, LISTENERS, f"listener {one.name} would leave a secure cluster open: {way_out}")
+        found[CONTROLLER_LISTENER if one in controllers else one.name] = protocol
+    return found
 
 
 def _check_apart(config: Mapping[str, str], named: Sequence[_Named]) -> None:
@@ -204,11 +242,12 @@ def _inter_broker_name(config: Mapping[str, str], plans: Sequence[Endpoint], *, 
     name, protocol = config.get(BETWEEN_BROKERS, "").strip().upper(), config.get(PROTOCOL_BETWEEN_BROKERS, "").strip()
     if name and protocol:
         raise _refusal(config, BETWEEN_BROKERS, f"only one of it and {PROTOCOL_BETWEEN_BROKERS} can be set")
-    if protocol and protocol != SERVED_PROTOCOL:
-        raise _refusal(config, PROTOCOL_BETWEEN_BROKERS, _NOT_SERVED)
+    key = BETWEEN_BROKERS
+    if protocol and protocol != PLAINTEXT:
+        key, name = PROTOCOL_BETWEEN_BROKERS, protocol.upper()
     names = [plan.name for plan in plans if plan.advertised is not None]
     if name and name not in names:
-        raise _refusal(config, BETWEEN_BROKERS, f"brokers advertise no such listener; there are {', '.join(names)}")
+        raise _refusal(config, key, f"brokers advertise no such listener; there are {', '.join(names)}")
     return name or default
 
 

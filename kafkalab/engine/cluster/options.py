@@ -10,6 +10,7 @@ from typing import Final, Literal
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.layout import check_options
 from kafkalab.engine.cluster.listeners import ListenerPlans, plan_listeners
+from kafkalab.engine.cluster.secure.folder import is_marked_secure
 
 Isolation = Literal["thread", "process"]
 ISOLATIONS: Final[tuple[str, ...]] = ("thread", "process")
@@ -40,15 +41,21 @@ class ClusterOptions:
     """The racks of the brokers, in the order of their ids. With fewer racks than brokers they are used in turn."""
     log_dirs: int = 1
     """How many log directories each node has; the first one holds the metadata log."""
+    secure: bool | None = None
+    """TLS, users and the authorizer, with keys and passwords that KafkaLab makes. None is as at the folder's last start."""
 
     def check(self) -> ListenerPlans:
-        """Check everything that does not depend on the data folder; returns the planned listeners.
+        """Check everything that does not depend on the nodes in the data folder; returns the planned listeners.
 
         :raises HostError: when an option is not allowed.
         :raises ConfigError: when the settings of the listeners are invalid.
         """
         if self.isolation not in ISOLATIONS:
             raise HostError(f"The isolation was {self.isolation!r}; it can be 'thread' or 'process'.")
-        listeners = plan_listeners(self.config, port=self.port, host=self.host, advertised_host=self.advertised_host)
+        secure = self.data_dir is not None and is_marked_secure(self.data_dir) if self.secure is None else self.secure
+        for key, value in self.config.items():
+            if secure and value and key.startswith(("ssl.keystore.", "ssl.truststore.")):
+                raise HostError(f"A secure cluster makes its own keys. Leave out {key}, or start with --no-secure to use yours.")
+        listeners = plan_listeners(self.config, port=self.port, host=self.host, advertised_host=self.advertised_host, secure=secure)
         check_options(self.brokers, self.controllers, combined=self.combined, log_dirs=self.log_dirs, listeners=listeners)
         return listeners

@@ -15,6 +15,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.client.security import Access
 from kafkalab.engine.cluster.child_process import ChildEnded, ChildProcess
 from kafkalab.engine.cluster.commands import ForwardedCommands
 from kafkalab.engine.cluster.errors import HostError
@@ -154,6 +155,11 @@ class RemoteClusterHost(ForwardedCommands):
     def bootstrap_servers(self) -> str:
         """The addresses of all brokers, as clients on this machine want them."""
         return self._known().bootstrap_servers
+
+    @property
+    def access(self) -> Access:
+        """How the window's clients connect."""
+        return self._known().access
 
     @property
     def reach(self) -> tuple[ListenerReach, ...]:

@@ -197,7 +197,7 @@ def open_logs(query: Query, cancel: threading.Event, on_wait: Callable[[str], No
     if query.directory:
         yield MetadataLog(query.directory)
     else:
-        with KafkaClient(query.bootstrap, CLIENT_ID, timeout_s=TIMEOUT_S, cancel=cancel) as client:
+        with KafkaClient(query.bootstrap, CLIENT_ID, timeout_s=TIMEOUT_S, cancel=cancel, security=query.security) as client:
             yield BrokerLogs(client, query.topic, on_wait)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from enum import Enum, auto
 
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.records.formats import FormatChoice
 
 
@@ -30,6 +31,7 @@ class Query:
     value_format: FormatChoice = field(default_factory=FormatChoice)
     directory: str = ""
     """Of the metadata log, which is read from its files."""
+    security: ClientSecurity = PLAINTEXT
 
 
 @dataclass(frozen=True, slots=True)

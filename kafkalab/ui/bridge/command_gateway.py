@@ -16,6 +16,7 @@ from typing import Any, Final, Protocol
 
 from PySide6.QtCore import QObject, Qt, Signal
 
+from kafkalab.engine.client.security import PLAINTEXT, Access
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRefused
 from kafkalab.engine.cluster.own_addresses import network_address
 from kafkalab.engine.common.endpoints import ListenerReach
@@ -61,6 +62,10 @@ class Host(Protocol):
     @property
     def bootstrap_servers(self) -> str:
         """The bootstrap address."""
+
+    @property
+    def access(self) -> Access:
+        """How the window's clients connect."""
 
     @property
     def reach(self) -> tuple[ListenerReach, ...]:
@@ -183,6 +188,13 @@ class CommandGateway(QObject):
         except HostError:
             return ""
 
+    def access(self) -> Access:
+        """How the window's own clients connect; without an address before the cluster has started."""
+        try:
+            return self._host.access
+        except HostError:
+            return Access()
+
     def ways_in(self) -> tuple[WayIn, ...]:
         """Addresses for clients here and elsewhere; empty before the cluster has started."""
         try:
@@ -191,9 +203,9 @@ class CommandGateway(QObject):
             return ()
 
     def is_open(self) -> bool:
-        """Whether other machines can connect."""
+        """Whether other machines can connect without TLS and SASL."""
         try:
-            return any(listener.is_wide for listener in self._host.reach)
+            return any(listener.is_wide and listener.protocol == PLAINTEXT.protocol for listener in self._host.reach)
         except HostError:
             return False
 

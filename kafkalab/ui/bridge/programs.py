@@ -70,7 +70,9 @@ class Programs(QObject):
         if len(self.all) + added > PROGRAMS_MAX:
             return tr("At most {count} programs are possible. Remove some first.").format(count=PROGRAMS_MAX)
         # A consumer changes the cluster too: it joins a group and commits offsets.
-        return why_read_only(self._cluster.attachment) or ("" if self._gateway.bootstrap_servers() else tr("The cluster is not running."))
+        return why_read_only(self._cluster.attachment) or (
+            "" if self._gateway.access().bootstrap_servers else tr("The cluster is not running.")
+        )
 
     def state_of(self, program: Program) -> ProgramState:
         """Its state; one that waits for its start counts as starting."""
@@ -161,7 +163,8 @@ class Programs(QObject):
         ready = next((one for one in self._due if not one.is_alive and one.spec.topic not in self._creating), None)
         if ready is not None:
             self._due.remove(ready)
-            ready.start(self._gateway.bootstrap_servers())
+            access = self._gateway.access()
+            ready.start(access.bootstrap_servers, access.security)
         self._removed = [one for one in self._removed if one.is_alive]
         if not self._due and not any(one.is_alive for one in self.all):
             self._timer.stop()

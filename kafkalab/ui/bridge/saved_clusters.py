@@ -8,6 +8,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QObject, Signal
 
+from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.cluster.commands import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.layout import BROKER, NODES_MAX, remembered_plan, roles_in_folder
@@ -102,11 +103,11 @@ class Switcher(QObject):
         except (HostError, OSError) as error:
             return Listed(entry, is_open, problem=str(error))
 
-    def check_address(self, address: str, cancel: threading.Event) -> None:
+    def check_address(self, address: str, cancel: threading.Event, properties_file: str = "") -> None:
         """Raise an error with the reason unless a Kafka cluster answers at the address, and will go on after the switch."""
         from kafkalab.engine.cluster.attached.host import probe
 
-        cluster_id, folder = probe(address, cancel).cluster_id, self.current.folder
+        cluster_id, folder = probe(address, cancel, ClientSecurity.of_file(properties_file)).cluster_id, self.current.folder
         own = None if folder is None or self.look_at(self.current).problem else remembered_plan(folder)
         if own is not None and own.cluster_id == cluster_id:
             raise HostError(tr("That is the cluster of this window, which would stop. Enter the address of another one."))

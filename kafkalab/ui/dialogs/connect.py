@@ -5,28 +5,35 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
+from PySide6.QtCore import QSize
 from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QHBoxLayout, QVBoxLayout, QWidget
 
+from kafkalab.engine.client.security import PLAINTEXT, Access
+from kafkalab.ui.dialogs.login_lines import LoginLines
 from kafkalab.ui.language import tr
-from kafkalab.ui.model.connecting import OPEN_TIP, WayIn
+from kafkalab.ui.model.connecting import OPEN_TIP, OWN_SECURITY_TIP, WayIn
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.copy_box import CopyBox
 
 WIDTH: Final = 560
+SIZE_WITH_LOGIN: Final = QSize(1080, 440)
 
 
 class ConnectDialog(QDialog):
     """Shows the address for each kind of client, or what has to be set to get one."""
 
-    def __init__(self, parent: QWidget | None, ways: Sequence[WayIn], theme: Theme, *, is_open: bool) -> None:
+    def __init__(self, parent: QWidget | None, ways: Sequence[WayIn], theme: Theme, *, is_open: bool, access: Access | None = None) -> None:
         """``is_open``: other machines can connect."""
         super().__init__(parent)
         self.setWindowTitle(tr("Connect a client"))
         self.setMinimumWidth(WIDTH)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
+        page, sides, column = QVBoxLayout(self), QHBoxLayout(), QVBoxLayout()
+        page.setContentsMargins(16, 16, 16, 16)
+        page.addLayout(sides, 1)
+        sides.setSpacing(24)
+        sides.addLayout(column, 1)
         column.setSpacing(4)
         self.boxes: list[CopyBox] = []
         for way in ways:
@@ -47,11 +54,16 @@ class ConnectDialog(QDialog):
             column.addWidget(label(tr(OPEN_TIP), "warn", wrap=True))
         if not ways:
             column.addWidget(label(tr("Addresses appear here when the cluster is running."), "muted"))
+        if access is not None and access.login is not None:
+            sides.addWidget(LoginLines(access.login, access.protocol), 1)
+            self.setMinimumSize(SIZE_WITH_LOGIN)
+        elif access is not None and access.protocol != PLAINTEXT.protocol:
+            column.addWidget(label(tr(OWN_SECURITY_TIP).format(protocol=access.protocol), "warn", wrap=True))
         column.addStretch(1)
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
         buttons.button(QDialogButtonBox.StandardButton.Close).setIcon(QIcon())
         buttons.rejected.connect(self.reject)
-        column.addWidget(buttons)
+        page.addWidget(buttons)
 
     def _box(self, words: str, name: str, tip: str, theme: Theme) -> CopyBox:
         made = CopyBox()

@@ -13,6 +13,8 @@ class Attachment:
 
     address: str
     is_read_only: bool = False
+    properties_file: str = ""
+    """The client settings for TLS and SASL, if the cluster needs any."""
 
 
 def why_read_only(attachment: Attachment | None) -> str:

@@ -16,6 +16,7 @@ LINUX: Final = "linux"
 OWN_LISTENER: Final = "KAFKALAB"
 START: Final = "kafkalab app"
 OPEN_TIP: Final = translatable("▲ Any machine that can reach this one can connect, without authentication or encryption.")
+OWN_SECURITY_TIP: Final = translatable("Clients also need security.protocol={protocol}, with your certificates and credentials.")
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,8 +10,10 @@ from typing import Final
 
 from confluent_kafka import KafkaException
 
+from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.cluster.frames import RemoteCall
 from kafkalab.engine.cluster.parent_link import LinkEnd, ParentLink, parent_link
+from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.workload.programs.consumer import RunningConsumer
 from kafkalab.workload.programs.producer import FLUSH_TIMEOUT_S, RunningProducer
@@ -33,9 +35,14 @@ def main() -> None:
     os._exit(0)
 
 
-def _supervise(link: ParentLink, spec: ProgramSpec, bootstrap_servers: str) -> None:
+def _supervise(link: ParentLink, spec: ProgramSpec, bootstrap_servers: str, security: ClientSecurity) -> None:
     make = RunningProducer if spec.kind == "producer" else RunningConsumer
     program = make(spec, bootstrap_servers, partial(link.send, "report"))
+    try:
+        program.secure(security)
+    except ConfigError as e:
+        link.send("failure", str(e))
+        return
     threading.Thread(target=_work, args=(link, program), name="kafkalab-program", daemon=True).start()
     if link.take() in (LinkEnd.PARENT_GONE, LinkEnd.WORK_ENDED):
         return

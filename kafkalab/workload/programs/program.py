@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import Any, Final
 
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.cluster.child_process import ChildProcess
 from kafkalab.engine.common.texts import translatable
 from kafkalab.workload.programs.report import ProgramReport
@@ -78,7 +79,7 @@ class Program:
         with self._lock:
             return ProgramStatus(self.spec, self.state, self.failure, self.report, tuple(self._history))
 
-    def start(self, bootstrap_servers: str) -> None:
+    def start(self, bootstrap_servers: str, security: ClientSecurity = PLAINTEXT) -> None:
         """Start a new process, unless one is alive."""
         if self.is_alive:
             return
@@ -92,7 +93,7 @@ class Program:
             return
         self.state = ProgramState.STARTING
         self._child.listen(self._take, self._ended)
-        self._child.call("start", self.spec, bootstrap_servers)
+        self._child.call("start", self.spec, bootstrap_servers, security)
 
     def stop(self) -> None:
         """Have it end in order: a producer sends what it has buffered, and a consumer commits and leaves its group."""

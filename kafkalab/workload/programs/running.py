@@ -17,6 +17,7 @@ from typing import Any, Final
 
 from confluent_kafka import KafkaError, Message
 
+from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.workload.programs.report import RECENT_RECORDS_MAX, REPORT_INTERVAL_MS, PartitionReport, ProgramReport, RecentRecord
 from kafkalab.workload.programs.spec import ProgramSpec
 
@@ -54,6 +55,10 @@ class RunningProgram(ABC):
         self._error = ""
         self._error_at_ms = 0.0
         self._last = ProgramReport()
+
+    def secure(self, security: ClientSecurity) -> None:
+        """Add the settings for TLS and SASL, before :meth:`run`."""
+        self._settings.update(security.librdkafka())
 
     @abstractmethod
     def run(self) -> None:

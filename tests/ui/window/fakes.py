@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from kafkalab.engine.client.security import Access
 from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import ForwardedCommands
 from kafkalab.engine.cluster.errors import HostError
@@ -18,6 +19,10 @@ class NotingHost(ForwardedCommands):
     def __init__(self) -> None:
         self.asked: list[tuple[object, ...]] = []
         self.refuses = ""
+
+    @property
+    def access(self) -> Access:
+        return Access(self.bootstrap_servers)
 
     def _note(self, *what: object) -> None:
         self.asked.append(what)

@@ -10,6 +10,7 @@ from typing import Any, Final
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import ClientError, ConnectionFailed
 from kafkalab.engine.client.metadata import ClusterMetadata, parse_bootstrap_servers
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.attached.poller import CLIENT_ID, Poller, fetch_metadata
 from kafkalab.engine.cluster.command import Call
@@ -26,12 +27,12 @@ LOOK_S: Final = 0.1
 _CHANGE_NOTHING: Final = frozenset({"propose_plan"})
 
 
-def probe(address: str, cancel: threading.Event | None = None) -> ClusterMetadata:
+def probe(address: str, cancel: threading.Event | None = None, security: ClientSecurity = PLAINTEXT) -> ClusterMetadata:
     """Check that a cluster answers at an address, and at one of those that its brokers advertise.
 
     :raises ClientError: with the reason why not.
     """
-    with KafkaClient(address, CLIENT_ID, cancel=cancel) as client:
+    with KafkaClient(address, CLIENT_ID, cancel=cancel, security=security) as client:
         metadata = fetch_metadata(client)
         reason = translatable("No broker is running.")
         for node_id in metadata.brokers:
@@ -51,7 +52,7 @@ class AttachedCluster(ClientCommands):
     :raises HostError: when the text is no address.
     """
 
-    def __init__(self, address: str, hub: TelemetryHub, *, is_read_only: bool) -> None:
+    def __init__(self, address: str, hub: TelemetryHub, *, is_read_only: bool, security: ClientSecurity = PLAINTEXT) -> None:
         try:
             self._bootstrap = parse_bootstrap_servers(address)
         except ClientError as e:
@@ -59,8 +60,8 @@ class AttachedCluster(ClientCommands):
         self._hub = hub
         self._is_read_only = is_read_only
         self._closing = threading.Event()
-        self._admin = AdminClient(self._brokers, self._closing)
-        self._poller = Poller(address, hub)
+        self._admin = AdminClient(self._brokers, self._closing, security)
+        self._poller = Poller(address, hub, security)
         self._poller.start()
 
     @property

@@ -16,6 +16,7 @@ from typing import Final
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import ClientError, ConnectionFailed, Unreachable
 from kafkalab.engine.client.metadata import ClusterMetadata
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.cluster.attached.controller import survey_controller
 from kafkalab.engine.cluster.attached.coordinators import survey_groups, survey_transactions
 from kafkalab.engine.cluster.attached.replicas import survey_replicas
@@ -23,7 +24,6 @@ from kafkalab.engine.cluster.attached.sightings import Sightings
 from kafkalab.engine.cluster.attached.survey import Survey
 from kafkalab.engine.cluster.attached.topics import differences, survey_topics
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey, TopicLevel
@@ -53,23 +53,17 @@ def fetch_metadata(client: KafkaClient) -> ClusterMetadata:
         raise
     except ConnectionFailed:
         _log.debug("asking for metadata once more")
-    try:
-        return client.metadata()
-    except ConnectionFailed as e:
-        if isinstance(e, Unreachable) or not isinstance(e.__cause__, ConnectionError):
-            raise
-        # A listener with SASL answers ApiVersions, and hangs up at any other request.
-        raise ClientError(translatable("The broker hangs up after the greeting. It may need SASL: use a PLAINTEXT listener.")) from e
+    return client.metadata()
 
 
 class Poller:
     """Polls in a thread of its own from :meth:`start` on, also while the cluster does not answer."""
 
-    def __init__(self, bootstrap: str, hub: TelemetryHub) -> None:
+    def __init__(self, bootstrap: str, hub: TelemetryHub, security: ClientSecurity = PLAINTEXT) -> None:
         self.metadata: ClusterMetadata | None = None
         """The latest; None until the cluster has answered."""
         self._hub = hub
-        self._client = KafkaClient(bootstrap, CLIENT_ID)
+        self._client = KafkaClient(bootstrap, CLIENT_ID, security=security)
         self._workers = ThreadPoolExecutor(WORKERS, "kafkalab-poll")
         self._thread = threading.Thread(target=self._run, name="kafkalab-poller", daemon=True)
         self._due = threading.Event()

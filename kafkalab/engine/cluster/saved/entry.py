@@ -11,7 +11,7 @@ from typing import Any, Final
 from kafkalab.engine.cluster.options import ClusterOptions
 
 FILE_VERSION: Final = 1
-_ENTRY_TYPES: Final = {"name": str, "preset": str, "address": str, "is_read_only": bool, "opened_ms": int}
+_ENTRY_TYPES: Final = {"name": str, "preset": str, "address": str, "properties_file": str, "is_read_only": bool, "opened_ms": int}
 _OPTION_TYPES: Final = {
     **{one.name: type(one.default) for one in fields(ClusterOptions)},
     "port": (int, NoneType),
@@ -20,6 +20,7 @@ _OPTION_TYPES: Final = {
     "data_dir": str,
     "config": dict,
     "racks": list,
+    "secure": (bool, NoneType),
 }
 
 
@@ -34,6 +35,8 @@ class SavedCluster:
     preset: str = ""
     """The key of the preset that it was made from, if any."""
     address: str = ""
+    properties_file: str = ""
+    """The client settings with which to attach. Passwords stay in that file."""
     is_read_only: bool = False
     opened_ms: int = 0
     """When it was last opened; 0 if never."""

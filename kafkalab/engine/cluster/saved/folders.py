@@ -15,6 +15,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.layout import FILE_NAME, ClusterPlan, log_dirs_of, remember_plan, remembered_plan
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.own_files import delete_node_files, paths_of_node
+from kafkalab.engine.cluster.secure.folder import copy_security, delete_security
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.dir_lock import LOCK_FILE, DirLock, DirLocked
@@ -90,6 +91,7 @@ def copy_cluster(source: Path, target: Path, progress: Progress) -> None:
                     progress(done, total)
                 if path.name == META_PROPERTIES_FILE:
                     copy.write_bytes(copy.read_bytes().replace(cluster.cluster_id.encode(), cluster_id.encode()))
+            copy_security(source, target)
             remember_plan(target, replace(cluster, cluster_id=cluster_id))
         except BaseException:
             shutil.rmtree(target, ignore_errors=True)
@@ -129,6 +131,7 @@ def delete_cluster(folder: Path) -> bool:
         with _locked(folder):
             for node in cluster.nodes:
                 delete_node_files(folder / node.directory_name)
+            delete_security(folder)
             # Last, so that an interrupted deletion can be repeated.
             (folder / FILE_NAME).unlink()
         (folder / LOCK_FILE).unlink(missing_ok=True)

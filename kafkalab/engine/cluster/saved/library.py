@@ -47,7 +47,7 @@ def why_not_name(name: str, taken: Iterable[str]) -> str:
     return ""
 
 
-def bootstrap_address(text: str) -> str:
+def bootstrap_address(text: str, *, has_properties: bool = False) -> str:
     """An address as typed or pasted, in the form that all clients take: ``host:port,host:port``.
 
     :raises HostError: when it is none.
@@ -58,8 +58,8 @@ def bootstrap_address(text: str) -> str:
         raise HostError(str(e)) from e
     if not addresses:
         raise HostError(translatable("Enter the address of a broker, such as localhost:9092."))
-    if re.search(r"\b(SSL|SASL_SSL|SASL_PLAINTEXT)://", text, re.IGNORECASE):
-        raise HostError(translatable("KafkaLab attaches without TLS and SASL only. Enter the address of a PLAINTEXT listener."))
+    if not has_properties and re.search(r"\b(SSL|SASL_SSL|SASL_PLAINTEXT)://", text, re.IGNORECASE):
+        raise HostError(translatable("A listener with TLS or SASL needs a file of client properties."))
     return ",".join(address_text(*address) for address in addresses)
 
 
@@ -118,11 +118,16 @@ class Library:
             raise HostError(text.format(folder=folder))
         return self._in_folder(folder) or self.of_options(fitted(ClusterOptions(port=DEFAULT_PORT), folder))
 
-    def of_address(self, address: str, *, is_read_only: bool) -> SavedCluster:
+    def of_address(self, address: str, *, is_read_only: bool, properties_file: str = "") -> SavedCluster:
         """The cluster at an address. One that was saved as read-only stays so."""
         known = [entry for entry in self.entries() if entry.address == address]
         entry = max(known, key=lambda one: one.is_read_only) if known else self._unsaved(address, address)
-        return replace(entry, address=address, is_read_only=is_read_only or entry.is_read_only)
+        return replace(
+            entry,
+            address=address,
+            is_read_only=is_read_only or entry.is_read_only,
+            properties_file=properties_file or entry.properties_file,
+        )
 
     def _in_folder(self, folder: Path) -> SavedCluster | None:
         return next((entry for entry in self.entries() if entry.folder is not None and entry.folder.resolve() == folder.resolve()), None)
@@ -145,9 +150,11 @@ class Library:
         options.check()
         return self.save(self._new(name, options, preset))
 
-    def attach(self, name: str, address: str, *, is_read_only: bool) -> SavedCluster:
+    def attach(self, name: str, address: str, *, is_read_only: bool, properties_file: str = "") -> SavedCluster:
         """Save the address of another cluster."""
-        return self.save(SavedCluster(key=_key(name), name=name, address=address, is_read_only=is_read_only))
+        return self.save(
+            SavedCluster(key=_key(name), name=name, address=address, is_read_only=is_read_only, properties_file=properties_file)
+        )
 
     def duplicate(self, entry: SavedCluster, name: str, progress: Progress = lambda done, total: None) -> SavedCluster:
         """Save a copy of a cluster with all its records; of an attached one, a copy of the entry.
@@ -155,7 +162,7 @@ class Library:
         :raises HostError: when the cluster is in use.
         """
         if entry.options is None:
-            return self.attach(name, entry.address, is_read_only=entry.is_read_only)
+            return self.attach(name, entry.address, is_read_only=entry.is_read_only, properties_file=entry.properties_file)
         copy = self._new(name, entry.options, entry.preset)
         assert entry.folder is not None and copy.folder is not None
         copy_cluster(entry.folder, copy.folder, progress)
@@ -173,6 +180,7 @@ class Library:
     def note_opened(self, entry: SavedCluster) -> None:
         """Remember that a cluster was opened, and with which options. A command line does not replace those of a preset."""
         stored = next((one for one in self.entries() if one.key == entry.key), entry)
+        stored = replace(stored, properties_file=entry.properties_file)
         self.save(replace(stored, options=stored.options if stored.preset else entry.options, opened_ms=int(time.time() * 1000)))
 
     def save(self, entry: SavedCluster) -> SavedCluster:

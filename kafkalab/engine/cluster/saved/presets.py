@@ -53,4 +53,9 @@ PRESETS: Final = {
         translatable("Broker and controller in one. The lightest cluster to develop against."),
         ClusterOptions(brokers=1, controllers=1, combined=True),
     ),
+    "secure": Preset(
+        translatable("Secure"),
+        translatable("TLS, users and ACLs. Certificates and passwords are made for you."),
+        ClusterOptions(secure=True),
+    ),
 }

@@ -49,6 +49,8 @@ class ToolLine(CopyBox):
         """Show a tool with its arguments, or nothing."""
         if words != self._shown:
             self._shown = words
+            if words and (properties := self._context.gateway.access().properties_file):
+                words = [*words, "--command-config", str(properties)]
             line = command_line(words, self._context.gateway.bootstrap_servers()) if words else ""
             self.set_words(line, name=tr("The same with Kafka's tools"), tip=line)
 

@@ -36,7 +36,10 @@ class Query:
         gateway = self._context.gateway
 
         def run(job: Job) -> T:
-            with KafkaClient(gateway.bootstrap_servers(), CLIENT_ID, timeout_s=TIMEOUT_S, cancel=job.cancelled) as client:
+            access = gateway.access()
+            with KafkaClient(
+                access.bootstrap_servers, CLIENT_ID, timeout_s=TIMEOUT_S, cancel=job.cancelled, security=access.security
+            ) as client:
                 return work(client)
 
         self._job = self._context.jobs.start(

@@ -8,22 +8,28 @@ from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QButtonGroup, QDialog, QDialogButtonBox, QHBoxLayout, QLineEdit, QPlainTextEdit, QVBoxLayout
+from PySide6.QtWidgets import QButtonGroup, QDialog, QDialogButtonBox, QHBoxLayout, QLineEdit, QVBoxLayout
 
-from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
+from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample, lacks_login
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.client_entries import ClientEntry
+from kafkalab.ui.model.connecting import OWN_SECURITY_TIP
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
-from kafkalab.ui.theme.fonts import MONO_FAMILY
 from kafkalab.ui.widgets.basic import Chooser, label, segment_button
+from kafkalab.ui.widgets.code_view import CodeView
 
 LANGUAGE_KEY: Final = "clients/language"
 
 
 def sample_for(context: WindowContext, entry: ClientEntry | None) -> Sample:
     """A producer for the selected topic, or else a program that does what the chosen one does."""
-    sample = Sample(context.gateway.bootstrap_servers(), context.topic or "my-topic", on_windows=sys.platform == "win32")
+    sample = Sample(
+        context.gateway.bootstrap_servers(),
+        context.topic or "my-topic",
+        on_windows=sys.platform == "win32",
+        access=context.gateway.access(),
+    )
     link = context.selection.link
     if link is not None and link.kind in TOPIC_KINDS:
         return sample
@@ -44,12 +50,7 @@ class SnippetDialog(QDialog):
         self._sample = sample
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.setWindowTitle(tr("Copy as a program"))
-        self.code = QPlainTextEdit()
-        self.code.setReadOnly(True)
-        self.code.setTabChangesFocus(True)
-        self.code.setTabStopDistance(28)
-        self.code.setAccessibleName(tr("Code"))
-        self.code.setStyleSheet(f'QPlainTextEdit {{ font-family: "{MONO_FAMILY}"; }}')
+        self.code = CodeView()
         column = QVBoxLayout(self)
         column.setContentsMargins(16, 16, 16, 16)
         column.setSpacing(10)
@@ -127,7 +128,9 @@ class SnippetDialog(QDialog):
         self.group.setHidden(sample.produces)
         self._group_label.setHidden(sample.produces)
         self.code.setPlainText(LANGUAGES[self._language](sample))
-        if sample.topic not in self._context.cluster.topics:
+        if lacks_login(sample, self._language):
+            self.note.setText(tr(OWN_SECURITY_TIP).format(protocol=sample.access.protocol))
+        elif sample.topic not in self._context.cluster.topics:
             self.note.setText(tr("The cluster has no topic of this name."))
         elif not sample.produces and sample.group_id in self._context.cluster.groups:
             self.note.setText(tr("This group exists: the program will take partitions from its members and move its offsets."))

@@ -5,12 +5,14 @@ from __future__ import annotations
 import json
 import re
 import shlex
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
 from functools import partial
 from string import Template
 from typing import Final
 
+from kafkalab.engine.client.login import CODE_LINES, CodeLines, languages_for
+from kafkalab.engine.client.security import PLAINTEXT, Access
 from kafkalab.ui.language import tr
 from kafkalab.ui.resources import resources_dir
 
@@ -25,6 +27,7 @@ class Sample:
     group_id: str = "my-group"
     acks: int = -1
     on_windows: bool = False
+    access: Access = field(default_factory=Access)
 
 
 _GO_ACKS: Final = {-1: "AllISRAcks", 0: "NoAck", 1: "LeaderAck"}
@@ -36,13 +39,33 @@ def _acks(sample: Sample) -> str:
     return "all" if sample.acks == -1 else str(sample.acks)
 
 
-def _source(extension: str, sample: Sample) -> str:
+def lacks_login(sample: Sample, language: str) -> bool:
+    """Whether the cluster needs security settings that KafkaLab cannot write in a language."""
+    access = sample.access
+    if access.login is not None:
+        return language not in languages_for(access.protocol)
+    return access.protocol != PLAINTEXT.protocol and not (language == "Kafka CLI" and access.properties_file)
+
+
+def _with_login(template: str, lines: CodeLines) -> str:
+    """Replace the lines ``$imports``, ``$setup`` and ``$settings`` of a template, keeping their indentation."""
+    parts: dict[str, Iterable[str]] = {**lines._asdict(), "imports": [line for line in lines.imports if line not in template]}
+
+    def indented(place: re.Match[str]) -> str:
+        return "".join(f"{place[1]}{line}\n" for line in parts[place[2]]).replace("$", "$$")
+
+    return re.sub(r"(?m)^([ \t]*)\$(imports|setup|settings)\n", indented, template)
+
+
+def _source(language: str, extension: str, sample: Sample) -> str:
     resources = resources_dir()
     if resources is None:
         return tr("This copy of KafkaLab was installed without its examples.")
     path = resources / "snippets" / f"{'produce' if sample.produces else 'consume'}.{extension}.txt"
     is_idempotent = sample.acks == -1
-    return Template(path.read_text(encoding="utf-8")).substitute(
+    login = sample.access.login
+    lines = CodeLines() if login is None or lacks_login(sample, language) else CODE_LINES[language](login)
+    return Template(_with_login(path.read_text(encoding="utf-8"), lines)).substitute(
         servers=_literal(sample.bootstrap_servers),
         server_list=", ".join(_literal(one.strip()) for one in sample.bootstrap_servers.split(",")),
         topic=_literal(sample.topic),
@@ -64,10 +87,11 @@ def _for_powershell(word: str) -> str:
 
 
 def _kcat(sample: Sample) -> str:
+    kcat = ["kcat"] if sample.access.login is None else ["kcat", "-F", str(sample.access.login.librdkafka_file)]
     if sample.produces:
-        return _command(sample, "kcat", "-b", sample.bootstrap_servers, "-P", "-t", sample.topic, "-K", ":", "-X", f"acks={_acks(sample)}")
+        return _command(sample, *kcat, "-b", sample.bootstrap_servers, "-P", "-t", sample.topic, "-K", ":", "-X", f"acks={_acks(sample)}")
     options = ("-X", "auto.offset.reset=earliest", "-u", "-f", r"%p %o %k %s\n")
-    return _command(sample, "kcat", "-b", sample.bootstrap_servers, *options, "-G", sample.group_id, sample.topic)
+    return _command(sample, *kcat, "-b", sample.bootstrap_servers, *options, "-G", sample.group_id, sample.topic)
 
 
 def _kafka_tool(sample: Sample) -> str:
@@ -76,14 +100,16 @@ def _kafka_tool(sample: Sample) -> str:
         options = ["--request-required-acks", _acks(sample), "--reader-property", "parse.key=true", "--reader-property", "key.separator=:"]
     else:
         options = ["--group", sample.group_id, "--from-beginning", "--formatter-property", "print.key=true"]
+    if sample.access.properties_file is not None:
+        options += ["--command-config", str(sample.access.properties_file)]
     return _command(sample, tool, "--bootstrap-server", sample.bootstrap_servers, "--topic", sample.topic, *options)
 
 
 LANGUAGES: Final[dict[str, Callable[[Sample], str]]] = {
-    "Python": partial(_source, "py"),
-    "Java": partial(_source, "java"),
-    "Go": partial(_source, "go"),
-    "JavaScript": partial(_source, "mjs"),
+    "Python": partial(_source, "Python", "py"),
+    "Java": partial(_source, "Java", "java"),
+    "Go": partial(_source, "Go", "go"),
+    "JavaScript": partial(_source, "JavaScript", "mjs"),
     "kcat": _kcat,
     "Kafka CLI": _kafka_tool,
 }

@@ -29,6 +29,7 @@ from kafkalab.ui.bridge.saved_clusters import (
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.theme.formats import format_bytes
 from kafkalab.ui.widgets.basic import Chooser, ElidedLabel, label, set_role
+from kafkalab.ui.widgets.file_field import FileField
 
 WIDTH: Final = 460
 PORT_MAX: Final = 65_535
@@ -156,6 +157,8 @@ class NewClusterForm(ClusterForm):
         self.port.setSpecialValueText(tr("any free port"))
         self.port.setToolTip(tr("The other brokers take the next ports. 0 takes any free ports."))
         self.port.setValue(DEFAULT_PORT)
+        self.secure = QCheckBox(tr("Secure: TLS, users and ACLs"))
+        self.form.addRow("", self.secure)
         self.preset.currentIndexChanged.connect(self._take_preset)
         self._take_preset()
 
@@ -170,6 +173,7 @@ class NewClusterForm(ClusterForm):
         preset = PRESETS[self.preset.currentData()]
         self.brokers.setValue(preset.options.brokers)
         self.controllers.setValue(preset.options.controllers)
+        self.secure.setChecked(bool(preset.options.secure))
         self.note.setText(tr(preset.summary))
         self.preset.setToolTip("\n".join(f"{key}={value}" for key, value in preset.options.config.items()))
         if not self.name.isModified():
@@ -179,7 +183,11 @@ class NewClusterForm(ClusterForm):
     def work(self) -> Work:
         name, preset = _checked_name(self.name.text(), self._taken), self.preset.currentData()
         options = replace(
-            PRESETS[preset].options, brokers=self.brokers.value(), controllers=self.controllers.value(), port=self.port.value()
+            PRESETS[preset].options,
+            brokers=self.brokers.value(),
+            controllers=self.controllers.value(),
+            port=self.port.value(),
+            secure=self.secure.isChecked() or None,
         )
         return lambda _: self._library.create(name, options, preset)
 
@@ -197,22 +205,32 @@ class AttachForm(ClusterForm):
         self.address.setPlaceholderText("localhost:9092")
         self.name = self._line(tr("Name"), edited.name if edited else "")
         self.name.setPlaceholderText(tr("the address"))
+        self.properties = FileField(tr("Client properties"), tr("Client properties") + " (*.properties *.conf *.config)")
+        self.properties.edit.setText(edited.properties_file if edited else "")
+        self.properties.edit.setPlaceholderText(tr("only for TLS or SASL"))
+        self.properties.setToolTip(tr("The file that Kafka's tools take with --command-config. KafkaLab keeps only its path."))
+        self.properties.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.properties.edit.textChanged.connect(self._check)
+        self.form.addRow(tr("Client properties"), self.properties)
         self.read_only = QCheckBox(tr("Read-only: change nothing in this cluster"))
         self.read_only.setChecked(edited is None or edited.is_read_only)
         self.form.addRow("", self.read_only)
-        self.note.setText(tr("KafkaLab connects as a client, without TLS or SASL. It creates and writes nothing unless you ask it to."))
+        self.note.setText(tr("KafkaLab connects as a client. It creates and writes nothing unless you ask it to."))
 
     def work(self) -> Work:
-        address, is_read_only, edited = bootstrap_address(self.address.text()), self.read_only.isChecked(), self._edited
+        properties_file, is_read_only, edited = str(self.properties.path() or ""), self.read_only.isChecked(), self._edited
+        address = bootstrap_address(self.address.text(), has_properties=bool(properties_file))
         name = _checked_name(self.name.text().strip() or free_name(address, self._taken), self._taken)
 
         def attach(job: Job) -> SavedCluster:
-            if edited is None or edited.address != address:
+            if edited is None or (edited.address, edited.properties_file) != (address, properties_file):
                 job.report(tr("Connecting to {address}…").format(address=address))
-                self._switcher.check_address(address, job.cancelled)
+                self._switcher.check_address(address, job.cancelled, properties_file)
             if edited is None:
-                return self._library.attach(name, address, is_read_only=is_read_only)
-            return self._library.save(replace(edited, name=name, address=address, is_read_only=is_read_only))
+                return self._library.attach(name, address, is_read_only=is_read_only, properties_file=properties_file)
+            return self._library.save(
+                replace(edited, name=name, address=address, is_read_only=is_read_only, properties_file=properties_file)
+            )
 
         return attach
 

@@ -20,7 +20,7 @@ from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.table_panel import TablePanel
 from kafkalab.ui.widgets.basic import Banner, label
 
-SIZE: Final = QSize(920, 540)
+SIZE: Final = QSize(1020, 540)
 CARD_WIDTH_MIN: Final = 180
 
 

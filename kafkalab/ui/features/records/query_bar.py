@@ -138,8 +138,10 @@ class QueryBar(QWidget):
                 raise TimeError(tr("“{text}” is not an offset. Write a whole number, or choose From time.").format(text=text))
             position = offset
         formats = self.key_format.choice(), self.value_format.choice()
-        bootstrap = self._context.gateway.bootstrap_servers()
-        return Query(bootstrap, self.topic, self.partition, start, position, self.search.text().strip(), *formats, self._directory())
+        access, search = self._context.gateway.access(), self.search.text().strip()
+        return Query(
+            access.bootstrap_servers, self.topic, self.partition, start, position, search, *formats, self._directory(), access.security
+        )
 
     def _directory(self) -> str:
         cluster = self._context.cluster

@@ -160,7 +160,7 @@ class RecordsView(StageView):
 
     def _present_subject(self) -> object:
         topic = self._context.cluster.topics.get(self.bar.topic)
-        return self.bar.topic, topic.topic_id if topic else None, self.bar.partition, bool(self._context.gateway.bootstrap_servers())
+        return self.bar.topic, topic.topic_id if topic else None, self.bar.partition, bool(self._context.gateway.access().bootstrap_servers)
 
     def _newer_offsets(self) -> int:
         """How far the logs have grown since the list was opened."""

@@ -44,7 +44,8 @@ class Dialogs:
 
     def export(self) -> None:
         focus = self._focus()
-        sources = focus.sources or (topic_source(self._context.gateway.bootstrap_servers(), focus.topic, focus.partition),)
+        access = self._context.gateway.access()
+        sources = focus.sources or (topic_source(access.bootstrap_servers, focus.topic, focus.partition, access.security),)
         self._show(object(), lambda: ExportDialog(self._context, sources, {"key": focus.key_format, "value": focus.value_format}))
 
     def _focus(self) -> RecordsFocus:

@@ -85,11 +85,13 @@ class SendingDialog(JobDialog):
         except ValueError as error:
             self.say_failure(error)
             return
-        bootstrap = self.context.gateway.bootstrap_servers()
+        access = self.context.gateway.access()
 
         def send(job: Job) -> None:
             sending.producer.on_retry = job.send
-            with KafkaClient(bootstrap, CLIENT_ID, timeout_s=RETRY_S, cancel=job.cancelled) as client:
+            with KafkaClient(
+                access.bootstrap_servers, CLIENT_ID, timeout_s=RETRY_S, cancel=job.cancelled, security=access.security
+            ) as client:
                 sending.run(client, lambda count: job.report((count, sending.count)))
 
         self.start(tr("Writing to {topic}…").format(topic=sending.producer.topic), send, self._say_retry)

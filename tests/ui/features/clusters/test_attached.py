@@ -109,7 +109,7 @@ def test_wrong_addresses_are_explained_and_read_only_changes_nothing(qtbot: QtBo
         yield lambda: user.banner.startswith("No connection.")
         user.trigger("clusters.attach")
         form = user.dialog(AttachForm)
-        for text, reason in (("", "Enter the address"), ("127.0.0.1:99999", "not an address"), (f"SSL://{dead}", "without TLS")):
+        for text, reason in (("", "Enter the address"), ("127.0.0.1:99999", "not an address"), (f"SSL://{dead}", "client properties")):
             form.address.setText(text)
             form.confirm.click()
             assert reason in form.status.text()

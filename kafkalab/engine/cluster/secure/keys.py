@@ -1,0 +1,114 @@
+"""Makes and renews the files in a cluster's security folder."""
+
+from __future__ import annotations
+
+import logging
+import re
+import secrets
+from collections.abc import Collection, Mapping
+from pathlib import Path
+from typing import Final
+
+from cryptography.hazmat.primitives.asymmetric.ec import EllipticCurvePrivateKey
+
+from kafkalab.engine.client.login import AUTHORITY_FILE, JKS_FILE, MECHANISM, PKCS12_FILE, SCRAM_MODULE, Login
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.secure.folder import AUTHORITY_KEY_FILE, make_private_folder, write_file
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.security.jaas import LoginModule
+from kafkalab.engine.tls.authority import Authority
+from kafkalab.engine.tls.certificates import KeyEntry, to_pem
+from kafkalab.engine.tls.stores import read_file, read_key
+
+_log = logging.getLogger(__name__)
+
+TRUSTSTORE_PASSWORD: Final = "changeit"
+"""Java's own default. It protects no secret: a trust store has only a public certificate."""
+_PASSWORD: Final = re.compile(r"""[^\x00-\x20\x7f-\U0010ffff"'\\]{1,200}""")
+"""What all clients send in the same way, and needs no escaping in their settings."""
+
+
+class Keys:
+    """The authority of a folder, made at its first use. Methods raise OSError when a file cannot be written."""
+
+    def __init__(self, folder: Path) -> None:
+        make_private_folder(folder)
+        path = folder / AUTHORITY_KEY_FILE
+        entry = _stored(path)
+        if entry is None or not isinstance(entry.key, EllipticCurvePrivateKey) or not Authority(entry).is_current(entry):
+            if (folder / AUTHORITY_FILE).exists():
+                _log.warning("%s is missing, damaged or about to expire. Clients must trust the new %s.", path, AUTHORITY_FILE)
+            # With a name of its own, a client that trusts another cluster reports an unknown authority, not a bad signature.
+            entry = Authority.create(f"KafkaLab authority {secrets.token_hex(4)}").entry
+        self._authority = Authority(entry)
+        write_file(path, entry.pem().encode())
+        write_file(folder / AUTHORITY_FILE, to_pem(entry.chain).encode())
+        write_file(folder / JKS_FILE, self._authority.jks_truststore(TRUSTSTORE_PASSWORD))
+        write_file(folder / PKCS12_FILE, self._authority.pkcs12_truststore(TRUSTSTORE_PASSWORD))
+
+    def certify(self, login: Login, hosts: Collection[str] = ()) -> None:
+        """Issue a user's certificate, unless the stored one is for these hosts and far from its expiry."""
+        entry = _stored(login.key_file)
+        try:
+            if entry is None or not self._authority.is_current(entry, hosts):
+                entry = self._authority.issue(login.user, hosts)
+        except UnicodeError as e:
+            raise HostError(f"No certificate can be made for {', '.join(sorted(hosts))}: one of them is not a host name.") from e
+        write_file(login.key_file, entry.pem().encode())
+
+
+def _stored(path: Path) -> KeyEntry | None:
+    try:
+        return read_key({"ssl.keystore.type": "PEM", "ssl.keystore.location": str(path)})
+    except ConfigError as e:
+        if isinstance(e.__cause__, OSError):
+            raise HostError(f"{path} cannot be read: {e.__cause__.strerror}. Change its owner or its permissions.") from e
+        return None
+
+
+def password_of(login: Login) -> str:
+    """The password in a user's file, or else a new one. What an editor has added around it is removed from the file."""
+    path = login.password_file
+    password = read_file(path.name, str(path)).decode("utf-8-sig", "replace").strip() if path.exists() else ""
+    password = password or secrets.token_hex(16)
+    if not _PASSWORD.fullmatch(password):
+        raise HostError(f"The password in {path} can have up to 200 ASCII characters, without blanks, quotes and backslashes.")
+    write_file(path, password.encode())
+    return password
+
+
+def java_settings(login: Login, protocol: str, password: str = "") -> dict[str, str]:
+    """A user's settings for a listener with this protocol."""
+    settings = {"security.protocol": protocol}
+    if protocol.endswith("SSL"):
+        settings |= {"ssl.truststore.type": "JKS", "ssl.truststore.location": (login.folder / JKS_FILE).as_posix()}
+    if protocol == "SSL":
+        return settings | {"ssl.keystore.type": "PEM", "ssl.keystore.location": login.key_file.as_posix()}
+    module = LoginModule(SCRAM_MODULE, {"username": login.user, "password": password})
+    return settings | {"sasl.mechanism": MECHANISM, "sasl.jaas.config": module.text()}
+
+
+def librdkafka_settings(login: Login, protocol: str, password: str) -> dict[str, str]:
+    """The same as :func:`java_settings`, in librdkafka's names."""
+    settings = {"security.protocol": protocol}
+    if protocol.endswith("SSL"):
+        settings["ssl.ca.location"] = login.authority_file.as_posix()
+    if protocol == "SSL":
+        return settings | dict.fromkeys(("ssl.certificate.location", "ssl.key.location"), login.key_file.as_posix())
+    return settings | {"sasl.mechanism": MECHANISM, "sasl.username": login.user, "sasl.password": password}
+
+
+def write_client_files(login: Login, protocol: str, password: str = "") -> None:
+    """Write a user's settings. They have absolute paths, so each start writes them again."""
+    # Java reads properties as ISO-8859-1, and other characters as escapes of UTF-16.
+    java = re.sub(r"[^\n -~]|\\", _escaped, _lines(java_settings(login, protocol, password)))
+    write_file(login.properties_file, java.encode())
+    write_file(login.librdkafka_file, _lines(librdkafka_settings(login, protocol, password)).encode(errors="surrogateescape"))
+
+
+def _lines(settings: Mapping[str, str]) -> str:
+    return "".join(f"{key}={value}\n" for key, value in settings.items())
+
+
+def _escaped(character: re.Match[str]) -> str:
+    return "".join(f"\\u{unit}" for unit in character[0].encode("utf-16-be", "surrogatepass").hex(" ", 2).split())

@@ -1,0 +1,136 @@
+"""The security of one start of a cluster: what nodes get beside the user's settings, and how clients log in.
+
+KafkaLab's own clients need no credentials of the user, and no open port. They use one more listener on the loopback interface,
+which requires a certificate from the cluster's authority.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.client.login import ADMIN, MECHANISM, USERS, Login
+from kafkalab.engine.client.security import ClientSecurity
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.listeners import AUTHORIZER, OWN_TLS_LISTENER, PROTOCOLS, ListenerPlans
+from kafkalab.engine.cluster.secure.folder import MARKER_FILE, NODE_USER, write_file
+from kafkalab.engine.cluster.secure.keys import Keys, java_settings, librdkafka_settings, password_of, write_client_files
+from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, LOOPBACK, is_wildcard
+from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of, parse_jaas
+
+STANDARD_AUTHORIZER: Final = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+_MECHANISMS: Final = (MECHANISM, "SCRAM-SHA-256", "PLAIN")
+_COMMON_NAME: Final = "RULE:^CN=([^,]*)$/$1/,DEFAULT"
+_HOST_CHECK: Final = "ssl.endpoint.identification.algorithm"
+_NOT_INHERITED: Final = (
+    "ssl.keystore.key",
+    "ssl.keystore.certificate.chain",
+    "ssl.truststore.certificates",
+    "ssl.truststore.password",
+    "ssl.cipher.suites",
+)
+"""Settings for the user's own keys that would not suit KafkaLab's."""
+
+
+class SecuritySetup:
+    """Writes the folder's files when it is made.
+
+    :param given: the settings of nodes so far.
+    :raises OSError: when a file cannot be written.
+    """
+
+    def __init__(self, folder: Path, listeners: ListenerPlans, given: Mapping[str, str]) -> None:
+        self._listeners = listeners
+        self._node = Login(folder, NODE_USER)
+        self.login = Login(folder) if listeners.is_secure else None
+        """The administrator's, if KafkaLab makes the users."""
+        keys = Keys(folder)
+        keys.certify(self._node, _hosts_of(listeners))
+        write_client_files(self._node, "SSL")
+        self._passwords: dict[str, str] = {}
+        if listeners.is_secure:
+            write_file(folder / MARKER_FILE, b"")
+            for login in (Login(folder, user) for user in USERS):
+                self._passwords[login.user] = password = password_of(login)
+                keys.certify(login)
+                write_client_files(login, listeners.first_protocol, password)
+        self.own_client = ClientSecurity(java_settings(self._node, "SSL"))
+        self.node_settings = self._node_settings(given)
+        self.scram_users = {**_scram_users_in(given), **self._passwords}
+        """The passwords for which the cluster needs SCRAM credentials, by user."""
+
+    def client_config(self, user: str) -> dict[str, str]:
+        """A user's settings for librdkafka; without users of KafkaLab's making, those for its own listener."""
+        if self.login is None and user == ADMIN:
+            return librdkafka_settings(self._node, "SSL", "")
+        if user not in self._passwords:
+            raise HostError(f"KafkaLab has made no user {user!r}. A secure cluster has {', '.join(USERS)}.")
+        return librdkafka_settings(Login(self._node.folder, user), self._listeners.first_protocol, self._passwords[user])
+
+    def client_environment(self) -> dict[str, str]:
+        """The administrator's settings as variables: ``KAFKA_SASL_USERNAME`` for ``sasl.username``, and so on."""
+        settings = {"security.protocol": self._listeners.first_protocol}
+        if self.login is not None:
+            settings |= java_settings(self.login, self._listeners.first_protocol, self._passwords[ADMIN])
+            settings |= {**self.client_config(ADMIN), "command.config": str(self.login.properties_file)}
+        return {f"KAFKA_{key.upper().replace('.', '_')}": value for key, value in settings.items()}
+
+    def _node_settings(self, given: Mapping[str, str]) -> dict[str, str]:
+        listeners = self._listeners
+        # The listener of controllers has one name in KafkaLab, whatever the settings call it.
+        old, new = _prefix(listeners.controller_alias or CONTROLLER_LISTENER), _prefix(CONTROLLER_LISTENER)
+        given = {new + key.removeprefix(old) if key.startswith(old) else key: value for key, value in given.items()}
+        made: dict[str, str] = {}
+        for endpoint in (*listeners.brokers, listeners.controller):
+            is_quorum = endpoint is listeners.controller
+            if listeners.is_secure or endpoint.name == OWN_TLS_LISTENER or (is_quorum and not listeners.controller_alias):
+                own = self._listener_settings(listeners.protocols[endpoint.name], given)
+                made |= {_prefix(endpoint.name) + key: value for key, value in own.items()}
+            elif is_wildcard(endpoint.host) and listeners.protocols[endpoint.name].endswith("SSL"):
+                if is_quorum or (endpoint.name == listeners.inter_broker and not endpoint.serves_this_machine):
+                    # KafkaLab has nodes connect to the loopback address here, which the user's certificate need not name.
+                    made[_prefix(endpoint.name) + _HOST_CHECK] = ""
+        settings = {**made, **given, PROTOCOLS: ",".join(map(":".join, listeners.protocols.items()))}
+        if listeners.is_secure:
+            between_nodes = dict.fromkeys(("sasl.mechanism.inter.broker.protocol", "sasl.mechanism.controller.protocol"), "PLAIN")
+            settings = {AUTHORIZER: STANDARD_AUTHORIZER, **between_nodes, **settings}
+            _extend(settings, "sasl.enabled.mechanisms", ",", _MECHANISMS)
+            _extend(settings, "super.users", ";", [f"User:{ADMIN}"])
+        if settings.get(AUTHORIZER):
+            _extend(settings, "super.users", ";", [f"User:{NODE_USER}"])
+        return settings
+
+    def _listener_settings(self, protocol: str, given: Mapping[str, str]) -> dict[str, str]:
+        settings: dict[str, str] = {}
+        if protocol.endswith("SSL"):
+            settings |= {key: value for key, value in java_settings(self._node, "SSL").items() if key.startswith("ssl.")}
+            settings |= {key: "" for key in _NOT_INHERITED if key in given and not self._listeners.is_secure}
+        if protocol == "SSL":
+            return settings | {"ssl.client.auth": "required", "ssl.principal.mapping.rules": _COMMON_NAME}
+        plain = {"username": ADMIN, "password": self._passwords[ADMIN], **{f"user_{user}": one for user, one in self._passwords.items()}}
+        for mechanism in _MECHANISMS:
+            settings[f"{mechanism.lower()}.{JAAS_CONFIG}"] = LoginModule(module_of(mechanism), plain if mechanism == "PLAIN" else {}).text()
+        return settings
+
+
+def _prefix(listener: str) -> str:
+    return f"listener.name.{listener.lower()}."
+
+
+def _extend(settings: dict[str, str], key: str, separator: str, more: Iterable[str]) -> None:
+    values = [*more, *map(str.strip, settings.get(key, "").split(separator))]
+    settings[key] = separator.join(dict.fromkeys(filter(None, values)))
+
+
+def _hosts_of(listeners: ListenerPlans) -> set[str]:
+    """All nodes have the same hosts, so one certificate serves them all, including those that are added later."""
+    endpoints = (*listeners.brokers, listeners.controller)
+    hosts = {one.local_address[0] for one in endpoints} | {one.advertised[0] for one in endpoints if one.advertised is not None}
+    return hosts | {LOCALHOST, LOOPBACK, "::1"}
+
+
+def _scram_users_in(settings: Mapping[str, str]) -> dict[str, str]:
+    """The users as which brokers log in with SCRAM. In Apache Kafka, ``kafka-storage format --add-scram`` makes them."""
+    logins = [parse_jaas(text, key).options for key, text in settings.items() if text and ".scram-" in key and key.endswith(JAAS_CONFIG)]
+    return {login["username"]: login["password"] for login in logins if login.get("username") and login.get("password")}

@@ -1,0 +1,63 @@
+"""The lines with which a client logs in to a secure cluster, by language and user."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+from PySide6.QtCore import QUrl
+from PySide6.QtGui import QDesktopServices, QGuiApplication
+from PySide6.QtWidgets import QHBoxLayout, QPushButton, QVBoxLayout, QWidget
+
+from kafkalab.engine.client.login import ADMIN, CODE_LINES, USERS, Login, language_title, languages_for
+from kafkalab.ui.language import tr
+from kafkalab.ui.widgets.basic import Chooser, label
+from kafkalab.ui.widgets.code_view import CodeView
+
+WIDTH: Final = 600
+
+
+class LoginLines(QWidget):
+    """Shows paths and names, and never a password."""
+
+    def __init__(self, login: Login, protocol: str) -> None:
+        super().__init__()
+        self._login = login
+        self.setMinimumWidth(WIDTH)
+        self.language, self.user = Chooser(tr("Language")), Chooser(tr("User"))
+        for language in languages_for(protocol):
+            self.language.addItem(language_title(language), language)
+        self.user.addItems(USERS)
+        self.code = CodeView()
+        self.note = label("", "muted", wrap=True)
+        self.copy_button = QPushButton(autoDefault=False)
+        self.copy_button.clicked.connect(self._copy)
+        folder = QPushButton(tr("Show keys and passwords"), autoDefault=False)
+        folder.setToolTip(str(login.folder))
+        folder.clicked.connect(lambda: QDesktopServices.openUrl(QUrl.fromLocalFile(login.folder)))
+        head, foot = QHBoxLayout(), QHBoxLayout()
+        head.addWidget(label(tr("Log in with {protocol}").format(protocol=protocol), "heading"), 1)
+        for chooser in (self.language, self.user):
+            head.addWidget(chooser)
+            chooser.currentIndexChanged.connect(self._show_lines)
+        foot.addWidget(self.copy_button)
+        foot.addWidget(folder)
+        foot.addStretch(1)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addLayout(head)
+        column.addWidget(self.code, 1)
+        column.addWidget(self.note)
+        column.addLayout(foot)
+        self._show_lines()
+
+    def _show_lines(self) -> None:
+        user = self.user.currentText()
+        self.code.setPlainText(str(CODE_LINES[self.language.currentData()](replace(self._login, user=user))))
+        rights = tr("{user} may do everything.") if user == ADMIN else tr("{user} may do only what ACLs allow.")
+        self.note.setText(f"{rights.format(user=user)} " + tr("Clients elsewhere need copies of the files that these lines read."))
+        self.copy_button.setText(tr("Copy"))
+
+    def _copy(self) -> None:
+        QGuiApplication.clipboard().setText(self.code.toPlainText())
+        self.copy_button.setText(tr("Copied"))
