@@ -13,6 +13,11 @@ HISTORY_POINTS_MAX: Final = 480
 """Two minutes of samples."""
 
 
+def is_sample_due(sampled_at_ms: float, now_ms: float) -> bool:
+    """Samples keep to the ticks of the clock: if they drifted, traffic that comes in regular bursts would seem to swell and ebb."""
+    return now_ms // SAMPLE_INTERVAL_MS > sampled_at_ms // SAMPLE_INTERVAL_MS and now_ms - sampled_at_ms >= SAMPLE_INTERVAL_MS / 2
+
+
 class RateMeter:
     """Turns a counter that only grows, and restarts at 0 with its node, into a rate over a second.
 
