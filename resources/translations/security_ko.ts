@@ -52,13 +52,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/engine/client/tokens.py</name>
-    <message>
-      <source>{url} gave no token: {reason}</source>
-      <translation>{url}에서 토큰을 받지 못했습니다: {reason}</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/dialogs/login_lines.py</name>
     <message>
       <source>Language</source>

@@ -8,7 +8,6 @@ from collections.abc import Callable, Mapping
 from typing import Any, Final
 
 from kafkalab.engine.client.errors import AuthenticationFailed
-from kafkalab.engine.client.tokens import TOKEN_URL, TokenSource
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
@@ -36,8 +35,12 @@ class SaslLogin:
         self._options = {name: properties.get(f"sasl.{name}", "") for name in ("username", "password")}
         if properties.get(JAAS_CONFIG):
             self._options = dict(parse_jaas(properties[JAAS_CONFIG]).options)
-        self._tokens = TokenSource(properties, self._options) if self._mechanism == OAUTHBEARER and properties.get(TOKEN_URL) else None
-        if self._tokens is None:
+        self._tokens = None
+        if self._mechanism == OAUTHBEARER and properties.get("sasl.oauthbearer.token.endpoint.url", "").strip():
+            from kafkalab.engine.client.tokens import TokenSource
+
+            self._tokens = TokenSource(properties, self._options)
+        else:
             self._client()  # checks the options
 
     def _client(self) -> SaslClient:

@@ -34,6 +34,7 @@ from kafkalab.ui.model.replicas import ReplicaReports
 from kafkalab.ui.model.states import DOWN_STATES, NO_LEADER, NO_LEADER_YET, HealthLevel, NodeState, ReplicaRole, Sign
 from kafkalab.ui.model.timeline.faults import FaultNarrator
 from kafkalab.ui.model.timeline.groups import GroupNarrator
+from kafkalab.ui.model.timeline.handshakes import HandshakeNarrator
 from kafkalab.ui.model.timeline.logs import LogNarrator
 from kafkalab.ui.model.timeline.nodes import NodeNarrator
 from kafkalab.ui.model.timeline.partitions import PartitionNarrator
@@ -121,6 +122,7 @@ class ClusterModel:
             **self._group_narrator.event_writers,
             **log_narrator.event_writers,
             **TransactionNarrator(self._timeline).event_writers,
+            **HandshakeNarrator(self._timeline).event_writers,
             **fault_narrator.event_writers,
         }
 

@@ -17,10 +17,10 @@ from kafkalab import Lab
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import AuthenticationFailed, ClientError
 from kafkalab.engine.client.security import ClientSecurity
-from kafkalab.engine.client.tokens import TOKEN_URL
 from kafkalab.engine.security.jaas import module_of
 from kafkalab.engine.security.sasl_client import unsecured_token
 from kafkalab.engine.tls.authority import Authority
+from kafkalab.engine.tls.identity_provider import TOKEN_URL
 
 pytestmark = pytest.mark.expects_warnings  # Brokers log each refused client.
 
@@ -79,7 +79,7 @@ def test_a_session_is_renewed_with_the_present_token(lab: Lab, tmp_path: Path, m
     with KafkaClient(lab.listeners["SASL_PLAINTEXT"], "test", request_timeout_s=60, security=security) as client:
         assert client.metadata().brokers
         path.unlink()
-        with pytest.raises(AuthenticationFailed, match="gave no token"):
+        with pytest.raises(AuthenticationFailed, match="cannot be read"):
             client.metadata()
 
 

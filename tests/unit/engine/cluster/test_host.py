@@ -357,14 +357,14 @@ def test_a_wait_ends_with_the_host(host: ClusterHost, cluster: FakeCluster) -> N
 
 @pytest.mark.expects_warnings
 def test_settings_that_change_nothing_are_named_in_one_line(cluster: FakeCluster, tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    given = {"num.io.threads": "16", "num.partitions": "2", "ssl.client.auth": "none"}
+    given = {"num.io.threads": "16", "num.partitions": "2", "num.network.threads": "4"}
     host = ClusterHost(ClusterOptions(data_dir=tmp_path, config=given), runner_factory=cluster)
     try:
         host.start()
     finally:
         host.close()
     warnings = [record.message for record in caplog.records if record.levelname == "WARNING"]
-    assert warnings == ["known, but without effect here: num.io.threads, ssl.client.auth"]
+    assert warnings == ["known, but without effect here: num.io.threads, num.network.threads"]
 
 
 def test_a_cluster_that_would_only_seem_safe_does_not_start(cluster: FakeCluster) -> None:

@@ -121,11 +121,6 @@ def test_only_settings_that_name_brokers_listeners_say_their_port() -> None:
         ({"listeners": "9092"}, r"listeners=9092: '9092' is not of the form NAME://HOST:PORT, as PLAINTEXT://127\.0\.0\.1:9092 is"),
         ({"listeners": "PLAINTEXT://:70000"}, "is not of the form"),
         ({"listeners": ""}, "is not of the form"),
-        (
-            {"listeners": "SASL_SSL://:9093"},
-            "listener SASL_SSL has protocol SASL_SSL, and KafkaLab serves PLAINTEXT only, no TLS and no SASL yet",
-        ),
-        ({"listeners": "OUT://:1", "listener.security.protocol.map": "OUT:SSL"}, "listener OUT has protocol SSL.*map it to PLAINTEXT"),
         ({"listeners": "OUT://:1"}, "no protocol is known for listener OUT: add listener.security.protocol.map=OUT:PLAINTEXT"),
         ({"listeners": "OUT://:1", "listener.security.protocol.map": "OUT=PLAINTEXT"}, "'OUT=PLAINTEXT' is not of the form NAME:PROTOCOL"),
         ({"listeners": "PLAINTEXT://:1,PLAINTEXT://:2"}, "two listeners are called PLAINTEXT"),
@@ -137,7 +132,7 @@ def test_only_settings_that_name_brokers_listeners_say_their_port() -> None:
         ({"advertised.listeners": "PLAINTEXT://0.0.0.0:9092"}, r"no client can connect to 0\.0\.0\.0: name an address that clients reach"),
         ({"inter.broker.listener.name": "OUT"}, "brokers advertise no such listener; there are PLAINTEXT"),
         ({"inter.broker.listener.name": "PLAINTEXT", "security.inter.broker.protocol": "PLAINTEXT"}, "only one of it and"),
-        ({"security.inter.broker.protocol": "SASL_SSL"}, "no TLS and no SASL yet"),
+        ({"security.inter.broker.protocol": "SASL_SSL"}, "brokers advertise no such listener"),
         (
             {"listeners": "KAFKALAB://:1", "listener.security.protocol.map": "KAFKALAB:PLAINTEXT"},
             "KAFKALAB is the name of a listener of KafkaLab's own",
@@ -151,6 +146,18 @@ def test_only_settings_that_name_brokers_listeners_say_their_port() -> None:
 def test_a_setting_that_cannot_be_is_refused_with_the_way_out(config: dict[str, str], said: str) -> None:
     with pytest.raises(ConfigError, match=said):
         plan_listeners(config)
+
+
+@pytest.mark.parametrize(
+    ("config", "name", "protocol"),
+    [
+        ({"listeners": "SASL_SSL://:9093"}, "SASL_SSL", "SASL_SSL"),
+        ({"listeners": "OUT://:1", "listener.security.protocol.map": "OUT:SSL"}, "OUT", "SSL"),
+    ],
+)
+def test_a_secured_listener_keeps_its_protocol_and_nodes_get_tls(config: dict[str, str], name: str, protocol: str) -> None:
+    plans = plan_listeners(config)
+    assert [plans.protocols[one] for one in (name, plans.inter_broker, "CONTROLLER")] == [protocol, "SSL", "SSL"]
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,100 @@
+"""The whole program over a secure cluster of its own, and attached to one."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtGui import QGuiApplication
+from pytestqt.qtbot import QtBot
+
+from kafkalab import Lab
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import AuthenticationFailed
+from kafkalab.engine.client.security import ClientSecurity
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.security.failures import Reason
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.bridge.programs import ProgramSpec
+from kafkalab.ui.dialogs.connect import ConnectDialog
+from kafkalab.ui.dialogs.login_lines import LoginLines
+from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
+from kafkalab.ui.features.clusters.forms import AttachForm
+from kafkalab.ui.model.timeline.handshakes import CAUSES
+from kafkalab.ui.panels.stage import RECORDS
+from tests.support.whole_program import Steps, User, use_program
+
+pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300), pytest.mark.expects_warnings]
+
+
+def _records_are_shown(user: User) -> Steps:
+    context = user.session.window.context
+    yield lambda: "orders" in context.cluster.topics
+    context.show_view(RECORDS)
+    yield lambda: context.page(RECORDS).table.model().rowCount()
+
+
+def _a_wrong_password_is_shown(user: User) -> Steps:
+    gateway = user.session.gateway
+    login = gateway.access().login
+    settings = dict(line.split("=", 1) for line in login.librdkafka_file.read_text(encoding="utf-8").splitlines())
+    wrong = ClientSecurity({**settings, "sasl.password": "wrong"})
+    with (
+        KafkaClient(gateway.bootstrap_servers(), "till", request_timeout_s=60, security=wrong) as client,
+        pytest.raises(AuthenticationFailed),
+    ):
+        client.metadata()
+    yield lambda: any(row.headline == "till: wrong password" for row in user.session.cluster.timeline)
+
+
+def test_views_traffic_and_programs_work(qtbot: QtBot, tmp_path: Path) -> None:
+    def script(user: User) -> Steps:
+        yield user.sees("own")
+        yield from _records_are_shown(user)
+        yield from _a_wrong_password_is_shown(user)
+        user.trigger("clients.connect")
+        lines = user.dialog(ConnectDialog).findChild(LoginLines)
+        lines.user.setCurrentText("alice")
+        lines.copy_button.click()
+        assert "alice.password" in QGuiApplication.clipboard().text()
+        user.dialog(ConnectDialog).reject()
+
+        user.trigger("clusters.attach")
+        form = user.dialog(AttachForm)
+        form.address.setText(other.bootstrap_servers)
+        form.name.setText("Staging")
+        for path, reason in (
+            ("", "expects TLS"),
+            (tmp_path / "none", "cannot be read"),
+            (user.session.gateway.access().properties_file, "unknown authority"),
+        ):
+            form.properties.edit.setText(str(path))
+            form.confirm.click()
+            yield lambda reason=reason: reason in form.status.text() and not form.address.isReadOnly()
+        form.properties.edit.setText(str(other.access.properties_file))
+        form.read_only.setChecked(False)
+        form.confirm.click()
+        yield user.sees("Staging")
+        assert not (yield from user.do(call("create_topic", "orders", 1)))
+        programs = user.session.window.context.services["programs"]
+        programs.add([ProgramSpec("till", "producer", "orders", {})])
+        yield lambda: programs.all[0].report.done
+        yield from _records_are_shown(user)
+
+    with Lab(1, 1, combined=True, secure=True) as other:
+        config = {"offsets.topic.num.partitions": "1"}
+        own = ClusterOptions(brokers=1, controllers=1, combined=True, port=0, data_dir=tmp_path / "own", config=config, secure=True)
+        use_program(own, tmp_path, script)
+
+
+def test_the_copied_python_program_logs_in(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    with Lab(1, 1, tmp_path / "it's $mine", combined=True, secure=True) as lab:
+        lab.create_topic("orders", 1)
+        names: dict[str, object] = {}
+        exec(LANGUAGES["Python"](Sample(lab.bootstrap_servers, "orders", access=lab.access)), names)
+        names.clear()
+    assert "at offset 0" in capsys.readouterr().out
+
+
+def test_each_failure_has_words() -> None:
+    assert set(CAUSES) == set(Reason)
