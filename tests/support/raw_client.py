@@ -42,6 +42,16 @@ class RawClient:
         self._socket.sendall(b"".join(frames))
         return [self._answer(api_key, version, number) for number, (api_key, version, _) in zip(ids, requests, strict=True)]
 
+    def ask_bare(self, message: bytes) -> bytes:
+        """Exchange frames without headers, as after SaslHandshake of version 0."""
+        self._socket.sendall(len(message).to_bytes(4) + message)
+        return self._read(int.from_bytes(self._read(4)))
+
+    def log_in(self, mechanism: str, message: bytes) -> Any:
+        """Choose a SASL mechanism; the answer to its first message."""
+        self.ask(ApiKey.SASL_HANDSHAKE, 1, {"mechanism": mechanism})
+        return self.ask(ApiKey.SASL_AUTHENTICATE, 2, {"auth_bytes": message})
+
     def _answer(self, api_key: ApiKey, version: int, correlation_id: int) -> Any:
         (size,) = struct.unpack(">i", self._read(4))
         frame = self._read(size)

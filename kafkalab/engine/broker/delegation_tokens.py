@@ -1,16 +1,113 @@
-"""The errors for all requests about delegation tokens (KIP-48).
+"""What the APIs of delegation tokens share (KIP-48).
 
-Only authenticated clients can use tokens, and no listener authenticates clients, so brokers reject these requests because
-of the connection. A broker of Apache Kafka in the same cluster can have authenticated clients and forward their requests;
-then the controller answers that delegation tokens are disabled.
+A broker checks the client's connection and forwards changes to the active controller. Tokens are records in the metadata; clients
+log in with them by SCRAM (:mod:`~kafkalab.engine.security.accounts`).
 """
 
 from __future__ import annotations
 
+import hmac
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any, Final
+
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.broker.router import ErrorResponse
+from kafkalab.engine.broker.services import ControllerServices, Services
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.levels import metadata_version_of
+from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.metadata_records import DelegationTokenRecord
+from kafkalab.engine.security.accounts import TOKEN_SECRET, token_hmac
+from kafkalab.engine.security.principal import ANONYMOUS, Principal
+
+TOKENS_SINCE: Final = 14
+"""The metadata.version 3.6-IV2."""
+TIMESTAMP_MAX: Final = 2**63 - 1
+PRINCIPAL_BYTES_MAX: Final = 32_767
+"""The longest string that a metadata record can have."""
+RENEW_PERIOD: Final = "delegation.token.expiry.time.ms"
 
 
-def refusal(ctx: RequestContext) -> Errors:
-    """The error for this request."""
-    return Errors.DELEGATION_TOKEN_AUTH_DISABLED if ctx.is_forwarded else Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED
+def check(services: Services, ctx: RequestContext) -> None:
+    """Only a client that has proved who it is, and not by a token, may manage tokens.
+
+    :raises ApiError: for any other, or when the cluster has no tokens.
+    """
+    is_known = ctx.is_forwarded or ctx.connection.security_protocol.has_sasl or ctx.principal != ANONYMOUS
+    if not is_known or ctx.principal.token_authenticated:
+        raise ApiError(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED)
+    if not services.config.get_string(TOKEN_SECRET):
+        raise ApiError(Errors.DELEGATION_TOKEN_AUTH_DISABLED)
+    if metadata_version_of(services.image) < TOKENS_SINCE:
+        raise ApiError(Errors.UNSUPPORTED_VERSION)
+
+
+def change(
+    services: Services, ctx: RequestContext, body: Body, plan: Callable[[QuorumController, Any], Plan], error_response: ErrorResponse
+) -> None:
+    """A broker forwards the request's body, and a controller queues the plan."""
+    if isinstance(services, ControllerServices):
+        services.submit(ctx, ctx.request, plan, error_response)
+        return
+    frame = b"".join(codec.encode_request(ctx.api_key, ctx.version, ctx.correlation_id, ctx.client_id, body))[4:]
+    services.controller_channel.forward(
+        ctx, frame, refuse=lambda error, message: ctx.respond(error_response(ctx.request, error, message, ctx.version))
+    )
+
+
+def own_token(services: Services, principal: Principal, secret: bytes) -> DelegationTokenRecord:
+    """The token with this HMAC, for its owner or one of its renewers.
+
+    :raises ApiError: when there is none, or it is another's.
+    """
+    for token in services.image.delegation_tokens.values():
+        if hmac.compare_digest(token_hmac(services.config, token.token_id), secret):
+            if str(principal) not in (token.owner, *token.renewers):
+                raise ApiError(Errors.DELEGATION_TOKEN_OWNER_MISMATCH)
+            return token
+    raise ApiError(Errors.DELEGATION_TOKEN_NOT_FOUND)
+
+
+def limited_ms(services: Services, asked_ms: int, key: str) -> int:
+    """The period that a client asks for, at most that of a setting; 0 or less asks for the setting."""
+    limit_ms = services.config.get_int(key)
+    return min(asked_ms, limit_ms) if asked_ms > 0 else limit_ms
+
+
+def plan_expiry(token: DelegationTokenRecord, now_ms: int, period_ms: int) -> Plan:
+    """Let a token expire after a period, or at the end of its life.
+
+    :raises ApiError: when it has expired already.
+    """
+    if token.expiration_timestamp < now_ms:
+        raise ApiError(Errors.DELEGATION_TOKEN_EXPIRED)
+    expiry_ms = min(token.max_timestamp, now_ms + period_ms)
+    return Plan(
+        response={"error_code": Errors.NONE, "expiry_timestamp": expiry_ms}, records=[replace(token, expiration_timestamp=expiry_ms)]
+    )
+
+
+def principal_fields(principal: Principal, prefix: str = "") -> dict[str, str]:
+    """A principal as the two fields that messages have for it."""
+    return {f"{prefix}principal_type": principal.type, f"{prefix}principal_name": principal.name}
+
+
+def principals_in(entries: Any) -> list[Principal]:
+    """The principals in a list of a request."""
+    return [Principal(entry.principal_type, entry.principal_name) for entry in entries]
+
+
+def token_fields(token: DelegationTokenRecord, secret: bytes) -> Body:
+    """A token in a response."""
+    return {
+        **principal_fields(Principal.parse(token.owner)),
+        **principal_fields(Principal.parse(token.requester), "token_requester_"),
+        "issue_timestamp": token.issue_timestamp,
+        "expiry_timestamp": token.expiration_timestamp,
+        "max_timestamp": token.max_timestamp,
+        "token_id": token.token_id,
+        "hmac": secret,
+    }

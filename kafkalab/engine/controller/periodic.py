@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.controller.elections import ELECTIONS_PER_PASS_MAX, PartitionElections
-from kafkalab.engine.controller.operation import Plan
+from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, Plan
 from kafkalab.engine.metadata.image import MetadataImage
-from kafkalab.engine.protocol.metadata_records import NoOpRecord, PartitionChangeRecord
+from kafkalab.engine.protocol.metadata_records import NoOpRecord, PartitionChangeRecord, RemoveDelegationTokenRecord
 
 if TYPE_CHECKING:
     from kafkalab.engine.controller.queue import OperationQueue
@@ -19,8 +19,8 @@ Submit = Callable[[str, Callable[[], Plan]], None]
 
 
 class PeriodicWork:
-    """Returns leadership to preferred replicas, runs unclean elections and writes no-op records, each with its own
-    timer."""
+    """Returns leadership to preferred replicas, runs unclean elections, removes expired delegation tokens and writes no-op
+    records, each with its own timer."""
 
     def __init__(
         self,
@@ -46,6 +46,8 @@ class PeriodicWork:
         self._arm_preferred()
         self._arm_unclean()
         self._arm_idle()
+        if self._config.get_string("delegation.token.secret.key"):
+            self._arm_tokens()
 
     def stop(self) -> None:
         """Stop the timers."""
@@ -78,6 +80,16 @@ class PeriodicWork:
         # After a full pass, continue at once, because there may be more partitions.
         arm(0.0 if len(records) == ELECTIONS_PER_PASS_MAX else None)
         return Plan(records=records, cause=cause)
+
+    def _arm_tokens(self) -> None:
+        interval_ms = self._config.get_int("delegation.token.expiry.check.interval.ms")
+        self._timers["tokens"] = self._clock.call_later(interval_ms, lambda: self._submit("expired tokens", self._remove_expired_tokens))
+
+    def _remove_expired_tokens(self) -> Plan:
+        self._arm_tokens()
+        now_ms = self._clock.wall_ms()
+        expired = [token.token_id for token in self._image.delegation_tokens.values() if token.expiration_timestamp < now_ms]
+        return Plan(records=[RemoveDelegationTokenRecord(token_id=token_id) for token_id in expired[:RECORDS_PER_REQUEST_MAX]])
 
     def _arm_idle(self) -> None:
         interval_ms = self._config.get_int("metadata.max.idle.interval.ms")

@@ -20,6 +20,7 @@ from kafkalab.engine.protocol.apis import served
 from kafkalab.engine.protocol.metadata_records import MetadataRecord
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.security.authorizer import authorizer_of
+from kafkalab.engine.security.protocols import protocol_of
 from kafkalab.engine.server.node_connections import NodeConnections
 from kafkalab.engine.server.node_context import NodeContext
 
@@ -84,6 +85,7 @@ class ControllerCores:
             listeners={endpoint.name: endpoint.advertised or endpoint.local_address},
             clock=clock,
             channel=connections.controller_channel(f"controller-{spec.node_id}-registration", raft),
+            protocol=protocol_of(config, endpoint.name),
         )
         loader.add_publisher(self._registrar)
 

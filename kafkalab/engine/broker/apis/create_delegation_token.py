@@ -1,43 +1,80 @@
 """CreateDelegationToken, versions 1 to 3: creates a token with which other clients can act for a user.
 
-v2 is flexible, v3 can create a token for another user (KIP-373). The request is always rejected: see
-:mod:`~kafkalab.engine.broker.delegation_tokens`.
+v2 is flexible, v3 can create a token for another user (KIP-373).
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker import delegation_tokens as tokens
+from kafkalab.engine.broker.access import in_handler
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.delegation_tokens import refusal
 from kafkalab.engine.broker.services import Services
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.acls import AclOperation, ResourceType
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.ids import random_uuid, uuid_to_text
+from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.protocol.metadata_records import DelegationTokenRecord
+from kafkalab.engine.security.accounts import token_hmac
+from kafkalab.engine.security.principal import ANONYMOUS, USER, Principal
 
-_ANONYMOUS = ("User", "ANONYMOUS")  # the principal of clients that are not authenticated
+authorize = in_handler
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
-    """Reject the request; the response contains the intended owner."""
-    owner = (request.owner_principal_type or "", request.owner_principal_name) if request.owner_principal_name else _ANONYMOUS
-    return _response(refusal(ctx), owner)
+def handle(services: Services, ctx: RequestContext, request: Any) -> Body | None:
+    """Brokers and controllers make the same checks; a refusal names the intended owner."""
+    requester = ctx.principal
+    owner = Principal(request.owner_principal_type or "", request.owner_principal_name) if request.owner_principal_name else requester
+    renewers = tokens.principals_in(request.renewers)
+
+    def plan(controller: QuorumController, request: Any) -> Plan:
+        now_ms = services.clock.wall_ms()
+        end_ms = min(tokens.TIMESTAMP_MAX, now_ms + tokens.limited_ms(services, request.max_lifetime, "delegation.token.max.lifetime.ms"))
+        token = DelegationTokenRecord(
+            owner=str(owner),
+            requester=str(requester),
+            renewers=tuple(map(str, renewers)),
+            issue_timestamp=now_ms,
+            max_timestamp=end_ms,
+            expiration_timestamp=min(end_ms, now_ms + services.config.get_int(tokens.RENEW_PERIOD)),
+            token_id=uuid_to_text(random_uuid(controller.rng)),
+        )
+        fields = tokens.token_fields(token, token_hmac(services.config, token.token_id))
+        return Plan(response={"error_code": Errors.NONE, **fields}, records=[token])
+
+    try:
+        tokens.check(services, ctx)
+        _check_principals(ctx, owner, renewers)
+    except ApiError as refusal:
+        return _refusal(refusal.error, owner, requester)
+    body = {"renewers": [tokens.principal_fields(one) for one in renewers], "max_lifetime": request.max_lifetime}
+    tokens.change(services, ctx, body | tokens.principal_fields(owner, "owner_"), plan, error_response)
+    return None
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def _check_principals(ctx: RequestContext, owner: Principal, renewers: list[Principal]) -> None:
+    if (
+        owner != ctx.principal
+        and ctx.access is not None
+        and not ctx.access.allows(AclOperation.CREATE_TOKENS, ResourceType.USER, str(owner))
+    ):
+        raise ApiError(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED)
+    # The owner too: its token logs in as the user of that name, whatever type the ACLs were asked about.
+    if any(one.type != USER for one in (owner, *renewers)):
+        raise ApiError(Errors.INVALID_PRINCIPAL_TYPE)
+    if any(len(str(one).encode()) > tokens.PRINCIPAL_BYTES_MAX for one in (owner, ctx.principal, *renewers)):
+        raise ApiError(Errors.INVALID_REQUEST)
+
+
+def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
     """The response with an error."""
-    return _response(error, _ANONYMOUS)
+    return _refusal(error, ANONYMOUS, ANONYMOUS)
 
 
-def _response(error: Errors, owner: tuple[str, str]) -> Mapping[str, Any]:
-    return {
-        "error_code": error,
-        "principal_type": owner[0],
-        "principal_name": owner[1],
-        "token_requester_principal_type": _ANONYMOUS[0],
-        "token_requester_principal_name": _ANONYMOUS[1],
-        "issue_timestamp": -1,
-        "expiry_timestamp": -1,
-        "max_timestamp": -1,
-        "token_id": "",
-        "hmac": b"",
-    }
+def _refusal(error: Errors, owner: Principal, requester: Principal) -> Body:
+    none = DelegationTokenRecord(
+        owner=str(owner), requester=str(requester), issue_timestamp=-1, max_timestamp=-1, expiration_timestamp=-1, token_id=""
+    )
+    return {"error_code": error, **tokens.token_fields(none, b"")}

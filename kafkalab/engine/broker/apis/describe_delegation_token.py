@@ -1,25 +1,47 @@
 """DescribeDelegationToken, versions 1 to 3: returns the tokens of some users, or all that the client may see.
 
-v2 is flexible, v3 adds the requester of each token (KIP-373). There are no tokens: see
-:mod:`~kafkalab.engine.broker.delegation_tokens`.
+v2 is flexible, v3 adds the requester of each token (KIP-373). The protocol gives each token's HMAC to those who may see the token.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker import delegation_tokens as tokens
+from kafkalab.engine.broker.access import in_handler
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.delegation_tokens import refusal
 from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.controller.operation import Body
+from kafkalab.engine.protocol.metadata_records import DelegationTokenRecord
+from kafkalab.engine.security.accounts import token_hmac
+from kafkalab.engine.security.principal import Principal
+
+authorize = in_handler
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
-    """Reject the request."""
-    return error_response(request, refusal(ctx), None, ctx.version)
+def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Body:
+    """A token belongs to its owner, its requester and its renewers."""
+    tokens.check(services, ctx)
+    asked = None if request.owners is None else set(map(str, tokens.principals_in(request.owners)))
+    rows = []
+    for token in services.image.delegation_tokens.values():
+        parties = {token.owner, token.requester, *token.renewers}
+        if (asked is None or asked & parties) and (str(ctx.principal) in parties or _may_see(ctx, token)):
+            renewers = [tokens.principal_fields(Principal.parse(one)) for one in token.renewers]
+            rows.append({**tokens.token_fields(token, token_hmac(services.config, token.token_id)), "renewers": renewers})
+    return {"error_code": Errors.NONE, "tokens": rows}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def _may_see(ctx: RequestContext, token: DelegationTokenRecord) -> bool:
+    return (
+        ctx.access is None
+        or ctx.access.allows(AclOperation.DESCRIBE, ResourceType.DELEGATION_TOKEN, token.token_id, audit=False)
+        or ctx.access.allows(AclOperation.DESCRIBE_TOKENS, ResourceType.USER, token.owner, audit=False)
+    )
+
+
+def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
     """The response with an error."""
     return {"error_code": error, "tokens": ()}

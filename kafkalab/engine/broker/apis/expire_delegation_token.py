@@ -1,24 +1,36 @@
-"""ExpireDelegationToken, versions 1 and 2: shortens the validity of a token, or ends it.
-
-v2 is flexible. There are no tokens: see :mod:`~kafkalab.engine.broker.delegation_tokens`.
-"""
+"""ExpireDelegationToken, versions 1 and 2: shortens the validity of a token, or ends it. v2 is flexible."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker import delegation_tokens as tokens
+from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.delegation_tokens import refusal
 from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.protocol.metadata_records import RemoveDelegationTokenRecord
+
+authorize = anyone
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
-    """Reject the request."""
-    return error_response(request, refusal(ctx), None, ctx.version)
+def handle(services: Services, ctx: RequestContext, request: Any) -> None:
+    """A negative period removes the token. Sessions that began with it last until its former expiry."""
+
+    def plan(controller: QuorumController, request: Any) -> Plan:
+        token, now_ms = tokens.own_token(services, ctx.principal, bytes(request.hmac)), services.clock.wall_ms()
+        if request.expiry_time_period >= 0:
+            return tokens.plan_expiry(token, now_ms, request.expiry_time_period)
+        return Plan(
+            response={"error_code": Errors.NONE, "expiry_timestamp": now_ms}, records=[RemoveDelegationTokenRecord(token_id=token.token_id)]
+        )
+
+    tokens.check(services, ctx)
+    tokens.change(services, ctx, {"hmac": request.hmac, "expiry_time_period": request.expiry_time_period}, plan, error_response)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
     """The response with an error."""
     return {"error_code": error, "expiry_timestamp": -1}

@@ -1,24 +1,31 @@
-"""RenewDelegationToken, versions 1 and 2: extends the validity of a token.
-
-v2 is flexible. There are no tokens: see :mod:`~kafkalab.engine.broker.delegation_tokens`.
-"""
+"""RenewDelegationToken, versions 1 and 2: extends the validity of a token. v2 is flexible."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker import delegation_tokens as tokens
+from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.delegation_tokens import refusal
 from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.operation import Body, Plan
+
+authorize = anyone
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
-    """Reject the request."""
-    return error_response(request, refusal(ctx), None, ctx.version)
+def handle(services: Services, ctx: RequestContext, request: Any) -> None:
+    """The owner and the renewers can renew a token until the end of its life."""
+
+    def plan(controller: QuorumController, request: Any) -> Plan:
+        token = tokens.own_token(services, ctx.principal, bytes(request.hmac))
+        return tokens.plan_expiry(token, services.clock.wall_ms(), tokens.limited_ms(services, request.renew_period, tokens.RENEW_PERIOD))
+
+    tokens.check(services, ctx)
+    tokens.change(services, ctx, {"hmac": request.hmac, "renew_period": request.renew_period}, plan, error_response)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
     """The response with an error."""
     return {"error_code": error, "expiry_timestamp": -1}

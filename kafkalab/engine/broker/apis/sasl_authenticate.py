@@ -9,9 +9,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.errors import Errors
+
+authorize = anyone
 
 
 def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:

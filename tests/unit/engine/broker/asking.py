@@ -6,10 +6,12 @@ from collections.abc import Mapping
 from types import SimpleNamespace
 from typing import Any
 
+from kafkalab.engine.broker.context import ConnectionInfo
 from kafkalab.engine.broker.handlers import BROKER_HANDLERS, CONTROLLER_HANDLERS
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.security.principal import ANONYMOUS
 
 LISTENER = "PLAINTEXT"
 
@@ -29,7 +31,8 @@ def ask(
         api_key=api_key,
         version=version,
         client_id="t",
-        connection=SimpleNamespace(listener_name=LISTENER, client_host="127.0.0.1", stats=SimpleNamespace()),
+        connection=ConnectionInfo(1, LISTENER, "127.0.0.1", 1),
+        principal=ANONYMOUS,
         is_forwarded=is_forwarded,
         access=None,
         quota=None,

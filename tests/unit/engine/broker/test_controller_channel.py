@@ -13,6 +13,7 @@ from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.security.principal import ANONYMOUS
 
 
 class Setting:
@@ -140,7 +141,13 @@ def test_an_envelope_without_a_valid_response_is_an_error(data: bytes | None) ->
     answered: list[bytes] = []
     connection = SimpleNamespace(client_host="127.0.0.1")
     ctx = SimpleNamespace(
-        api_key=ApiKey.CREATE_TOPICS, version=7, correlation_id=7, client_id="c", connection=connection, respond_encoded=answered.append
+        principal=ANONYMOUS,
+        api_key=ApiKey.CREATE_TOPICS,
+        version=7,
+        correlation_id=7,
+        client_id="c",
+        connection=connection,
+        respond_encoded=answered.append,
     )
     at.channel.forward(ctx, b"frame", refuse=lambda error, message: refused.append(error))  # type: ignore[arg-type]
     at.answer(SimpleNamespace(error_code=0, response_data=data))

@@ -11,6 +11,7 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.security.principal import ANONYMOUS
 
 CONNECTION = ConnectionInfo(1, "CONTROLLER", "127.0.0.1", 5_000)
 
@@ -37,7 +38,12 @@ def test_a_request_in_an_envelope_is_marked_as_forwarded() -> None:
     outer = RequestContext(channel, CONNECTION, ApiKey.ENVELOPE, 0, 7, "broker")
     body = {"resources": [], "validate_only": False}
     frame = b"".join(codec.encode_request(ApiKey.INCREMENTAL_ALTER_CONFIGS, 1, 9, "client", body))[4:]
-    assert envelope.handle(services, outer, SimpleNamespace(request_data=frame)) is None
+    assert (
+        envelope.handle(
+            services, outer, SimpleNamespace(request_data=frame, request_principal=ANONYMOUS.encode(), client_host_address=bytes(4))
+        )
+        is None
+    )
     (inner,) = router.ran
     assert (inner.api_key, inner.client_id, inner.is_forwarded, outer.is_forwarded) == (
         ApiKey.INCREMENTAL_ALTER_CONFIGS,

@@ -1,4 +1,4 @@
-"""Responses to requests about security, which is not supported; the messages are those of Apache Kafka 4.3.1."""
+"""Responses to requests about security on a cluster without any; the messages are those of Apache Kafka 4.3.1."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from tests.unit.engine.broker.asking import ask
@@ -57,8 +58,8 @@ def test_access_control_lists_are_disabled(version: int) -> None:
 def test_delegation_tokens_need_authenticated_clients(key: ApiKey, version: int) -> None:
     assert ask(None, key, version, TOKEN_REQUESTS[key]).error_code == Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED
     if API_SPECS[key].on_controller:
-        # A broker of Apache Kafka may have authenticated the client.
-        passed_on = ask(None, key, version, TOKEN_REQUESTS[key], on_controller=True, is_forwarded=True)
+        # The broker may have authenticated the client.
+        passed_on = ask(SimpleNamespace(config=BrokerConfig()), key, version, TOKEN_REQUESTS[key], on_controller=True, is_forwarded=True)
         assert passed_on.error_code == Errors.DELEGATION_TOKEN_AUTH_DISABLED
 
 

@@ -30,6 +30,8 @@ from kafkalab.engine.log.config import LogConfig
 ENGINE = Path(kafkalab.engine.__file__).parent
 # These modules define settings, pass them on or change them at random, but do not use their values.
 NOT_READERS = ("common/config", "cluster", "simulation")
+# These are read under names that the code puts together.
+COMPOSED = {"controller.quota.window.num", "controller.quota.window.size.seconds", "ssl.keystore.password", "ssl.truststore.password"}
 
 
 @cache
@@ -52,7 +54,7 @@ def broker_settings_read() -> frozenset[str]:
     defaults_of_topics = {
         synonym.broker_name for name, chain in TOPIC_SYNONYMS.items() if name in topic_settings_read() for synonym in chain
     }
-    return frozenset((BROKER_CONFIGS.keys() & names_in_the_engine()) | defaults_of_topics | OWNED_KEYS | LISTENER_KEYS)
+    return frozenset((BROKER_CONFIGS.keys() & names_in_the_engine()) | defaults_of_topics | OWNED_KEYS | LISTENER_KEYS | COMPOSED)
 
 
 def test_each_broker_setting_is_used_or_marked_as_without_effect() -> None:
