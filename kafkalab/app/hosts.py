@@ -32,11 +32,18 @@ class DeferredReader:
 
     def __init__(self) -> None:
         self._reader: Reader | None = None
+        self._attached = threading.Event()
 
     def attach(self, hub: TelemetryHub) -> None:
         """Read from this hub from now on. Later calls do nothing."""
         if self._reader is None:
             self._reader = hub.open_reader()
+            self._attached.set()
+
+    def wait_changed(self, timeout_s: float, /) -> bool:
+        """Wait until there is something to drain, or a hub; False after the timeout."""
+        reader = self._reader
+        return self._attached.wait(timeout_s) if reader is None else reader.wait_changed(timeout_s)
 
     def drain(self, events_max: int = 1_000, /) -> tuple[list[Event], Mapping[LevelKey, Level | None], int]:
         """Take everything new; see :meth:`Reader.drain`."""

@@ -36,7 +36,8 @@ from kafkalab.ui.theme.translator import apply_language
 
 _log = logging.getLogger(__name__)
 
-SIGNALS_CHECKED_MS: Final = 200
+SIGNALS_CHECKED_MS: Final = 1_000
+"""While a cluster is shown, its event pump runs Python code more often than this."""
 
 
 @dataclass

@@ -50,6 +50,10 @@ SLOW_MS: Final = 120
 """Texts and tables are refreshed this often: faster changes could not be read."""
 TICK_MS: Final = 1_000
 _SLOW_PARTS: Final = frozenset(Part) - {Part.TIMELINE}
+_HEARTBEAT_PARTS: Final = frozenset({Part.RATES, Part.CONNECTIONS, Part.QUORUM_OFFSETS})
+"""These change in a cluster without clients too."""
+_HEARTBEAT_KINDS: Final = frozenset({LinkKind.NODE, LinkKind.QUORUM, LinkKind.CONNECTION, LinkKind.LINK})
+"""The things in whose facts those changes show."""
 
 
 class MainWindow(QMainWindow):
@@ -203,8 +207,15 @@ class MainWindow(QMainWindow):
         self.explorer.apply(changes, self.cluster.now_ms)
         self.timeline.apply(changes)
         self._pending.parts |= changes.parts
-        if not self._slow.isActive():
+        if not self._slow.isActive() and not self._can_wait_for_tick(changes):
             self._slow.start()
+
+    def _can_wait_for_tick(self, changes: ChangeSet) -> bool:
+        """Whether only the nodes' heartbeats have changed something, and neither the inspector nor a curve shows it."""
+        cluster, link = self.cluster, self.selection.link
+        if not changes.parts <= _HEARTBEAT_PARTS or (link is not None and link.kind in _HEARTBEAT_KINDS):
+            return False
+        return not (cluster.clients or any(cluster.produce_history.values) or any(cluster.fetch_history.values))
 
     def refresh(self) -> None:
         """Show the present state of everything."""
