@@ -15,6 +15,7 @@ from typing import Any, Final
 from kafkalab.engine.cluster.child_process import ChildEnded, ChildProcess
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
+from kafkalab.engine.server.node import Node
 from kafkalab.engine.server.node_runner import FILES_WAIT_S
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
@@ -117,6 +118,10 @@ class ProcessRunner:
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set how much the node's wall clock is ahead. A paused process is not waited for."""
         self._set("set_clock_offset", offset_ms)
+
+    def visit(self, function: Callable[[Node], Any], timeout: float) -> Any:
+        """Call a function with the running node, in its process, and return its result."""
+        return self._call("visit", function, timeout).result(timeout)
 
     def _set(self, method: str, value: Any) -> None:
         answer = self._call(method, value)

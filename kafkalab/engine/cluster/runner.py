@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
+
+if TYPE_CHECKING:
+    from kafkalab.engine.server.node import Node
 
 
 class Runner(Protocol):
@@ -54,6 +57,9 @@ class Runner(Protocol):
 
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set how far the node's wall clock is ahead. Returns when that is in effect, unless the node is paused."""
+
+    def visit(self, function: Callable[[Node], Any], timeout: float) -> Any:
+        """Call a function with the running node, in the node's thread, and return its result. Both must be fit for pickle."""
 
     def pause(self) -> None:
         """Stop the node from responding, with its sockets open. No response is sent after this returns."""

@@ -1,0 +1,36 @@
+"""The environment variables that tell a program under test where its cluster is."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:
+    from kafkalab.engine.cluster.host import ClusterHost
+
+BOOTSTRAP: Final = "{bootstrap}"
+
+
+def parse_variables(texts: Iterable[str]) -> dict[str, str]:
+    """Templates by variable, from ``NAME`` or ``NAME=TEMPLATE``.
+
+    :raises ValueError: when a name is not possible.
+    """
+    templates = {"KAFKA_BOOTSTRAP_SERVERS": BOOTSTRAP}
+    for text in texts:
+        name, has_template, template = (part.strip() for part in text.partition("="))
+        if len(name.replace(",", " ").split()) != 1:
+            raise ValueError(f"{text!r} is not one variable. Write NAME or NAME=TEMPLATE, such as BROKER_URL=kafka://{BOOTSTRAP}.")
+        templates[name] = template if has_template else BOOTSTRAP
+    return templates
+
+
+def variables_of(cluster: ClusterHost, templates: Mapping[str, str]) -> dict[str, str]:
+    """The variables for a running cluster. Braces around other words stay, so a template may be JSON."""
+    host, _, port = cluster.bootstrap_servers.split(",")[0].rpartition(":")
+    variables = cluster.client_environment()
+    values = {"bootstrap": cluster.bootstrap_servers, "host": host, "port": port, "cluster_id": cluster.cluster_id, **variables}
+    for name, template in templates.items():
+        variables[name] = re.sub(r"\{(\w+)\}", lambda found: values.get(found[1], found[0]), template)
+    return variables

@@ -1,0 +1,75 @@
+"""Runs a command while a cluster runs: the work of ``kafkalab exec``."""
+
+from __future__ import annotations
+
+import os
+import threading
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import closing
+from typing import Final
+
+from kafkalab.engine.cluster.child_process import ChildProcess
+from kafkalab.engine.cluster.errors import RequestRefused
+from kafkalab.engine.cluster.host import ClusterHost
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.signals import end_signals, heard_signals
+from kafkalab.engine.common.errors import Errors
+from kafkalab.testing.defaults import NewTopic
+from kafkalab.testing.environment import BOOTSTRAP, variables_of
+from kafkalab.testing.process_tree import ProcessTree
+
+SIGNALS_BEFORE_KILL: Final = 3
+
+
+class Execution:
+    """One run. The cluster stays up until the command has ended, also after a signal, so that clients can close in order."""
+
+    def __init__(self, options: ClusterOptions) -> None:
+        self._host = ClusterHost(options)
+        self._host.has_own_process = True
+        self._lock = threading.Lock()
+        self._signals: list[int] = []
+        self._tree: ProcessTree | None = None
+
+    def run(self, command: Sequence[str], topics: Iterable[NewTopic], templates: Mapping[str, str]) -> int:
+        """Return the command's exit status.
+
+        :raises HostError: when the cluster does not start.
+        :raises OSError: when the command does not.
+        """
+        host = self._host
+        with heard_signals(end_signals(), self._heard), closing(ChildProcess("kafkalab.testing.reaper")) as reaper, closing(host):
+            host.start()
+            if host.options.data_dir is None:
+                reaper.call("watch", folder=host.data_dir)
+            host.wait_until_ready()
+            for topic in topics:
+                self._ensure(topic)
+            words = [word.replace(BOOTSTRAP, host.bootstrap_servers) for word in command]
+            with self._lock:
+                if self._signals:
+                    return 128 + self._signals[0]
+                tree = self._tree = ProcessTree(words, {**os.environ, **variables_of(host, templates)})
+            try:
+                reaper.call("watch", target=tree.target)
+                return tree.wait()
+            finally:
+                tree.kill()
+
+    def _ensure(self, topic: NewTopic) -> None:
+        try:
+            self._host.create_topic(*topic)
+        except RequestRefused as e:
+            # A folder that is kept has it from the last run.
+            if e.error is not Errors.TOPIC_ALREADY_EXISTS:
+                raise
+
+    def _heard(self, number: int) -> None:
+        with self._lock:
+            self._signals.append(number)
+            if self._tree is None:
+                return
+            if len(self._signals) < SIGNALS_BEFORE_KILL:
+                self._tree.forward(number)
+            else:
+                self._tree.kill()

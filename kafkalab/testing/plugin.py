@@ -1,0 +1,130 @@
+"""The pytest plugin: the fixtures ``kafkalab`` and ``kafkalab_session``, the marker and the ini options.
+
+pytest imports this module in every project of the environment, so the engine is imported only when a fixture is used.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Generator, Iterator
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any, Final
+
+import pytest
+
+if TYPE_CHECKING:
+    from kafkalab.engine.cluster.lab import Lab
+    from kafkalab.testing.pool import LabPool
+
+_FIXTURES: Final = ("kafkalab", "kafkalab_session")
+
+
+def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
+    parser.addini("kafkalab_brokers", "KafkaLab: how many brokers (1)", default="1")
+    parser.addini("kafkalab_controllers", "KafkaLab: how many controllers (1)", default="1")
+    parser.addini("kafkalab_config", "KafkaLab: broker settings, one KEY=VALUE a line", type="linelist")
+    parser.addini("kafkalab_topics", "KafkaLab: topics that every test finds, as NAME[:PARTITIONS[:REPLICAS]]", type="args")
+    parser.addini("kafkalab_env", "KafkaLab: environment variables that get the bootstrap servers, as NAME[=TEMPLATE]", type="linelist")
+    parser.addini("kafkalab_isolation", "KafkaLab: nodes run in a 'thread' or a 'process' each", default="thread")
+    parser.addini("kafkalab_secure", "KafkaLab: clients need TLS and a login", type="bool", default=False)
+    parser.addini("kafkalab_fresh", "KafkaLab: a new cluster for each test, instead of a reset one", type="bool", default=False)
+    # pytest rewrites the asserts in every module of a plugin's distribution, and has no public way to decline. Rewriting the
+    # engine takes seconds in each new environment.
+    getattr(pluginmanager.rewrite_hook, "_must_rewrite", set()).discard("kafkalab")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "kafkalab(**options): the cluster of the kafkalab fixture: the arguments of Lab, topics and fresh")
+
+
+@pytest.fixture(scope="session")
+def _kafkalab_pool() -> Iterator[LabPool]:
+    from kafkalab.testing.pool import LabPool
+
+    pool = LabPool()
+    yield pool
+    pool.close()
+
+
+@pytest.fixture
+def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterator[Lab]:
+    """A running Kafka cluster without traces of other tests. Clients connect to ``kafkalab.bootstrap_servers``."""
+    from kafkalab.testing.pool import discard, start_lab
+
+    with _explained():
+        options = _ini_options(request.config)
+        for marker in reversed(list(request.node.iter_markers("kafkalab"))):
+            if marker.args:
+                raise ValueError("The marker takes keyword arguments only, such as @pytest.mark.kafkalab(brokers=3).")
+            options |= {**marker.kwargs, "config": {**options["config"], **(marker.kwargs.get("config") or {})}}
+        # A reset would delete the records in a given folder, and an idle cluster would keep a given port from other tests.
+        is_fresh = options.pop("fresh", request.config.getini("kafkalab_fresh")) or options.get("data_dir") or options.get("port")
+        lab = start_lab(options) if is_fresh else _kafkalab_pool.take(options)
+    request.addfinalizer(lambda: discard(lab) if is_fresh else _kafkalab_pool.give_back(options, lab))
+    with _variables(request.config, lab):
+        yield lab
+
+
+@pytest.fixture(scope="session")
+def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
+    """A running Kafka cluster that keeps its address and its content for the whole session."""
+    from kafkalab.testing.pool import discard, start_lab
+
+    with _explained():
+        lab = start_lab(_ini_options(request.config))
+    request.addfinalizer(lambda: discard(lab))
+    with _variables(request.config, lab):
+        yield lab
+
+
+# The older kind of wrapper, because the environment may have any version of pytest.
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
+    report = (yield).get_result()
+    used = [(name, lab) for name, lab in (getattr(item, "funcargs", None) or {}).items() if name in _FIXTURES]
+    if used and report.when == "call" and report.failed:
+        from kafkalab.engine.cluster.lab import Lab
+        from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS
+        from kafkalab.testing.report import failure_report
+
+        # Nodes report offsets and errors in intervals.
+        time.sleep(2 * LEVEL_INTERVAL_MS / 1000)
+        # A project may have a fixture of its own with one of the names.
+        report.sections += [(name, failure_report(lab, call.start * 1000)) for name, lab in used if isinstance(lab, Lab)]
+
+
+def _ini_options(config: pytest.Config) -> dict[str, Any]:
+    from kafkalab.engine.common.config import parse_key_value
+
+    options = {name: config.getini(f"kafkalab_{name}") for name in ("brokers", "controllers", "topics", "isolation")}
+    for name in ("brokers", "controllers"):
+        if not str(options[name]).isdecimal():
+            raise ValueError(f"kafkalab_{name} is {options[name]!r}; it must be a number.")
+        options[name] = int(options[name])
+    if config.getini("kafkalab_secure"):
+        options["secure"] = True
+    return {**options, "config": dict(map(parse_key_value, config.getini("kafkalab_config")))}
+
+
+@contextmanager
+def _variables(config: pytest.Config, lab: Lab) -> Iterator[None]:
+    from kafkalab.testing.environment import parse_variables, variables_of
+
+    with _explained():
+        templates = parse_variables(config.getini("kafkalab_env"))
+    with pytest.MonkeyPatch.context() as patch:
+        for name, value in variables_of(lab, templates).items():
+            patch.setenv(name, value)
+        yield
+
+
+@contextmanager
+def _explained() -> Iterator[None]:
+    """Report a wrong option in one line, without a traceback through the engine."""
+    from kafkalab.engine.cluster.errors import HostError
+    from kafkalab.engine.common.config import ConfigError
+
+    try:
+        yield
+    except (ConfigError, HostError, ValueError) as e:
+        raise pytest.fail.Exception(f"kafkalab: {e}", pytrace=False) from None

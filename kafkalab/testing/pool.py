@@ -1,0 +1,71 @@
+"""The clusters of one pytest process, by their options."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Mapping
+from typing import Any, Final
+
+from kafkalab.engine.cluster.lab import Lab
+from kafkalab.testing.defaults import TEST_SETTINGS, parse_topic
+from kafkalab.testing.reusable_lab import ReusableLab
+
+Options = Mapping[str, Any]
+"""The arguments of :class:`kafkalab.Lab`, and ``topics``."""
+
+IDLE_MAX: Final = 3
+"""How many clusters with different options are kept; each has threads and open files."""
+
+
+def start_lab(options: Options) -> ReusableLab:
+    """A new cluster.
+
+    :raises ValueError: when an option is unknown.
+    """
+    known = [*inspect.signature(Lab).parameters, "topics"]
+    for name in sorted(options.keys() - known):
+        raise ValueError(f"There is no option {name!r}. The options are {', '.join(known)} and fresh.")
+    arguments = {**options, "config": {**TEST_SETTINGS, **options.get("config", {})}}
+    given = arguments.pop("topics", ())
+    if isinstance(given, Mapping):
+        given = [f"{name}:{partitions}" for name, partitions in given.items()]
+    topics = [parse_topic(text) for text in (given.split() if isinstance(given, str) else given)]
+    lab = ReusableLab(**arguments)
+    lab.prepare(topics)
+    return lab
+
+
+class LabPool:
+    """Keeps the clusters that were used last."""
+
+    def __init__(self) -> None:
+        self._idle: list[tuple[Options, ReusableLab]] = []
+
+    def take(self, options: Options) -> ReusableLab:
+        """A clean cluster. It is reset now, not when it was given back, because fixtures close their clients in between."""
+        for entry in [entry for entry in self._idle if entry[0] == options]:
+            lab = entry[1]
+            is_clean = lab.reset()
+            self._idle.remove(entry)
+            if is_clean:
+                return lab
+            discard(lab)
+        return start_lab(options)
+
+    def give_back(self, options: Options, lab: ReusableLab) -> None:
+        """Keep a cluster for the next test with these options."""
+        self._idle.append((options, lab))
+        if len(self._idle) > IDLE_MAX:
+            discard(self._idle.pop(0)[1])
+
+    def close(self) -> None:
+        """End all clusters."""
+        while self._idle:
+            discard(self._idle.pop()[1])
+
+
+def discard(lab: Lab) -> None:
+    """End a cluster. With temporary files it needs no controlled shutdown, which faults could delay."""
+    if lab.options.data_dir is None and not lab.is_closing:
+        lab.kill_all()
+    lab.close()

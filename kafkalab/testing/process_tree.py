@@ -1,0 +1,96 @@
+"""A command together with the processes that it starts."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+
+
+class ProcessTree:
+    """Starts the command at once, with the standard streams of this process.
+
+    :raises OSError: when it cannot be started.
+    """
+
+    def __init__(self, command: Sequence[str], environment: Mapping[str, str]) -> None:
+        # Only the terminal's foreground group can read from it, and gets Ctrl+C and Ctrl+Z.
+        self._shares_terminal = _is_in_foreground()
+        self._process = subprocess.Popen(
+            # Windows itself would not find mvn.cmd or gradlew.bat.
+            [shutil.which(command[0]) or command[0], *command[1:]],
+            env=environment,
+            process_group=None if self._shares_terminal else 0,
+        )
+        self.target = self._process.pid if self._shares_terminal else -self._process.pid
+        """For :func:`os.kill`: the process, or its group if it has one of its own."""
+        self._job = _join_job(self._process.pid)
+
+    def wait(self) -> int:
+        """Wait for the command, and return its exit status as a shell reports it."""
+        status = self._process.wait()
+        return 128 - status if status < 0 else status
+
+    def forward(self, number: int) -> None:
+        """Pass on a signal, unless the terminal has sent it to the command too."""
+        if sys.platform != "win32" and not (self._shares_terminal and number == signal.SIGINT):
+            self._signal(number)
+
+    def kill(self) -> None:
+        """End what still runs."""
+        if sys.platform == "win32":
+            _kernel32.TerminateJobObject(self._job, 1)
+            self._process.kill()
+        else:
+            self._signal(signal.SIGKILL)
+
+    def _signal(self, number: int) -> None:
+        if self._shares_terminal:
+            self._process.send_signal(number)
+        else:
+            with suppress(ProcessLookupError, PermissionError):  # macOS refuses a group that has only zombies.
+                os.kill(self.target, number)
+
+
+if sys.platform == "win32":
+    import ctypes
+    import struct
+    from ctypes import wintypes
+
+    _kernel32 = ctypes.WinDLL("kernel32")
+    _kernel32.CreateJobObjectW.restype = _kernel32.OpenProcess.restype = wintypes.HANDLE
+    _EXTENDED_LIMIT_INFORMATION = 9
+    _KILL_ON_JOB_CLOSE = 0x2000
+    _BREAKAWAY_OK = 0x0800
+    _SET_QUOTA_AND_TERMINATE = 0x0101
+
+    def _is_in_foreground() -> bool:
+        """A console sends Ctrl+C to all of its processes."""
+        return True
+
+    def _join_job(pid: int) -> object:
+        """Put a process and its future children into a job, which Windows ends when this process ends."""
+        job = wintypes.HANDLE(_kernel32.CreateJobObjectW(None, None))
+        # JOBOBJECT_EXTENDED_LIMIT_INFORMATION of 64-bit Windows, with only LimitFlags set.
+        limits = struct.pack("<16xI124x", _KILL_ON_JOB_CLOSE | _BREAKAWAY_OK)
+        _kernel32.SetInformationJobObject(job, _EXTENDED_LIMIT_INFORMATION, limits, len(limits))
+        process = wintypes.HANDLE(_kernel32.OpenProcess(_SET_QUOTA_AND_TERMINATE, False, pid))
+        _kernel32.AssignProcessToJobObject(job, process)
+        _kernel32.CloseHandle(process)
+        return job
+
+else:
+
+    def _is_in_foreground() -> bool:
+        for descriptor in range(3):
+            with suppress(OSError):
+                return os.tcgetpgrp(descriptor) == os.getpgrp()
+        return False
+
+    def _join_job(pid: int) -> object:
+        """Only Windows has jobs."""
+        return None

@@ -1,0 +1,37 @@
+"""What the cluster knew when a test failed, for pytest's report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from kafkalab.engine.cluster.lab import Lab
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionLevel, ConnectionLevel
+
+LINES_MAX: Final = 40
+
+
+def failure_report(lab: Lab, since_ms: float) -> str:
+    """Nodes that do not run, the errors that clients were given since this wall time, groups and topics."""
+    lines = list(dict.fromkeys(_lines(lab, since_ms)))
+    if len(lines) > LINES_MAX:
+        lines[LINES_MAX:] = [f"and {len(lines) - LINES_MAX} more lines"]
+    return "\n".join(lines)
+
+
+def _lines(lab: Lab, since_ms: float) -> Iterator[str]:
+    cluster = lab.describe()
+    yield f"brokers: {cluster.bootstrap_servers}"
+    yield from (f"node {node.node_id}: {node.state} {node.failure or ''}".rstrip() for node in cluster.nodes if not node.is_running)
+    for level in lab.hub.levels().values():
+        connection = level.last if isinstance(level, ClosedConnectionLevel) else level
+        if isinstance(connection, ConnectionLevel) and not connection.client_id.startswith(OWN_CLIENT_PREFIXES):
+            for error in connection.errors:
+                if error.last_ms >= since_ms and not error.is_routine:
+                    yield f"client {connection.client_id}: {error.api} {error.subject}: {error.error} {error.message}".rstrip()
+    for group in cluster.groups.values():
+        committed = ", ".join(f"{partition}={offset}" for partition, offset in group.committed.items()) or "nothing"
+        yield f"group {group.group_id}: {group.state}, members: {len(group.members)}, committed: {committed}"
+    for topic in cluster.topics.values():
+        if not topic.internal:
+            yield f"topic {topic.name}: high watermarks {[partition.high_watermark for partition in topic.partitions]}"

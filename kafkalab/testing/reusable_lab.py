@@ -1,0 +1,98 @@
+"""A lab that can return to the state in which it started."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable
+from functools import partial
+from typing import Final, TypeVar
+
+from kafkalab.engine.client.client import GROUP_KEY, TRANSACTION_KEY
+from kafkalab.engine.cluster.child_process import ChildEnded
+from kafkalab.engine.cluster.host import READY_TIMEOUT_S
+from kafkalab.engine.cluster.lab import Lab
+from kafkalab.engine.cluster.node_supervisor import RunState
+from kafkalab.engine.server.node import Node
+from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, TransactionKey
+from kafkalab.testing.baseline import Baseline, has_applied, idle_offset, read_baseline, read_usage, restore
+from kafkalab.testing.defaults import NewTopic
+
+T = TypeVar("T")
+
+RESET_TIMEOUT_S: Final = 10.0
+POLL_S: Final = 0.001
+_REPLICAS_OF: Final = {GROUP_KEY: "offsets.topic.replication.factor", TRANSACTION_KEY: "transaction.state.log.replication.factor"}
+
+
+class ReusableLab(Lab):
+    """Call :meth:`prepare` instead of ``start``, and :meth:`reset` between two users."""
+
+    _baseline: Baseline
+    _first_runners: list[object]
+
+    def prepare(self, topics: Iterable[NewTopic]) -> None:
+        """Start the cluster, create the internal topics and these, and remember that state."""
+        self.start()
+        try:
+            # A client that finds no coordinator waits up to a second before it asks again.
+            with self._admin.session("Creating the internal topics", READY_TIMEOUT_S) as client:
+                for key_type, setting in _REPLICAS_OF.items():
+                    if int(self._settings[setting]) <= len(self.broker_ids):
+                        client.retry(partial(client.coordinator, "kafkalab", key_type))
+            for topic in topics:
+                self.create_topic(*topic)
+            self._first_runners = self._runners()
+            self._baseline = self._settle()
+        except BaseException:
+            self.close()
+            raise
+
+    def reset(self) -> bool:
+        """Return to the state after :meth:`prepare`. False if that is not possible, and the caller needs a new cluster."""
+        if self.is_closing or self._has_faults():
+            return False
+        try:
+            usages = self._visit_all(partial(read_usage, list(self._baseline.topics)))
+            # A consumer that was not closed would join again, and take partitions from the next test's consumers.
+            if any(usage.has_members for usage in usages) or self._ask_controller(read_baseline).structure != self._baseline.structure:
+                return False
+            self._visit_all(partial(restore, self._baseline, {topic for usage in usages for topic in usage.written}))
+            if self._settle() != self._baseline:
+                return False
+        except (TimeoutError, ChildEnded):
+            return False
+        # A coordinator that resigns leaves its levels to its successor, which knows nothing of them here.
+        for key in [key for key in self.hub.levels() if isinstance(key, GroupKey | GroupOffsetKey | TransactionKey)]:
+            self.hub.level(key, None)
+        return True
+
+    def _has_faults(self) -> bool:
+        """Faults are not undone: a healed link would deliver the last test's requests, and a killed broker has to outwait its session."""
+        return self._runners() != self._first_runners or any(
+            node.state is not RunState.RUNNING or node.faults or self._links.of(node_id) or self._clocks.offset_ms(node_id)
+            for node_id, node in self._supervisor.nodes.items()
+        )
+
+    def _runners(self) -> list[object]:
+        return [node.runner for node in self._supervisor.nodes.values()]
+
+    def _settle(self) -> Baseline:
+        """Wait until every node has applied what the controller has decided, and return that."""
+        applied = partial(has_applied, self._ask_controller(idle_offset))
+        _poll(lambda: all(self._visit_all(applied)) or None)
+        return self._ask_controller(read_baseline)
+
+    def _ask_controller(self, function: Callable[[Node], T | None]) -> T:
+        return _poll(lambda: next((answer for answer in self._visit_all(function) if answer is not None), None))
+
+    def _visit_all(self, function: Callable[[Node], T]) -> list[T]:
+        return [node.runner.visit(function, RESET_TIMEOUT_S) for node in self._supervisor.nodes.values() if node.runner is not None]
+
+
+def _poll(ask: Callable[[], T | None]) -> T:
+    deadline = time.monotonic() + RESET_TIMEOUT_S
+    while (answer := ask()) is None:
+        if time.monotonic() > deadline:
+            raise TimeoutError(f"The cluster did not settle within {RESET_TIMEOUT_S:g} s.")
+        time.sleep(POLL_S)
+    return answer

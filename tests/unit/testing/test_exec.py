@@ -1,0 +1,91 @@
+"""``kafkalab exec`` as a process, with commands that report what they were given."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import psutil
+import pytest
+from typer.testing import CliRunner
+
+from kafkalab.cli import commands
+from tests.support.waiting import WAIT_S, wait_for
+
+REPORTS = """
+import json, os, subprocess, sys
+from confluent_kafka import Producer
+topics = Producer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}).list_topics(timeout=60).topics
+left = subprocess.Popen([sys.executable, "-S", "-c", "import time; time.sleep(100)"])
+print(json.dumps([input(), len(topics["orders"].partitions), sys.argv[1], os.environ["A"], os.environ["B"], left.pid]))
+sys.exit(7)
+"""
+WAITS = """
+import os, signal, socket, sys, time
+def leave(number, frame):
+    socket.create_connection(os.environ["KAFKA_BOOTSTRAP_SERVERS"].split(":")).close()
+    sys.exit(number)
+signal.signal(signal.SIGTERM, leave)
+print(os.getpid(), flush=True)
+for _ in range(2000):
+    time.sleep(0.05)
+"""
+
+
+@contextmanager
+def executing(folder: Path, script: str, *options: str) -> Iterator[subprocess.Popen[str]]:
+    command = [sys.executable, "-m", "kafkalab", "exec", *options, "--", sys.executable, "-c", script, "--to={bootstrap}"]
+    pipe = subprocess.PIPE
+    with subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=pipe, text=True, env={**os.environ, "TMPDIR": str(folder)}) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+def has_ended(pid: int) -> bool:
+    try:
+        return psutil.Process(pid).status() == psutil.STATUS_ZOMBIE
+    except psutil.NoSuchProcess:
+        return True
+
+
+def test_the_command_has_a_cluster_and_leaves_nothing(tmp_path: Path) -> None:
+    with executing(tmp_path, REPORTS, "--topic", "orders:3", "-e", "A", "-e", 'B={"url": "{host}:{port}"}') as process:
+        out, err = process.communicate("typed\n", WAIT_S)
+    assert process.returncode == 7, err
+    typed, partitions, argument, servers, templated, left = json.loads(out)
+    assert (typed, partitions, argument, json.loads(templated)) == ("typed", 3, f"--to={servers}", {"url": servers})
+    assert not list(tmp_path.iterdir())
+    wait_for(lambda: has_ended(left), "the command's child has ended")
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="POSIX signals")
+@pytest.mark.parametrize(("name", "status"), [("SIGTERM", 15), pytest.param("SIGKILL", -9, marks=pytest.mark.thorough)])
+def test_a_signal_ends_everything(tmp_path: Path, name: str, status: int) -> None:
+    with executing(tmp_path, WAITS) as process:
+        pid = int(process.stdout.readline())
+        assert list(tmp_path.iterdir())
+        process.send_signal(getattr(signal, name))
+        assert process.wait(WAIT_S) == status
+        wait_for(lambda: has_ended(pid) and not list(tmp_path.iterdir()), "the command and the folder are gone")
+
+
+@pytest.mark.parametrize(
+    ("arguments", "status", "message"),
+    [
+        (["--", "make test"], 127, "No shell reads the command"),
+        (["--topic", "orders:many", "--", sys.executable], 2, "such as orders:3"),
+        (["--env", "A,B", "--", sys.executable], 2, "not one variable"),
+        (["--config", "num.partition=1", "--", sys.executable], 2, "num.partitions"),
+    ],
+)
+def test_mistakes_are_named_before_a_cluster_starts(arguments: list[str], status: int, message: str) -> None:
+    done = CliRunner().invoke(commands, ["exec", *arguments])
+    assert done.exit_code == status and message in done.output

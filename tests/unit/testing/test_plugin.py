@@ -1,0 +1,77 @@
+"""The plugin in another project's pytest, found through an entry point as after an installation."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[3]
+INI = """
+[pytest]
+kafkalab_topics = audit:2
+kafkalab_config = num.partitions=4
+kafkalab_env = BROKER_URL=kafka://{host}:{port}
+"""
+TESTS = """
+import os, sys, pytest
+from confluent_kafka import Producer
+
+pytestmark = pytest.mark.kafkalab(config={"message.max.bytes": 1000})
+
+@pytest.mark.parametrize("turn", range(3))
+def test_clean(kafkalab, turn):
+    assert len(kafkalab.create_topic("orders").partitions) == 4
+    assert len(kafkalab.describe().topics["audit"].partitions) == 2
+    assert os.environ["BROKER_URL"] == "kafka://" + os.environ["KAFKA_BOOTSTRAP_SERVERS"] == "kafka://" + kafkalab.bootstrap_servers
+    assert "@py_builtins" not in vars(sys.modules["kafkalab.engine.cluster.host"])
+
+@pytest.mark.kafkalab(fresh=True, config={"num.partitions": 5})
+def test_markers_are_merged(kafkalab, kafkalab_session):
+    assert {"num.partitions": "5", "message.max.bytes": "1000"}.items() <= kafkalab.options.config.items()
+    assert kafkalab_session.options.config["num.partitions"] == "4"
+
+@pytest.mark.kafkalab(broker=2)
+def test_misspelt(kafkalab): ...
+
+def test_failing(kafkalab):
+    producer = Producer({"bootstrap.servers": kafkalab.bootstrap_servers, "client.id": "shop"})
+    producer.produce("audit", bytes(2000), partition=0)
+    producer.flush(60)
+    kafkalab.wait_for_levels(lambda levels: "GivenError(error='MESSAGE_TOO_LARGE'" in repr(levels), 60)
+    assert False
+"""
+
+
+def run_pytest(folder: Path, tests: str, *arguments: str) -> str:
+    (folder / "pytest.ini").write_text(INI)
+    (folder / "test_it.py").write_text(tests)
+    (distribution := folder / "kafkalab-1.dist-info").mkdir()
+    (distribution / "METADATA").write_text("Name: kafkalab\nVersion: 1\n")
+    (distribution / "entry_points.txt").write_text("[pytest11]\nkafkalab = kafkalab.testing.plugin\n")
+    # pytest does this for the packages of an installed wheel.
+    (folder / "installed.py").write_text("import pytest\npytest.register_assert_rewrite('kafkalab')\n")
+    path = os.pathsep.join([str(folder), str(ROOT), os.environ["PYTHONPATH"]])
+    environment = {**os.environ, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTHONPATH": path}
+    command = [sys.executable, "-m", "pytest", "-p", "installed", "-p", "kafkalab", "--strict-markers", "--strict-config", *arguments]
+    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
+    return done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("arguments", [(), pytest.param(("-p", "xdist.plugin", "-n", "2"), marks=pytest.mark.thorough)])
+def test_a_project_with_the_example_of_the_manual(tmp_path: Path, arguments: tuple[str, ...]) -> None:
+    manual = (ROOT / "resources" / "manual" / "testing.md").read_text(encoding="utf-8")
+    (tmp_path / "test_manual.py").write_text(re.findall(r"```python\n(.*?)```", manual, re.DOTALL)[0])
+    printed = run_pytest(tmp_path, TESTS, *arguments)
+    assert "1 failed, 6 passed, 1 error in" in printed, printed
+    assert "kafkalab: There is no option 'broker'. The options are brokers," in printed
+    assert "client shop: Produce audit-0: MESSAGE_TOO_LARGE" in printed
+    assert "topic audit: high watermarks [0, 0]" in printed
+
+
+def test_the_engine_is_not_loaded_unless_it_is_used(tmp_path: Path) -> None:
+    assert "1 passed in" in run_pytest(tmp_path, "import sys\ndef test_it(): assert 'kafkalab.engine' not in sys.modules")
