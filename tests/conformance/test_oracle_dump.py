@@ -13,8 +13,8 @@ import pytest
 from confluent_kafka import Consumer, Producer
 
 from kafkalab import Lab
-from kafkalab.cli.dump_log import EXIT_OK, DumpOptions, run
 from kafkalab.engine.log.reader import PartitionReader
+from kafkalab.tools.dump_log.files import EXIT_OK, DumpOptions, run
 from tests.support import apache_kafka
 from tests.support.consuming import take
 from tests.support.waiting import wait_for

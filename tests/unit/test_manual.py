@@ -11,7 +11,7 @@ import typer.main
 
 from kafkalab.cli import commands
 from kafkalab.engine.cluster.commands import COMMANDS as CLUSTER_COMMANDS
-from kafkalab.tools.table import TOOLS
+from kafkalab.tools.table import TOOLS, load
 
 ROOT = Path(__file__).parents[2]
 MANUAL = ROOT / "resources" / "manual"
@@ -24,6 +24,7 @@ PAGE_OF = {
     "connecting.md": ("serve",),
     "files.md": ("dump-log", "format", "random-uuid", "serve"),
     "simulator.md": ("simulate",),
+    "testing.md": ("exec",),
     "scenarios.md": ("scenario",),
 }
 """The commands whose options each page names."""
@@ -33,6 +34,8 @@ TABLES = {"serve": "serve.md", "simulate": "simulator.md"}
 
 def options_of(command: str) -> set[str]:
     """The long ones."""
+    if command in TOOLS:
+        return {f"--{option.name}" for option in load(command).all_options}
     parameters = COMMANDS[command].params
     return {name for parameter in parameters for name in (*parameter.opts, *parameter.secondary_opts) if name.startswith("--")} - {"--help"}
 
@@ -54,7 +57,9 @@ def test_options_that_are_named_exist(page: str) -> None:
 
 
 def test_every_command_has_a_page() -> None:
-    assert {command for commands_of_page in PAGE_OF.values() for command in commands_of_page} | {*TOOLS, "launchers", "completion"} == set(COMMANDS)
+    assert {command for commands_of_page in PAGE_OF.values() for command in commands_of_page} | {*TOOLS, "launchers", "completion"} == set(
+        COMMANDS
+    )
     assert all(f"| `{tool}` |" in PAGES["tools.md"] for tool in TOOLS)
     assert all(re.search(rf"kafkalab {command}\b", "".join(PAGES.values())) for command in COMMANDS.keys() - TOOLS.keys())
 

@@ -67,9 +67,12 @@ def decode_message(versions: tuple[Schema, ...], data: bytes, version: int, pos:
     return _message(layout, read_with(compile_reader(layout), data, pos)[0])
 
 
-def decode_coordinator_record(types: RecordTypes, key: bytes | None, value: bytes | None) -> tuple[Json, Json]:
+def decode_coordinator_record(
+    types: RecordTypes, key: bytes | None, value: bytes | None, *, opens_members: bool = True
+) -> tuple[Json, Json]:
     """A record of a coordinator's topic: key and value with type and version. The value of a tombstone is None.
 
+    :param opens_members: decode the subscriptions and assignments in a classic consumer group, which are bytes in the record.
     :raises DecodeError: when the bytes are not a valid record.
     """
     decoded_key = decode_key(types, key)
@@ -81,7 +84,7 @@ def decode_coordinator_record(types: RecordTypes, key: bytes | None, value: byte
     version = leading_int16(value)
     content = decode_value(kind, value)
     shown = _message(value_layout(kind, version), content)
-    if isinstance(content, GroupMetadataValue) and content.protocol_type == _CONSUMER_PROTOCOL:
+    if opens_members and isinstance(content, GroupMetadataValue) and content.protocol_type == _CONSUMER_PROTOCOL:
         for member, row in zip(content.members, shown["members"], strict=True):
             row["subscription"] = _versioned(_SUBSCRIPTIONS, member.subscription)
             row["assignment"] = _versioned(_ASSIGNMENTS, member.assignment)

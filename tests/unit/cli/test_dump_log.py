@@ -11,7 +11,6 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
-from kafkalab.cli.dump_log import EXIT_BROKEN, EXIT_OK, DumpOptions, run
 from kafkalab.engine.common.ids import TopicPartition, random_uuid, uuid_to_text
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
@@ -21,6 +20,7 @@ from kafkalab.engine.protocol.metadata_records import TopicRecord, encode_record
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.control import ControlType, LeaderChange, encode_leader_change
 from kafkalab.engine.record.quorum_records import control_batch
+from kafkalab.tools.dump_log.files import EXIT_BROKEN, EXIT_OK, DumpOptions, run
 
 
 def written(directory: Path, *batches: bytes, client: bool = False, **settings: object) -> Path:

@@ -1,4 +1,4 @@
-"""``kafkalab dump-log``: prints the content of Kafka's files.
+"""Prints the content of Kafka's files, for ``kafka-dump-log.sh`` and ``kafkalab dump-log``.
 
 For segments, indexes, producer snapshots and metadata snapshots the output is the same as that of ``kafka-dump-log`` in
 Kafka 4.3, so that scripts work with both. In addition, this command reads checkpoints, ``meta.properties``,
@@ -8,15 +8,16 @@ Kafka 4.3, so that scripts work with both. In addition, this command reads check
 from __future__ import annotations
 
 import json
+import re
 import sys
 from collections import defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 from typing import Final, TextIO
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.ids import METADATA_TOPIC, OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
 from kafkalab.engine.log import reader
 from kafkalab.engine.log.checkpoint import LEADER_EPOCH_FILE
 from kafkalab.engine.log.reader import StoredBatch
@@ -28,26 +29,13 @@ from kafkalab.engine.log.segment import (
     TRANSACTION_INDEX_SUFFIX,
 )
 from kafkalab.engine.log.storage import StorageError
-from kafkalab.engine.protocol.layout import Schema
-from kafkalab.engine.protocol.offsets_topic import OFFSETS_TOPIC_RECORDS
-from kafkalab.engine.protocol.primitives import DecodeError
-from kafkalab.engine.protocol.record_json import (
-    KRAFT_VERSION,
-    KRAFT_VOTERS,
-    LEADER_CHANGE,
-    SNAPSHOT_FOOTER,
-    SNAPSHOT_HEADER,
-    Json,
-    decode_coordinator_record,
-    decode_message,
-    decode_metadata_record,
-)
-from kafkalab.engine.protocol.record_parts import RecordTypes, UnknownRecordType
-from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
-from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
 from kafkalab.engine.record.batch import NO_SEQUENCE, SEQUENCE_MAX, Record
 from kafkalab.engine.record.compression import Codec
-from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
+from kafkalab.tools.dump_log.decoders import DECODERS, DECODERS_BY_TOPIC, Decode, class_decoder, control_words
+from kafkalab.tools.frame.java import show
+
+Fields = dict[str, object]
+"""The values of a line, under Kafka's names."""
 
 EXIT_OK: Final = 0
 EXIT_BROKEN: Final = 1
@@ -58,9 +46,6 @@ BOOTSTRAP_SNAPSHOT_FILE: Final = "bootstrap.checkpoint"
 _SEGMENT_SUFFIXES: Final = (LOG_SUFFIX, INDEX_SUFFIX, TIME_INDEX_SUFFIX, TRANSACTION_INDEX_SUFFIX, SNAPSHOT_SUFFIX)
 _TEXT_FILES: Final = ("meta.properties", "partition.metadata", "quorum-state", reader.CLEAN_SHUTDOWN_FILE)
 _DELETE_HORIZON_BIT: Final = 0x40
-
-Decode = Callable[[Record], tuple[str | None, str | None]]
-"""Returns the key and the payload as text; None if one is not printed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,7 +60,12 @@ class DumpOptions:
     sanity_check_only: bool = False
     max_bytes: int | None = None
     decoder: str | None = None
-    """``metadata``, ``offsets``, ``transactions`` or ``share``; None chooses it by the directory's name."""
+    """``metadata``, ``offsets``, ``transactions``, ``share`` or ``remote``; None chooses it by the directory's name."""
+    classes: tuple[str | None, str | None] = (None, None)
+    """Kafka's decoder classes for keys and values."""
+    as_json: bool = False
+    fails_on_damage: bool = True
+    """Kafka's tool fails only when it cannot read a file."""
 
 
 @dataclass(slots=True)
@@ -88,6 +78,7 @@ class _Findings:
     times_not_in_log: dict[Path, list[tuple[int, int]]] = field(default_factory=lambda: defaultdict(list))
     gaps: dict[Path, list[tuple[int, int]]] = field(default_factory=lambda: defaultdict(list))
     broken: bool = False
+    unreadable: bool = False
 
 
 def run(options: DumpOptions, out: TextIO | None = None, errors: TextIO | None = None) -> int:
@@ -101,6 +92,7 @@ class _Dump:
         self._out = out
         self._errors = errors
         self._found = _Findings()
+        self._file = ""
 
     def run(self) -> int:
         if not self._options.files:
@@ -108,22 +100,33 @@ class _Dump:
             return EXIT_USAGE
         for path in self._options.files:
             if path.is_dir() and not any(_expand([path])):
-                self._found.broken = True
+                self._found.unreadable = True
                 self._complain(f"{path}: there is no file of Kafka's in this directory")
         for path in _expand(self._options.files):
+            self._file = str(path)
             self._say(f"Dumping {path}")
             try:
                 self._dump(path)
             except (OSError, StorageError) as error:
-                self._found.broken = True
+                self._found.unreadable = True
                 self._complain(f"{path}: {error.strerror or error}" if isinstance(error, OSError) else str(error))
         self._tell_findings()
         found = self._found
         # Gaps are printed, but are not errors, because compaction creates them.
         is_broken = found.broken or found.index_mismatches or found.time_mismatches or found.times_out_of_order or found.times_not_in_log
-        return EXIT_BROKEN if is_broken else EXIT_OK
+        return EXIT_BROKEN if found.unreadable or (is_broken and self._options.fails_on_damage) else EXIT_OK
 
     def _say(self, line: str) -> None:
+        if self._options.as_json:
+            self._row("text", {"text": line})
+        else:
+            self._out.write(line + "\n")
+
+    def _row(self, kind: str, fields: Fields, indent: str = "") -> None:
+        if self._options.as_json:
+            line = json.dumps({"file": self._file, "type": kind, **{_json_name(name): value for name, value in fields.items()}})
+        else:
+            line = indent + " ".join(map(_words, fields, fields.values())) if fields else ""
         self._out.write(line + "\n")
 
     def _complain(self, line: str) -> None:
@@ -146,10 +149,8 @@ class _Dump:
             self._dump_time_index(path)
         elif path.suffix == TRANSACTION_INDEX_SUFFIX:
             for entry in reader.read_transaction_index(path):
-                self._say(
-                    f"version: {entry.version} producerId: {entry.producer_id} firstOffset: {entry.first_offset} "
-                    f"lastOffset: {entry.last_offset} lastStableOffset: {entry.last_stable_offset}"
-                )
+                offsets = {"firstOffset": entry.first_offset, "lastOffset": entry.last_offset, "lastStableOffset": entry.last_stable_offset}
+                self._row("aborted", {"version": entry.version, "producerId": entry.producer_id, **offsets})
         elif path.suffix == SNAPSHOT_SUFFIX:
             self._dump_producers(path)
         else:
@@ -161,27 +162,28 @@ class _Dump:
     def _dump_offset_checkpoint(self, path: Path) -> None:
         _must_exist(path)
         for tp, offset in reader.read_offset_checkpoint(path).items():
-            self._say(f"topic: {tp.topic} partition: {tp.partition} offset: {offset}")
+            self._row("checkpoint", {"topic": tp.topic, "partition": tp.partition, "offset": offset})
 
     def _dump_leader_epochs(self, path: Path) -> None:
         _must_exist(path)
         for epoch, start_offset in reader.read_leader_epoch_checkpoint(path):
-            self._say(f"epoch: {epoch} startOffset: {start_offset}")
+            self._row("epoch", {"epoch": epoch, "startOffset": start_offset})
 
     def _dump_producers(self, path: Path) -> None:
         for entry in reader.read_producer_snapshot(path):
             transaction = entry.transaction_first_offset
-            line = (
-                f"producerId: {entry.producer_id} producerEpoch: {entry.epoch} coordinatorEpoch: {entry.coordinator_epoch} "
-                f"currentTxnFirstOffset: {_optional(transaction if transaction >= 0 else None)} lastTimestamp: {entry.last_timestamp}"
-            )
+            fields: Fields = {
+                "producerId": entry.producer_id,
+                "producerEpoch": entry.epoch,
+                "coordinatorEpoch": entry.coordinator_epoch,
+                "currentTxnFirstOffset": transaction if transaction >= 0 else None,
+                "lastTimestamp": entry.last_timestamp,
+            }
             if entry.batches:
                 last = entry.batches[-1]
-                line += (
-                    f" firstSequence: {last.first_sequence} lastSequence: {last.last_sequence} lastOffset: {last.last_offset} "
-                    f"offsetDelta: {last.last_offset - last.first_offset} timestamp: {last.timestamp}"
-                )
-            self._say(line)
+                fields |= {"firstSequence": last.first_sequence, "lastSequence": last.last_sequence, "lastOffset": last.last_offset}
+                fields |= {"offsetDelta": last.last_offset - last.first_offset, "timestamp": last.timestamp}
+            self._row("producer", fields)
 
     # --- indexes ------------------------------------------------------------------------------------
 
@@ -200,7 +202,7 @@ class _Dump:
             if last_offset != entry.offset:
                 self._found.index_mismatches[path].append((entry.offset, last_offset))
             if not self._options.verify_indexes_only:
-                self._say(f"offset: {entry.offset} position: {entry.position}")
+                self._row("index", {"offset": entry.offset, "position": entry.position})
 
     def _dump_time_index(self, path: Path) -> None:
         if self._options.sanity_check_only:
@@ -230,7 +232,7 @@ class _Dump:
                 if before >= entry.timestamp:
                     self._found.times_out_of_order[path].append((entry.timestamp, before))
             if not self._options.verify_indexes_only:
-                self._say(f"timestamp: {entry.timestamp} offset: {entry.offset}")
+                self._row("time_index", {"timestamp": entry.timestamp, "offset": entry.offset})
             before = entry.timestamp
 
     # --- batches ------------------------------------------------------------------------------------
@@ -255,7 +257,7 @@ class _Dump:
         deep = options.deep or prints
         end = 0
         for batch in reader.read_batches(path, end=options.max_bytes):
-            self._say(_batch_line(batch))
+            self._row("batch", _batch_fields(batch))
             end = batch.position + batch.header.size_bytes
             if not batch.is_valid:
                 self._found.broken = True
@@ -266,46 +268,43 @@ class _Dump:
                     if record.offset != last_offset + 1:
                         self._found.gaps[path].append((last_offset, record.offset))
                     last_offset = record.offset
-                    self._say(self._record_line(batch, record, decode if prints else None))
+                    self._row("record", self._record_fields(batch, record, decode if prints else None), "| ")
             except ApiError as error:
-                self._found.broken = True
+                self._found.unreadable = True
                 self._complain(f"{path}, position {batch.position}: {error.message}")
         trailing = path.stat().st_size - end
         if trailing > 0 and options.max_bytes is None:
             self._found.broken = True
             self._say(f"Found {trailing} invalid bytes at the end of {path.name}")
 
-    def _record_line(self, batch: StoredBatch, record: Record, decode: Decode | None) -> str:
+    def _record_fields(self, batch: StoredBatch, record: Record, decode: Decode | None) -> Fields:
         header = batch.header
-        parts: list[str] = []
+        fields: Fields = {}
         if not self._options.skip_record_metadata:
-            time = "LogAppendTime" if header.is_log_append_time else "CreateTime"
             delta = record.offset - header.base_offset
-            sequence = NO_SEQUENCE if header.base_sequence == NO_SEQUENCE else (header.base_sequence + delta) & SEQUENCE_MAX
-            names = ",".join(name for name, _ in record.headers)
-            parts.append(
-                f"offset: {record.offset} {time}: {record.timestamp} keySize: {_size(record.key)} valueSize: {_size(record.value)} "
-                f"sequence: {sequence} headerKeys: [{names}]"
-            )
+            fields = {
+                "offset": record.offset,
+                _time_name(batch): record.timestamp,
+                "keySize": _size(record.key),
+                "valueSize": _size(record.value),
+                "sequence": NO_SEQUENCE if header.base_sequence == NO_SEQUENCE else (header.base_sequence + delta) & SEQUENCE_MAX,
+                "headerKeys": [name for name, _ in record.headers],
+            }
             if header.is_control:
-                parts.append(_control_words(record))
+                fields["control"] = control_words(record)
         if decode is not None and not header.is_control:
-            key, payload = decode(record)
-            if key is not None:
-                parts.append(f"key: {key}")
-            if payload is not None:
-                parts.append(f"payload: {payload}")
-        return f"| {' '.join(parts)}" if parts else ""
+            fields |= {name: text for name, text in zip(("key", "payload"), decode(record), strict=True) if text is not None}
+        return fields
 
     def _decoder(self, path: Path) -> Decode:
         """The decoder from the options, otherwise the one for the directory's topic."""
         name = self._options.decoder
-        if name is None:
+        if name is None and not any(self._options.classes):
             tp = reader.parse_partition_name(path.absolute().parent.name)
-            name = _DECODERS_BY_TOPIC.get(tp.topic) if tp is not None else None
+            name = DECODERS_BY_TOPIC.get(tp.topic) if tp is not None else None
             if name is None and path.suffix == CHECKPOINT_SUFFIX:
                 name = "metadata"
-        return _DECODERS[name] if name is not None else _decode_text
+        return DECODERS[name] if name is not None else class_decoder(*self._options.classes)
 
     # --- the end ------------------------------------------------------------------------------------
 
@@ -329,102 +328,51 @@ class _Dump:
 # --- text --------------------------------------------------------------------------------------------
 
 
-def _batch_line(batch: StoredBatch) -> str:
+def _batch_fields(batch: StoredBatch) -> Fields:
     header = batch.header
-    has_horizon = header.attributes & _DELETE_HORIZON_BIT != 0
     codec = header.codec
-    codec_name = Codec(codec).name.lower() if codec in Codec._value2member_map_ else str(codec)
-    return (
-        f"baseOffset: {header.base_offset} lastOffset: {header.last_offset} count: {header.record_count} "
-        f"baseSequence: {header.base_sequence} lastSequence: {header.last_sequence} producerId: {header.producer_id} "
-        f"producerEpoch: {header.producer_epoch} partitionLeaderEpoch: {header.partition_leader_epoch} "
-        f"isTransactional: {_truth(header.is_transactional)} isControl: {_truth(header.is_control)} "
-        f"deleteHorizonMs: {_optional(header.base_timestamp if has_horizon else None)} position: {batch.position} "
-        f"{'LogAppendTime' if header.is_log_append_time else 'CreateTime'}: {header.max_timestamp} size: {header.size_bytes} "
-        f"magic: {header.magic} compresscodec: {codec_name} crc: {header.crc} isvalid: {_truth(batch.is_valid)}"
-    )
+    return {
+        "baseOffset": header.base_offset,
+        "lastOffset": header.last_offset,
+        "count": header.record_count,
+        "baseSequence": header.base_sequence,
+        "lastSequence": header.last_sequence,
+        "producerId": header.producer_id,
+        "producerEpoch": header.producer_epoch,
+        "partitionLeaderEpoch": header.partition_leader_epoch,
+        "isTransactional": header.is_transactional,
+        "isControl": header.is_control,
+        "deleteHorizonMs": header.base_timestamp if header.attributes & _DELETE_HORIZON_BIT else None,
+        "position": batch.position,
+        _time_name(batch): header.max_timestamp,
+        "size": header.size_bytes,
+        "magic": header.magic,
+        "compresscodec": Codec(codec).name.lower() if codec in Codec._value2member_map_ else str(codec),
+        "crc": header.crc,
+        "isvalid": batch.is_valid,
+    }
 
 
-_CONTROL_SCHEMAS: Final[dict[ControlType, tuple[str, tuple[Schema, ...]]]] = {
-    ControlType.LEADER_CHANGE: ("LeaderChange: ", LEADER_CHANGE),
-    ControlType.SNAPSHOT_HEADER: ("SnapshotHeader ", SNAPSHOT_HEADER),
-    ControlType.SNAPSHOT_FOOTER: ("SnapshotFooter ", SNAPSHOT_FOOTER),
-    ControlType.KRAFT_VERSION: ("KRaftVersion ", KRAFT_VERSION),
-    ControlType.KRAFT_VOTERS: ("KRaftVoters ", KRAFT_VOTERS),
-}
+def _time_name(batch: StoredBatch) -> str:
+    return "LogAppendTime" if batch.header.is_log_append_time else "CreateTime"
 
 
-def _control_words(record: Record) -> str:
-    try:
-        control = decode_key(record.key)
-        if control in (ControlType.ABORT, ControlType.COMMIT):
-            return f"endTxnMarker: {control.name} coordinatorEpoch: {decode_end_transaction_marker(record.value)}"
-        if control is None or record.value is None:
-            number = int.from_bytes((record.key or b"")[2:4], "big")
-            return f"controlType: UNKNOWN({number})"
-        title, versions = _CONTROL_SCHEMAS[control]
-        version = int.from_bytes(record.value[:2], "big")
-        return title + _as_json(decode_message(versions, record.value, version))
-    except (ApiError, DecodeError) as error:
-        return f"controlType: broken, {error}"
+def _words(name: str, value: object) -> str:
+    """A field in Kafka's line."""
+    if name in ("deleteHorizonMs", "currentTxnFirstOffset"):
+        return f"{name}: OptionalLong.empty" if value is None else f"{name}: OptionalLong[{value}]"
+    if isinstance(value, list):
+        return f"{name}: [{','.join(value)}]"
+    return str(value) if name == "control" else f"{name}: {show(value)}"
 
 
-def _decode_text(record: Record) -> tuple[str | None, str | None]:
-    return _text(record.key), _text(record.value)
-
-
-def _decode_metadata(record: Record) -> tuple[str | None, str | None]:
-    try:
-        return None, _as_json(decode_metadata_record(record.value or b""))
-    except DecodeError as error:
-        return None, f"Error at {record.offset}, skipping. {error}"
-
-
-def _coordinator_decoder(types: RecordTypes) -> Decode:
-    def decode(record: Record) -> tuple[str | None, str | None]:
-        try:
-            key, value = decode_coordinator_record(types, record.key, record.value)
-        except UnknownRecordType as error:
-            return f"Unknown record type {error.record_type} at offset {record.offset}, skipping.", None
-        except DecodeError as error:
-            return f"Error at offset {record.offset}, skipping. {error}", None
-        return _as_json(key), "<DELETE>" if value is None else _as_json(value)
-
-    return decode
-
-
-_DECODERS: Final[dict[str, Decode]] = {
-    "metadata": _decode_metadata,
-    "offsets": _coordinator_decoder(OFFSETS_TOPIC_RECORDS),
-    "transactions": _coordinator_decoder(TRANSACTIONS_TOPIC_RECORDS),
-    "share": _coordinator_decoder(SHARE_STATE_TOPIC_RECORDS),
-}
-_DECODERS_BY_TOPIC: Final = {
-    METADATA_TOPIC: "metadata",
-    OFFSETS_TOPIC: "offsets",
-    TRANSACTIONS_TOPIC: "transactions",
-    SHARE_GROUP_STATE_TOPIC: "share",
-}
-
-
-def _as_json(value: Json) -> str:
-    return json.dumps(value, separators=(",", ":"), ensure_ascii=False)
-
-
-def _text(content: bytes | None) -> str | None:
-    return None if content is None else content.decode("utf-8", "replace")
+@cache
+def _json_name(name: str) -> str:
+    return re.sub(r"(?<=.)(?=[A-Z])", "_", name).lower()
 
 
 def _size(content: bytes | None) -> int:
     return -1 if content is None else len(content)
-
-
-def _truth(value: bool) -> str:
-    return "true" if value else "false"
-
-
-def _optional(value: int | None) -> str:
-    return "OptionalLong.empty" if value is None else f"OptionalLong[{value}]"
 
 
 def _must_exist(path: Path) -> None:

@@ -1,4 +1,4 @@
-"""``kafkalab format``: formats a node's directories, with the options and messages of Kafka's ``kafka-storage format``."""
+"""Formats a node's directories, for ``kafka-storage.sh format`` and ``kafkalab format``."""
 
 from __future__ import annotations
 
@@ -59,6 +59,14 @@ def run(options: FormatOptions, *, tell: Callable[[str], None], complain: Callab
         complain(str(error))
         return 1
     return 0
+
+
+def configured_directories(config: Path) -> list[Path]:
+    """The directories that a node's ``server.properties`` names, in order.
+
+    :raises ConfigError: when the file cannot be read.
+    """
+    return sorted(set(_directories(_settings(config))), key=str)
 
 
 def random_uuid_text() -> str:

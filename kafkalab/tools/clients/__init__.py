@@ -1,0 +1,1 @@
+"""What the tools that produce and consume share: librdkafka, set up and explained like the Java clients."""

@@ -1,0 +1,184 @@
+"""What a producer and a consumer of librdkafka have in common: their start, their errors and their counters."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from typing import Any, Final
+
+from confluent_kafka import KafkaError, KafkaException
+
+from kafkalab.engine.client.errors import AuthenticationFailed, ClientError
+from kafkalab.engine.client.metadata import parse_bootstrap_servers
+from kafkalab.engine.common.endpoints import address_text
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.clients.settings import CONFIG_EXCEPTION, Settings
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.client import ToolClient
+from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, did_you_mean, refusal
+
+POLL_S: Final = 0.1
+"""librdkafka's calls return this often, so that signals and time limits are noticed."""
+METADATA_WAIT_S: Final = 0.5
+METADATA_WAIT_MAX_S: Final = 4.0
+TOPIC_RETRY_S: Final = 0.02
+MISSING_AFTER_S: Final = 2.0
+"""A topic that is being created is unknown for a moment."""
+PROBE_TIMEOUT_MS: Final = 3000
+STATISTICS_INTERVAL_MS: Final = 200
+
+_AS_KAFKA: Final = {
+    KafkaError._MSG_TIMED_OUT: Errors.REQUEST_TIMED_OUT,
+    KafkaError._TIMED_OUT: Errors.REQUEST_TIMED_OUT,
+    KafkaError._TRANSPORT: Errors.NETWORK_EXCEPTION,
+    KafkaError._UNKNOWN_TOPIC: Errors.UNKNOWN_TOPIC_OR_PARTITION,
+    KafkaError._UNKNOWN_PARTITION: Errors.UNKNOWN_TOPIC_OR_PARTITION,
+    KafkaError._AUTHENTICATION: Errors.SASL_AUTHENTICATION_FAILED,
+    KafkaError._FENCED: Errors.PRODUCER_FENCED,
+}
+_CAUSES: Final = {
+    Errors.MESSAGE_TOO_LARGE: "A record must fit both the producer's max.request.size and the topic's max.message.bytes, 1 MB by default.",
+    Errors.NOT_ENOUGH_REPLICAS: "Fewer replicas are in sync than the topic's min.insync.replicas; kafka-topics.sh --describe shows them.",
+    Errors.INVALID_RECORD: "A compacted topic takes only records with keys.",
+    Errors.INVALID_TOPIC_EXCEPTION: "A topic's name has only ASCII letters, digits, '.', '_' and '-', and internal topics are read-only.",
+    Errors.INCONSISTENT_GROUP_PROTOCOL: "The group's other members use another partition.assignment.strategy.",
+}
+
+
+def failure_of(error: KafkaError) -> ToolError:
+    """An error of librdkafka, with the exception that Java's client has for it."""
+    code = _AS_KAFKA.get(error.code(), error.code())
+    if code < Errors.UNKNOWN_SERVER_ERROR:
+        return ToolError(error.str(), exception="org.apache.kafka.common.KafkaException")
+    return refusal(code, error.str().removeprefix("Broker: "), hint=_CAUSES.get(Errors.of(code)))
+
+
+@contextmanager
+def translated_errors() -> Iterator[None]:
+    """Raise librdkafka's exceptions as :class:`ToolError`."""
+    try:
+        yield
+    except KafkaException as e:
+        raise failure_of(e.args[0]) from e
+
+
+def log_error(call: Call, text: str, error: ToolError) -> None:
+    """Report a failure that Kafka's tool only logs."""
+    call.warn(f"[{time.strftime('%Y-%m-%d %H:%M:%S')},{int(time.time() * 1000) % 1000:03}] ERROR {text}")
+    call.warn(error.java_text.removesuffix(": "))
+    call.hint(error.hint)
+
+
+class Connection:
+    """A client of librdkafka.
+
+    :param kind: its ``Producer`` or ``Consumer``.
+    """
+
+    def __init__(self, call: Call, kind: Callable[[Settings], Any], properties: Mapping[str, str], settings: Settings) -> None:
+        self._call = call
+        self._properties = properties
+        addresses = parse_bootstrap_servers(call.text("bootstrap-server", properties.get("bootstrap.servers", "")))
+        if not addresses:
+            raise UsageError("No broker is named.", hint="Give --bootstrap-server HOST:PORT. Is a shell variable not set?")
+        self._bootstrap = ",".join(address_text(*address) for address in addresses)
+        self.failure: ToolError | None = None
+        """What has made the client unusable."""
+        self._is_probed = False
+        self._statistics: str | None = None
+        settings = {**settings, "bootstrap.servers": self._bootstrap, "log_level": 0, "error_cb": self._on_error}
+        if call.has("print-metrics"):
+            settings |= {"statistics.interval.ms": STATISTICS_INTERVAL_MS, "stats_cb": self._on_statistics}
+        try:
+            self.client = kind(settings)
+        except KafkaException as e:
+            raise ToolError(e.args[0].str(), exception=CONFIG_EXCEPTION) from e
+
+    def serve_events(self) -> None:
+        """Run the callbacks that are due, and raise :attr:`failure`."""
+        self.client.poll(0)
+        if self.failure is not None:
+            raise self.failure.with_traceback(None)
+
+    def look_for(self, topic: str) -> Iterator[int]:
+        """Ask for a topic, which may create it. Yields 0 after each failed attempt, and at last the number of partitions."""
+        began, wait_s, is_told = time.monotonic(), METADATA_WAIT_S, False
+        while True:
+            self.serve_events()
+            try:
+                found = self.client.list_topics(topic, wait_s).topics.get(topic)
+                if found is None or not topic:
+                    raise failure_of(KafkaError(KafkaError.TOPIC_EXCEPTION))
+                if found.error is None and found.partitions:
+                    yield len(found.partitions)
+                    return
+                if found.error is not None and not Errors.of(found.error.code()).retriable:
+                    raise failure_of(found.error)
+                if not is_told and time.monotonic() - began > MISSING_AFTER_S:
+                    is_told, near = True, did_you_mean(topic, self.client.list_topics(timeout=wait_s).topics)
+                    self._call.hint(f"Waiting for topic {topic}: it does not exist and was not created. {near or ''}".rstrip())
+            except KafkaException as e:
+                if e.args[0].code() == KafkaError._TIMED_OUT:
+                    wait_s = min(2 * wait_s, METADATA_WAIT_MAX_S)
+            yield 0
+            time.sleep(METADATA_WAIT_S if is_told else TOPIC_RETRY_S)
+
+    def print_metrics(self) -> None:
+        """Print the counters that librdkafka and Java's client both have, under Java's names."""
+        self.client.poll(0)
+        self._statistics = None
+        while (text := self._newest_statistics()) is None:
+            self.client.poll(POLL_S)
+        counters = json.loads(text)
+        kind, brokers = counters["type"], counters["brokers"].values()
+        names = {
+            "request": "tx",
+            "response": "rx",
+            "outgoing-byte": "txbytes",
+            "incoming-byte": "rxbytes",
+            "connection-creation": "connects",
+        }
+        totals = {f"{kind}-metrics:{name}": sum(broker[key] for broker in brokers) for name, key in names.items()}
+        if kind == "producer":
+            totals["producer-metrics:record-send"] = counters["txmsgs"]
+        else:
+            totals["consumer-fetch-manager-metrics:records-consumed"] = counters["rxmsgs"]
+            totals["consumer-fetch-manager-metrics:bytes-consumed"] = counters["rxmsg_bytes"]
+            totals["consumer-coordinator-metrics:rebalance"] = counters["cgrp"]["rebalance_cnt"]
+        rows = {f"{name}-total:{{client-id={counters['client_id']}}}": value for name, value in sorted(totals.items())}
+        width = max(map(len, rows))
+        self._call.layout(f"\n{'Metric Name':{width}}   Value")
+        for name, value in rows.items():
+            self._call.print(f"{name:{width}} : {value:.3f}", {"metric": name, "value": value})
+
+    def _newest_statistics(self) -> str | None:
+        return self._statistics
+
+    def _on_statistics(self, text: str) -> None:
+        self._statistics = text
+
+    def _on_error(self, error: KafkaError) -> None:
+        if error.fatal():
+            self.failure = failure_of(error)
+            return
+        if not self._is_probed:
+            self._is_probed = True
+            self._probe()
+        if error.code() == KafkaError._AUTHENTICATION:
+            self.failure = self.failure or failure_of(error)
+
+    def _probe(self) -> None:
+        """A connection has failed. The wire client can tell why: TLS, the login, or an address that a broker advertises."""
+        context = ""
+        try:
+            with ToolClient(self._bootstrap, {**self._properties, "request.timeout.ms": str(PROBE_TIMEOUT_MS)}, self._call.hint) as client:
+                for broker in client.metadata(()).brokers.values():
+                    context = f"Broker {broker.node_id} advertises {address_text(*broker.address)} (advertised.listeners). "
+                    client.version(broker.node_id, ApiKey.METADATA)
+        except AuthenticationFailed as e:
+            self.failure = as_tool_error(e)
+        except (ClientError, ToolError) as e:
+            self._call.hint(f"{context}{e} The client keeps trying.")

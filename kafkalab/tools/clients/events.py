@@ -1,0 +1,30 @@
+"""What the two verifiable tools share: their lines of JSON, and their older option."""
+
+from __future__ import annotations
+
+import json
+import sys
+import time
+from typing import Any, Final
+
+from kafkalab.tools.clients.options import HAS_BEEN_DEPRECATED, accept_older
+from kafkalab.tools.frame.call import Call
+
+compact_json: Final = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False).encode
+
+
+def print_event(name: str, **fields: object) -> None:
+    """Print an event at once: test harnesses kill these tools, and rely on what they have printed."""
+    sys.stdout.write(compact_json({"timestamp": int(time.time() * 1000), "name": name, **fields}) + "\n")
+    sys.stdout.flush()
+
+
+def content_of(message: Any) -> dict[str, str | None]:
+    """The key and the value of a message, as texts."""
+    parts = {"key": message.key(), "value": message.value()}
+    return {name: None if data is None else data.decode(errors="replace") for name, data in parts.items()}
+
+
+def accept_config(call: Call, old: str) -> None:
+    """Accept the earlier name of ``--command-config``."""
+    accept_older(call, {old: "command-config"}, notice=HAS_BEEN_DEPRECATED, conflict="Options --{old} and --{new} are mutually exclusive.")

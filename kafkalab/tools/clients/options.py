@@ -1,0 +1,72 @@
+"""Options of the producing and consuming tools, among them the spellings that Kafka 4.2 has renamed (KIP-1147)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+from typing import Final
+
+from kafkalab.tools.frame.call import Call, load_properties
+from kafkalab.tools.frame.errors import UsageError, did_you_mean
+from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, Option
+
+BROKERS: Final = BOOTSTRAP_SERVER._replace(aliases=("broker-list",))
+COMMAND_PROPERTY: Final = Option("command-property", "A setting of the Java client; it wins over --command-config.", "KEY=VALUE")
+TOPIC_TO_WRITE: Final = Option("topic", "The topic to write to.", "TOPIC", required=True)
+TOPIC_TO_READ: Final = Option("topic", "The topic to read.", "TOPIC")
+INCLUDE: Final = Option("include", "Read all topics whose whole name matches.", "REGEX", aliases=("whitelist",))
+THROUGHPUT: Final = Option("throughput", "Records per second; -1 is no limit.", "RATE")
+PRINT_METRICS: Final = Option("print-metrics", "Print the client's counters at the end.")
+REPORTING_INTERVAL: Final = Option("reporting-interval", "The time between two lines of progress (5000).", "MS")
+
+WILL_BE_REMOVED: Final = "deprecated and will be removed in a future version. Use --{new} instead."
+HAS_BEEN_DEPRECATED: Final = "Option --{old} has been " + WILL_BE_REMOVED
+
+
+def older(name: str, option: Option) -> Option:
+    """An earlier spelling of an option."""
+    return Option(name, f"The earlier name of --{option.name}.", option.value)
+
+
+def accept_older(call: Call, new_names: Mapping[str, str], *, notice: str, conflict: str) -> None:
+    """Give options their new names. Each tool of Kafka's has its own two texts, with ``{old}`` and ``{new}``."""
+    used = call.which(*new_names)
+    for old in used:
+        if call.has(new_names[old]):
+            raise UsageError(conflict.format(old=old, new=new_names[old]))
+    for old in used:
+        call.print(notice.format(old=old, new=new_names[old]), style="dim")
+    call.given = [(new_names.get(name, name), value) for name, value in call.given]
+
+
+def file_properties(call: Call, option: str) -> dict[str, str]:
+    """The content of the properties file that an option names, if it is given."""
+    path = call.text(option)
+    return {} if path is None else load_properties(path)
+
+
+def hint_at_unknown(call: Call, properties: Mapping[str, str], known: Collection[str], owner: str) -> None:
+    """Kafka ignores misspelt properties without a word."""
+    for name in properties:
+        if name not in known:
+            call.hint(f"The {owner} has no property {name}; it is ignored. {did_you_mean(name, known) or ''}".rstrip())
+
+
+def is_true(properties: Mapping[str, str], name: str, default: str = "false") -> bool:
+    """A switch among properties."""
+    return properties.get(name, default).strip().lower() == "true"
+
+
+def simple_name(java_class: str) -> str:
+    """A class name without its package and outer class, which have changed between Kafka's versions."""
+    return re.split(r"[.$]", java_class.strip())[-1]
+
+
+def regular_expression(text: str, name: str) -> re.Pattern[str]:
+    """The value of an option or a property, compiled."""
+    try:
+        return re.compile(text)
+    except re.error as e:
+        raise UsageError(
+            f"{name} is a regular expression, and '{text}' is not valid: {e}.", hint="Any text is .* and a star is \\*."
+        ) from e

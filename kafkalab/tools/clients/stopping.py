@@ -1,0 +1,43 @@
+"""Ctrl+C and SIGTERM, after which a tool finishes its work as Kafka's does in a shutdown hook."""
+
+from __future__ import annotations
+
+import signal
+import threading
+import time
+from typing import Any, Final, Self
+
+REPEAT_AFTER_S: Final = 0.3
+"""Signals within this time count as one: `timeout` sends its signal to the process and to its group."""
+
+
+class Stop:
+    """Notes the first signal during its ``with`` block. A second one raises :class:`KeyboardInterrupt`."""
+
+    def __init__(self) -> None:
+        self.status = 0
+        """128 + the signal, once there was one."""
+        self.interrupts = False
+        """Whether the first signal raises too. Set during a wait that cannot look at :attr:`status`."""
+        self._first_at = 0.0
+        self._old_handlers: dict[int, Any] = {}
+
+    def __enter__(self) -> Self:
+        if threading.current_thread() is threading.main_thread():
+            numbers = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK") if hasattr(signal, name)]
+            # nohup and a shell's background jobs ignore some.
+            self._old_handlers = {one: signal.signal(one, self._note) for one in numbers if signal.getsignal(one) is not signal.SIG_IGN}
+        return self
+
+    def __exit__(self, *exc: object) -> None:
+        for number, handler in self._old_handlers.items():
+            signal.signal(number, handler)
+
+    def _note(self, number: int, frame: object) -> None:
+        now = time.monotonic()
+        if not self.status:
+            self.status, self._first_at = 128 + number, now
+            if self.interrupts:
+                raise KeyboardInterrupt
+        elif now - self._first_at > REPEAT_AFTER_S:
+            raise KeyboardInterrupt

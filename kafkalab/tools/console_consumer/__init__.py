@@ -1,0 +1,164 @@
+"""``kafka-console-consumer.sh``: prints the records of topics."""
+
+from __future__ import annotations
+
+import random
+import re
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import closing
+from itertools import islice
+from typing import Any, Final
+
+from confluent_kafka import OFFSET_BEGINNING, OFFSET_END
+
+from kafkalab.tools.clients import options
+from kafkalab.tools.clients.connection import log_error
+from kafkalab.tools.clients.receiver import Receiver
+from kafkalab.tools.clients.stopping import Stop
+from kafkalab.tools.console_consumer.formatters import FORMATTERS, PROPERTIES, Formatter, find_formatter
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.java import hash_order
+from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
+
+_FORMATTER_PROPERTY: Final = Option("formatter-property", f"How a record is printed: {', '.join(PROPERTIES)}.", "KEY=VALUE")
+_OLDER: Final = {"consumer-property": options.COMMAND_PROPERTY, "consumer.config": COMMAND_CONFIG, "property": _FORMATTER_PROPERTY}
+_ENDS: Final = {"earliest": OFFSET_BEGINNING, "latest": OFFSET_END}
+
+
+def run(call: Call) -> int:
+    call.one_of("topic", "include")
+    start = _start(call)
+    call.require("bootstrap-server")
+    options.accept_older(
+        call,
+        {old: option.name for old, option in _OLDER.items()},
+        notice="Option --{old} is " + options.WILL_BE_REMOVED,
+        conflict="Options --{old} and --{new} cannot be specified together.",
+    )
+    properties = _properties(call)
+    classes = {name.replace("-", "."): call.text(name, "") for name in call.which("key-deserializer", "value-deserializer")}
+    formatter = find_formatter(call, {**options.file_properties(call, "formatter-config"), **classes, **call.pairs("formatter-property")})
+    limit, timeout_ms = call.number("max-messages", -1), call.number("timeout-ms", -1, bits=64)
+    with Stop() as stop, closing(Receiver(call, properties, stop)) as receiver:
+        messages = islice(_messages(call, receiver, start, timeout_ms), None if limit == -1 else max(0, limit))
+        if not _print_all(call, messages, formatter) and limit:
+            call.hint(receiver.why_nothing())
+    if call.has("enable-systest-events"):
+        call.print("shutdown_complete")
+    return stop.status
+
+
+def _start(call: Call) -> tuple[int, int] | None:
+    partition = call.number("partition")
+    if partition is None:
+        if call.has("offset"):
+            raise UsageError("The partition is required when offset is specified.")
+        return None
+    if not call.has("topic"):
+        raise UsageError("The topic is required when partition is specified.")
+    if call.has("from-beginning") and call.has("offset"):
+        raise UsageError("Options from-beginning and offset cannot be specified together.")
+    text = call.text("offset", "earliest" if call.has("from-beginning") else "latest")
+    if text.lower() in _ENDS:
+        return partition, _ENDS[text.lower()]
+    if not re.fullmatch(r"\+?\d{1,19}", text) or int(text) >= 2**63:
+        raise UsageError(f"The provided offset value '{text}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.")
+    return partition, int(text)
+
+
+def _properties(call: Call) -> dict[str, str]:
+    given = call.pairs("command-property")
+    groups = hash_order(one for one in (call.text("group"), call.properties.get("group.id"), given.get("group.id")) if one is not None)
+    if len(groups) > 1:
+        raise UsageError(
+            "The group ids provided in different places (directly using '--group', via '--consumer-property', or via "
+            f"'--consumer.config') do not match. Detected group ids: {', '.join(map(repr, groups))}"
+        )
+    if groups and call.has("partition"):
+        raise UsageError("Options group and partition cannot be specified together.")
+    properties = {
+        "client.id": "console-consumer",
+        "group.id": groups[0] if groups else f"console-consumer-{random.randrange(100_000)}",
+        "enable.auto.commit": str(bool(groups)),
+        "auto.offset.reset": "earliest" if call.has("from-beginning") else "latest",
+        **call.properties,
+        **given,
+    }
+    if call.has("from-beginning") and (reset := properties["auto.offset.reset"]) != "earliest":
+        raise ToolError(f"Can't simultaneously specify --from-beginning and 'auto.offset.reset={reset}', please remove one option")
+    if (level := call.text("isolation-level")) is not None:
+        properties["isolation.level"] = level
+    return properties
+
+
+def _messages(call: Call, receiver: Receiver, start: tuple[int, int] | None, timeout_ms: int) -> Iterator[Any]:
+    """The messages until the consumer fails or waits for too long. Kafka's tool logs either, and ends with status 0."""
+    idle_since: float | None = time.monotonic()
+    try:
+        for message in receiver.messages(start):
+            if message is not None:
+                idle_since = None
+                yield message
+            elif idle_since is None:
+                sys.stdout.buffer.flush()
+                idle_since = time.monotonic()
+            elif 0 <= timeout_ms < (time.monotonic() - idle_since) * 1000:
+                hint = f"No record came for {timeout_ms} ms: this is how --timeout-ms ends the consumer."
+                raise ToolError("", exception="org.apache.kafka.common.errors.TimeoutException", hint=hint)
+    except ToolError as e:
+        log_error(call, "Error processing message, terminating consumer process:", e)
+
+
+def _print_all(call: Call, messages: Iterator[Any], formatter: Formatter) -> int:
+    count = 0
+    sys.stdout.flush()
+    write = sys.stdout.buffer.write
+    try:
+        for message in messages:
+            count += 1
+            try:
+                write(formatter(message))
+            except ToolError as e:
+                if not call.has("skip-message-on-error"):
+                    raise
+                log_error(call, "Error processing message, skipping this message:", e)
+    finally:
+        call.warn(f"Processed a total of {count} messages", style="dim")
+    return count
+
+
+COMMAND: Final = Command(
+    [
+        options.BROKERS,
+        options.TOPIC_TO_READ,
+        options.INCLUDE,
+        Option("from-beginning", "Begin at the oldest record where the group has no offset, instead of at the end."),
+        Option("group", "Read in this group, and commit offsets.", "GROUP"),
+        Option("partition", "Read only this partition, without a group.", "N"),
+        Option("offset", "Where --partition begins: a number, earliest or latest.", "OFFSET"),
+        Option("max-messages", "End after so many records.", "N"),
+        Option("timeout-ms", "End when no record has come for so long.", "MS"),
+        Option("isolation-level", "Whether to see open and aborted transactions.", "LEVEL", choices=("read_uncommitted", "read_committed")),
+        Option("formatter", "One of Kafka's formatters, with or without its package.", "CLASS", choices=FORMATTERS),
+        _FORMATTER_PROPERTY,
+        Option("formatter-config", "A properties file for the formatter.", "FILE"),
+        Option("key-deserializer", "One of Kafka's deserializers for keys, such as LongDeserializer.", "CLASS"),
+        Option("value-deserializer", "The same for values.", "CLASS"),
+        Option("skip-message-on-error", "Go on after a record that cannot be formatted."),
+        Option("enable-systest-events", "Print shutdown_complete at the end."),
+        COMMAND_CONFIG,
+        options.COMMAND_PROPERTY,
+        *(options.older(old, option) for old, option in _OLDER.items()),
+        Option("new-consumer", "Has no effect; Kafka 0.10 needed it."),
+    ],
+    run,
+    shows_progress=False,
+    examples=[
+        "--bootstrap-server localhost:9092 --topic orders --from-beginning --formatter-property print.key=true",
+        "--bootstrap-server localhost:9092 --topic __consumer_offsets --from-beginning --formatter OffsetsMessageFormatter",
+    ],
+)

@@ -1,0 +1,184 @@
+"""``kafka-console-producer.sh``: writes each line of standard input as a record."""
+
+from __future__ import annotations
+
+import io
+import re
+import sys
+import threading
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any, Final, cast
+
+from confluent_kafka import KafkaError
+
+from kafkalab.tools.clients import options
+from kafkalab.tools.clients.connection import failure_of, log_error
+from kafkalab.tools.clients.sender import Sender
+from kafkalab.tools.clients.stopping import Stop
+from kafkalab.tools.console_producer.lines import PROPERTIES, LineFormat, read_lines
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.java import split
+from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
+
+CHUNK_BYTES: Final = 1 << 16
+REPORT_INTERVAL_S: Final = 0.05
+_SHORTHANDS: Final = {
+    "timeout": ("linger.ms", "1000"),
+    "request-required-acks": ("acks", "-1"),
+    "request-timeout-ms": ("request.timeout.ms", "1500"),
+    "message-send-max-retries": ("retries", "3"),
+    "retry-backoff-ms": ("retry.backoff.ms", "100"),
+    "socket-buffer-size": ("send.buffer.bytes", "102400"),
+    "max-memory-bytes": ("buffer.memory", "33554432"),
+    "batch-size": ("batch.size", "16384"),
+    "max-partition-memory-bytes": ("batch.size", "16384"),
+    "metadata-expiry-ms": ("metadata.max.age.ms", "300000"),
+    "max-block-ms": ("max.block.ms", "60000"),
+}
+"""Options that set one property of the producer, with this tool's default."""
+_READER_PROPERTY: Final = Option("reader-property", f"How a line is read: {', '.join(PROPERTIES)}.", "KEY=VALUE")
+_OLDER: Final = {"producer-property": options.COMMAND_PROPERTY, "producer.config": COMMAND_CONFIG, "property": _READER_PROPERTY}
+
+
+def run(call: Call) -> int:
+    _check(call)
+    reading = {**options.file_properties(call, "reader-config"), "topic": call.text("topic", ""), **call.pairs("reader-property")}
+    options.hint_at_unknown(call, reading, PROPERTIES, "line reader")
+    if "key.separator" in reading and "parse.key" not in reading:
+        call.hint("key.separator has no effect without parse.key=true: the records get no keys.")
+    line_format = LineFormat(reading)
+    with Stop() as stop:
+        sender = Sender(call, _properties(call), stop)
+        sender.topic = reading["topic"]
+        _Session(call, sender, stop).run(line_format)
+    return stop.status
+
+
+def _check(call: Call) -> None:
+    options.accept_older(
+        call,
+        {old: option.name for old, option in _OLDER.items()},
+        notice="Warning: --{old} is " + options.WILL_BE_REMOVED,
+        conflict="Options --{new} and --{old} cannot be specified together.",
+    )
+    if call.has("max-partition-memory-bytes"):
+        call.print("Warning: --max-partition-memory-bytes is deprecated and will be removed in Apache Kafka 5.0. Use --batch-size instead.")
+    if not (brokers := call.text("bootstrap-server", "").strip()):
+        raise UsageError("Error while validating the bootstrap address", hint="Give --bootstrap-server HOST:PORT.")
+    if not all(re.search(r":\d+$", address) for address in split(brokers)):
+        raise UsageError("Please provide valid host:port like host1:9091,host2:9092")
+    if options.simple_name(reader := call.text("line-reader", "LineMessageReader")) != "LineMessageReader":
+        raise ToolError(reader, exception="java.lang.ClassNotFoundException", hint="Without a JVM there is only LineMessageReader.")
+
+
+def _properties(call: Call) -> dict[str, str]:
+    properties = {"client.id": "console-producer", **dict(_SHORTHANDS.values()), **call.properties, **call.pairs("command-property")}
+    for option in call.which(*_SHORTHANDS):
+        name = _SHORTHANDS[option][0]
+        properties[name] = call.text(option, "") if name == "acks" else str(call.number(option, bits=64))
+    codec = (call.text("compression-codec") or "gzip") if call.has("compression-codec") else "none"
+    if properties.get("compression.type", codec) != codec:
+        call.hint("Like Kafka's, this tool overrides compression.type. Use --compression-codec.")
+    return {**properties, "compression.type": codec}
+
+
+class _Session:
+    """The main thread reads and sends. While it waits for input, another thread reports what has become of the records."""
+
+    def __init__(self, call: Call, sender: Sender, stop: Stop) -> None:
+        self._call = call
+        self._sender = sender
+        self._stop = stop
+        self._is_sync = call.has("sync")
+        self._failed = 0
+        self._last_failure: ToolError | None = None
+        self._ended = threading.Event()
+
+    def run(self, line_format: LineFormat) -> None:
+        reporter = threading.Thread(target=self._report, name="kafkalab-deliveries", daemon=True)
+        reporter.start()
+        try:
+            # A line that a signal has cut short is not sent.
+            with suppress(KeyboardInterrupt):
+                for number, line in enumerate(read_lines(self._chunks(), self._call.hint), 1):
+                    if self._stop.status:
+                        break
+                    self._send(*line_format.parse(line, number))
+        finally:
+            self._stop.interrupts = False
+            self._ended.set()
+            reporter.join()
+            self._sender.flush()
+        if self._failed:
+            self._call.hint(f"Records that were not written: {self._failed}. As in Kafka, only --sync makes the exit status 1 then.")
+
+    def _chunks(self) -> Iterator[bytes]:
+        prompts = sys.stdin.isatty() and sys.stdout.isatty() and not self._call.is_json
+        while not self._stop.status:
+            if prompts:
+                self._call.print(">", end="")
+            sys.stdout.flush()
+            self._stop.interrupts = True
+            chunk = cast("io.BufferedReader", sys.stdin.buffer).read1(CHUNK_BYTES)
+            self._stop.interrupts = False
+            if not chunk:
+                return
+            yield chunk
+
+    def _send(self, key: bytes | None, value: bytes | None, headers: object) -> None:
+        try:
+            self._sender.send(key, value, self._delivered, headers=headers or None)
+        except ToolError as e:
+            if e is self._sender.failure:
+                raise
+            self._note_failure(key, value, e)
+        if self._is_sync:
+            self._sender.flush()
+            if self._last_failure is not None:
+                raise self._last_failure
+
+    def _report(self) -> None:
+        while not self._is_sync and not self._ended.wait(REPORT_INTERVAL_S):
+            with suppress(OSError):  # The main thread meets a closed pipe too.
+                self._sender.client.poll(0)
+                sys.stdout.flush()
+
+    def _delivered(self, error: KafkaError | None, message: Any) -> None:
+        if error is not None:
+            self._note_failure(message.key(), message.value(), failure_of(error))
+        elif self._call.is_json:
+            self._call.data({"topic": message.topic(), "partition": message.partition(), "offset": message.offset()})
+
+    def _note_failure(self, key: bytes | None, value: bytes | None, failure: ToolError) -> None:
+        self._failed += 1
+        self._last_failure = failure
+        if not self._is_sync:
+            key_size, value_size = ("null" if data is None else f"{len(data)} bytes" for data in (key, value))
+            text = f"Error when sending message to topic {self._sender.topic} with key: {key_size}, value: {value_size} with error:"
+            log_error(self._call, text, failure)
+            self._call.data({"error": failure.error.name if failure.error else "FAILED", "message": failure.message})
+
+
+COMMAND: Final = Command(
+    [
+        options.BROKERS,
+        options.TOPIC_TO_WRITE,
+        _READER_PROPERTY,
+        Option("reader-config", "A properties file for the line reader.", "FILE"),
+        Option("line-reader", "The reader's class; there is only LineMessageReader.", "CLASS"),
+        Option("sync", "Wait for each acknowledgement, and end at the first failure."),
+        Option(
+            "compression-codec", "Compress batches; gzip if none is named.", "[CODEC]", choices=("none", "gzip", "snappy", "lz4", "zstd")
+        ),
+        COMMAND_CONFIG,
+        options.COMMAND_PROPERTY,
+        *(Option(option, f"The producer's {name} ({default}).", "N") for option, (name, default) in _SHORTHANDS.items()),
+        *(options.older(old, option) for old, option in _OLDER.items()),
+    ],
+    run,
+    shows_progress=False,
+    examples=["--bootstrap-server localhost:9092 --topic orders --reader-property parse.key=true --reader-property key.separator=:"],
+)

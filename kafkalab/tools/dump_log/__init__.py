@@ -1,0 +1,89 @@
+"""``kafka-dump-log.sh`` and ``kafkalab dump-log``: their options."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.options import Option
+from kafkalab.tools.frame.parser import parse
+
+if TYPE_CHECKING:
+    from kafkalab.tools.dump_log.files import DumpOptions
+
+OWN_PROGRAM: Final = "kafkalab dump-log"
+"""Under this name, damage in a file and contradictory options are failures."""
+_DECODERS: Final = {
+    "offsets-decoder": ("offsets", "__consumer_offsets"),
+    "transaction-log-decoder": ("transactions", "__transaction_state"),
+    "cluster-metadata-decoder": ("metadata", "__cluster_metadata"),
+    "remote-log-metadata-decoder": ("remote", "__remote_log_metadata"),
+    "share-group-state-decoder": ("share", "__share_group_state"),
+}
+"""In the order of their precedence."""
+
+
+def run(call: Call) -> int:
+    from kafkalab.tools.dump_log import files
+
+    return files.run(_options(call))
+
+
+def is_wrong_usage(words: Sequence[str]) -> bool:
+    """Whether ``kafkalab dump-log`` refuses a command line."""
+    try:
+        parse(COMMAND, words, call := Call(OWN_PROGRAM))
+        _options(call)
+    except ToolError:
+        return True
+    return False
+
+
+def _options(call: Call) -> DumpOptions:
+    from kafkalab.tools.dump_log.files import DumpOptions
+
+    call.require("files")
+    is_own, decoders = call.program == OWN_PROGRAM, call.which(*_DECODERS)
+    if is_own and decoders:
+        call.forbid(*decoders)
+    if (max_bytes := call.number("max-bytes", bits=64)) is not None and max_bytes < 1:
+        raise UsageError("--max-bytes must be at least 1.")
+    return DumpOptions(
+        # A shell turns `--files *.log` into several words.
+        files=tuple(Path(name) for names in (*call.texts("files"), *call.words) for name in names.split(",") if name),
+        print_data=call.has("print-data-log", "key-decoder-class", "value-decoder-class"),
+        deep=call.has("deep-iteration"),
+        skip_record_metadata=call.has("skip-record-metadata"),
+        verify_indexes_only=call.has("verify-index-only"),
+        sanity_check_only=call.has("index-sanity-check"),
+        max_bytes=max_bytes,
+        decoder=_DECODERS[decoders[0]][0] if decoders else None,
+        classes=(call.text("key-decoder-class"), call.text("value-decoder-class")),
+        as_json=call.is_json,
+        fails_on_damage=is_own,
+    )
+
+
+COMMAND: Final = Command(
+    [
+        Option("files", "Files of a log directory, or whole directories, separated by commas.", "FILE", required=True),
+        Option("print-data-log", "Print keys and values."),
+        Option("deep-iteration", "Look into batches: one line for each record."),
+        Option("skip-record-metadata", "Print only the keys and values of records."),
+        *(Option(name, f"The records are those of {topic}.") for name, (_, topic) in _DECODERS.items()),
+        Option("key-decoder-class", "Read keys with StringDecoder, IntegerDecoder, LongDecoder or DefaultDecoder.", "[CLASS]"),
+        Option("value-decoder-class", "The same for values.", "[CLASS]"),
+        Option("verify-index-only", "Compare indexes with the log, and print no entries."),
+        Option("index-sanity-check", "Check of an index only what a broker checks when it starts."),
+        Option("max-bytes", "Stop after so many bytes of each log.", "BYTES"),
+        Option("max-message-size", "Has no effect: batches of any size are read.", "BYTES"),
+    ],
+    run,
+    shows_progress=False,
+    takes_words=True,
+    examples=["--files data/broker-1/orders-0 --print-data-log"],
+)

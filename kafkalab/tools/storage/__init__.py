@@ -1,0 +1,78 @@
+"""``kafka-storage.sh``: formats and inspects a node's directories. Subcommands import what they need, so that each starts fast."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from random import SystemRandom
+from typing import Final
+
+from kafkalab.engine.common.ids import random_uuid, uuid_to_text
+from kafkalab.tools.feature_levels import LOOK_UPS
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.frame.options import Option
+
+_CONFIG: Final = Option("config", "The node's server.properties.", "FILE", ("c",), required=True)
+
+
+def _info(call: Call) -> int:
+    from kafkalab.tools.storage.info import print_info
+
+    return print_info(call)
+
+
+def _format(call: Call) -> int:
+    from kafkalab.tools.storage.format import FormatOptions, run
+
+    def fail(message: str) -> None:
+        other = "The directory belongs to another cluster: give that cluster's id, or empty the directory."
+        raise ToolError(message, hint=other if message.startswith("Invalid cluster.id") else None)
+
+    if not (cluster_id := call.text("cluster-id", "")):
+        raise ToolError("The cluster id is empty.", hint="Is a shell variable not set? kafka-storage.sh random-uuid makes an id.")
+    options = FormatOptions(
+        cluster_id=cluster_id,
+        config=Path(call.text("config", "")),
+        standalone=call.has("standalone"),
+        no_initial_controllers=call.has("no-initial-controllers"),
+        initial_controllers=call.text("initial-controllers"),
+        ignore_formatted=call.has("ignore-formatted"),
+        features=tuple(call.texts("feature")),
+        release_version=call.text("release-version"),
+        scram=tuple(call.texts("add-scram")),
+    )
+    return run(options, tell=lambda line: call.print(line, {"message": line}), complain=fail)
+
+
+def _random_uuid(call: Call) -> None:
+    text = uuid_to_text(random_uuid(SystemRandom()))
+    call.print(text, {"uuid": text})
+
+
+COMMAND: Final = Command(
+    subcommands={
+        "info": Command([_CONFIG], _info, "Show whether the directories are formatted, and for which cluster."),
+        "format": Command(
+            [
+                _CONFIG,
+                Option("cluster-id", "The same on all nodes; random-uuid makes one.", "ID", ("t",), required=True),
+                Option("standalone", "This controller is the only voter at first.", aliases=("s",)),
+                Option("no-initial-controllers", "The node joins a quorum whose voters it does not know.", aliases=("N",)),
+                Option("initial-controllers", "The first voters, separated by commas.", "ID@HOST:PORT:DIRECTORY", ("I",)),
+                Option("ignore-formatted", "Pass over directories that are formatted.", aliases=("g",)),
+                Option("release-version", "The metadata.version to begin with; by default the newest.", "RELEASE", ("r",)),
+                Option("feature", "A level to begin with; may be repeated.", "NAME=LEVEL", ("f",)),
+                Option("add-scram", "A user to begin with: SCRAM-SHA-256=[name=alice,password=secret].", "CREDENTIAL", ("S",)),
+            ],
+            _format,
+            "Prepare the directories for a node of KafkaLab or Apache Kafka.",
+        ),
+        **LOOK_UPS,
+        "random-uuid": Command((), _random_uuid, "Print a new id for a cluster or a directory."),
+    },
+    argparse=True,
+    report=report_message,
+    shows_progress=False,
+    examples=["format --standalone -t $KAFKA_CLUSTER_ID -c config/server.properties"],
+)

@@ -1,0 +1,80 @@
+"""``kafka-verifiable-producer.sh``: writes consecutive numbers, and reports for each whether it was acknowledged."""
+
+from __future__ import annotations
+
+import time
+from typing import Any, Final
+
+from confluent_kafka import KafkaError
+
+from kafkalab.tools.clients import options
+from kafkalab.tools.clients.connection import failure_of
+from kafkalab.tools.clients.events import accept_config, content_of, print_event
+from kafkalab.tools.clients.sender import Sender
+from kafkalab.tools.clients.stopping import Stop
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
+
+
+def run(call: Call) -> int:
+    call.one_of("bootstrap-server")
+    if (acks := call.number("acks", -1)) not in (0, 1, -1):
+        raise UsageError(f"argument --acks: invalid choice: '{acks}' (choose from {{0,1,-1}})")
+    count, throughput = call.number("max-messages", -1), call.number("throughput", -1)
+    prefix = f"{call.number('value-prefix')}." if call.has("value-prefix") else ""
+    keys, create_time_ms = call.number("repeating-keys"), call.number("message-create-time", -1, bits=64)
+    accept_config(call, "producer.config")
+    sent = acked = 0
+
+    def failed(failure: ToolError, **content: str | None) -> None:
+        print_event("producer_send_error", topic=sender.topic, **content, exception=f"class {failure.exception}", message=failure.message)
+        call.hint(failure.hint)
+
+    def delivered(error: KafkaError | None, message: Any) -> None:
+        nonlocal acked
+        if error is not None:
+            failed(failure_of(error), **content_of(message))
+            return
+        acked += 1
+        offset = -1 if message.offset() is None else message.offset()
+        print_event("producer_send_success", **content_of(message), offset=offset, topic=message.topic(), partition=message.partition())
+
+    with Stop() as stop:
+        sender = Sender(call, {"client.id": "producer-1", "acks": str(acks), "retries": "0", **call.properties}, stop)
+        began = time.perf_counter()
+        print_event("startup_complete")
+        for index in sender.paced(count, throughput):
+            key, value = None if keys is None else str(index % keys if keys > 0 else index), f"{prefix}{index}"
+            # For librdkafka, 0 is the present time.
+            timestamp = 0 if create_time_ms < 0 else max(1, create_time_ms + (int((time.perf_counter() - began) * 1000) if index else 0))
+            sent += 1
+            try:
+                sender.send(None if key is None else key.encode(), value.encode(), delivered, timestamp=timestamp)
+            except ToolError as e:
+                failed(e, key=key, value=value)
+        sender.flush()
+    print_event("shutdown_complete")
+    print_event("tool_data", sent=sent, acked=acked, target_throughput=throughput, avg_throughput=acked / (time.perf_counter() - began))
+    return stop.status
+
+
+COMMAND: Final = Command(
+    [
+        options.BROKERS,
+        options.TOPIC_TO_WRITE,
+        Option("max-messages", "End after so many records; -1 is never.", "N"),
+        options.THROUGHPUT,
+        Option("acks", "The producer's acks (-1). Nothing is retried.", "ACKS", choices=("0", "1", "-1")),
+        Option("message-create-time", "The timestamp of the first record, in ms since 1970.", "MS"),
+        Option("value-prefix", "A number to put before each value, with a dot.", "N"),
+        Option("repeating-keys", "Give the records the keys 0 to N - 1 in turn.", "N"),
+        COMMAND_CONFIG,
+        options.older("producer.config", COMMAND_CONFIG),
+    ],
+    run,
+    argparse=True,
+    shows_progress=False,
+    examples=["--bootstrap-server localhost:9092 --topic orders --throughput 10"],
+)
