@@ -83,12 +83,17 @@ PACKAGES_LEFT_OUT: Final = (
     "pyqtgraph/examples",
     "pyqtgraph/opengl",
     "numpy/f2py",
+    # cryptography loads only _cffi_backend; these two build extensions.
+    "cffi",
+    "pycparser",
     # Of Google's common messages, schemas of records use google/type.
     "google/[!_pt]*",
     "MANIFEST.in",
     "shiboken6/vcamp*",
     "README.md",
 )
+WITH_SOURCES: Final = frozenset({"kafkalab", "PySide6", "shiboken6"})
+"""Other packages are shipped compiled only, which saves 14 MB; their tracebacks still have file names and line numbers."""
 QT_PLUGINS: Final = (
     "platforms/*xcb*",
     "platforms/*wayland*",
@@ -349,8 +354,8 @@ def compile_modules(folder: Path) -> None:
 
 def _compile(stdlib: Path) -> None:
     compile_modules(stdlib)
-    for source in list((stdlib / "site-packages" / "kio" / "schema").rglob("*.py")):
-        # A thousand generated modules, in which no traceback has a line to show.
+    packages = [package for package in (stdlib / "site-packages").iterdir() if package.name not in WITH_SOURCES]
+    for source in [source for package in packages for source in package.rglob("*.py")]:
         compiled = source.parent / "__pycache__" / f"{source.stem}.cpython-{PYTHON_VERSION.replace('.', '')}.pyc"
         compiled.replace(source.with_suffix(".pyc"))
         source.unlink()

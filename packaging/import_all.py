@@ -5,7 +5,10 @@ import pkgutil
 
 import kafkalab
 
-names = [module.name for module in pkgutil.walk_packages(kafkalab.__path__, "kafkalab.") if not module.name.endswith("__main__")]
+LEFT_OUT = ("kafkalab.__main__", "kafkalab.testing.plugin")
+"""The plugin needs pytest, which no bundle has."""
+
+names = [module.name for module in pkgutil.walk_packages(kafkalab.__path__, "kafkalab.") if module.name not in LEFT_OUT]
 for name in names:
     importlib.import_module(name)
 print(f"{len(names)} modules were imported")

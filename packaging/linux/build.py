@@ -17,6 +17,8 @@ import bundle
 import icons
 import libraries
 
+from kafkalab.tools.launchers import write_launchers
+
 HERE: Final = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE))
 
@@ -40,6 +42,7 @@ def build(dist: Path) -> list[Path]:
     (folder / "kafkalab").write_text(launcher)
     (folder / "kafkalab").chmod(0o755)
     shutil.copy(HERE / "start.py", folder)
+    write_launchers(folder / "bin", program="../kafkalab", windows=False)
     wanted = sorted(libraries.missing(python, from_system=FROM_BASE))
     return [_make_package(dist, wanted), _make_archive(dist, wanted)]
 
@@ -68,6 +71,9 @@ def _make_package(dist: Path, wanted: list[str]) -> Path:
         folder.mkdir(parents=True)
     shutil.copytree(bundle.LINUX.folder, root / "usr" / "lib" / "kafkalab", symlinks=True)
     (root / "usr" / "bin" / "kafkalab").symlink_to("../lib/kafkalab/kafkalab")
+    # Confluent's packages own the names without an ending in /usr/bin.
+    for script in (bundle.LINUX.folder / "bin").glob("*.sh"):
+        (root / "usr" / "bin" / script.name).symlink_to(f"../lib/kafkalab/bin/{script.name}")
     shutil.copy(HERE / "kafkalab.desktop", share / "applications")
     _write_metainfo(share / "metainfo" / "kafkalab.metainfo.xml")
     shutil.copy(bundle.ROOT / "LICENSE", share / "doc" / "kafkalab" / "copyright")

@@ -97,6 +97,8 @@ def try_package(package: Path) -> None:
     for path in ("bin/kafkalab", "share/applications/kafkalab.desktop", "share/icons/hicolor/scalable/apps/kafkalab.svg"):
         require((ROOT / "usr" / path).exists(), f"the package has no {path}")
     use("kafkalab", bundle.BUILD / "package.png")
+    create = 'kafka-topics.sh --bootstrap-server "$KAFKA_BOOTSTRAP_SERVERS" --command-config "$KAFKA_COMMAND_CONFIG" --create --topic a'
+    bundle.run(*in_root("kafkalab", "exec", "--secure", "--", "sh", "-c", create))
     done("the package was installed and used")
     bundle.run(*installs, "remove", "kafkalab")
     left = [path for path in (ROOT / "usr").rglob("*kafkalab*") if path.is_file()]

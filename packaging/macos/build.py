@@ -18,6 +18,8 @@ import libraries
 import lief
 from macos import thin
 
+from kafkalab.tools.launchers import write_launchers
+
 HERE: Final = Path(__file__).resolve().parent
 FIRST_SYSTEM: Final = (11, 0)
 
@@ -40,6 +42,7 @@ def build(dist: Path) -> list[Path]:
     shutil.rmtree(python)
     (bundle.MACOS.folder / "licenses").rename(resources / "licenses")
     _write(programs / "KafkaLab", (HERE / "launcher.sh").read_text().replace('PYTHON"', f'{interpreter.name}"'))
+    write_launchers(resources / "bin", program="../../MacOS/KafkaLab", windows=False)
     icons.icns(resources / "kafkalab.icns").with_suffix(".png").unlink()
     libraries.require_all(application, from_system=libraries.FROM_MACOS)
     minimum = _check_binaries(application)

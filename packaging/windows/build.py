@@ -12,6 +12,8 @@ import bundle
 import icons
 import libraries
 
+from kafkalab.tools.launchers import write_launchers
+
 HERE: Final = Path(__file__).resolve().parent
 GCC: Final = "x86_64-w64-mingw32-gcc"
 WINDRES: Final = "x86_64-w64-mingw32-windres"
@@ -77,6 +79,7 @@ def _make_launchers(work: Path) -> None:
     common = ("-O2", "-s", "-municode", "-Wall", f'-DPYTHON_DLL=L"{PYTHON_DLL}"', HERE / "launcher.c", resources)
     bundle.run(GCC, "-mwindows", "-DWINDOWED", '-DHOME=L""', *common, "-o", folder / "KafkaLab.exe")
     bundle.run(GCC, '-DHOME=L"..\\\\"', *common, "-o", folder / "bin" / "kafkalab.exe")
+    write_launchers(folder / "bin", program="kafkalab.exe", windows=True)
 
 
 def _make_setup(work: Path, path: Path, *options: str) -> Path:

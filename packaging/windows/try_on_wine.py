@@ -207,6 +207,21 @@ def try_cluster(setup: Path, program: Path) -> None:
     cluster.end()
 
 
+def try_secure(program: Path) -> None:
+    """A secure cluster, used through Kafka's batch files."""
+    folder = r"C:\secure"
+    cluster, bootstrap = serve(program, "--secure", folder=folder)
+    script = wine.windows_path(program / "bin" / "windows" / "kafka-topics.bat")
+    for user, expected in {"admin": "Created topic admin.", "bob": "Authorization failed"}.items():
+        login = ("--bootstrap-server", bootstrap, "--command-config", rf"{folder}\kafkalab-security\{user}.properties")
+        tool = Program("cmd", "/c", script, *login, "--create", "--topic", user)
+        status = tool.end()
+        require(expected in "".join(tool.said) and bool(status) == (user == "bob"), f"{user}'s tool ended with {status}: {tool.said[-5:]}")
+    done("over TLS and SASL, kafka-topics.bat created a topic as a super user and was refused as another")
+    wine.kill_all()
+    cluster.end()
+
+
 def try_files(program: Path, display: str) -> None:
     """Files that are deleted while others read, write or sync them; then the user logs off."""
     often = ("--config", "log.retention.check.interval.ms=500", "--config", "log.cleaner.backoff.ms=500")
@@ -417,6 +432,7 @@ def main(arguments: list[str]) -> None:
         try_cluster(setup, program)
         with Screen() as screen:
             try_files(program, screen.display)
+        try_secure(program)
         try_processes(program)
         try_console(program)
         unit_tests.run(program)
