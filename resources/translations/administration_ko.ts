@@ -47,12 +47,20 @@
       <translation>숫자나 텍스트가 {api} 요청의 허용 범위를 벗어납니다.</translation>
     </message>
     <message>
+      <source>{address} closed the connection. If it needs SASL, set security.protocol and sasl.mechanism.</source>
+      <translation>{address}에서 연결을 닫았습니다. SASL이 필요하다면 security.protocol과 sasl.mechanism을 설정하세요.</translation>
+    </message>
+    <message>
+      <source>{address} hung up during the TLS handshake. If it does not use TLS, change security.protocol.</source>
+      <translation>{address}에서 TLS 핸드셰이크 중에 연결을 끊었습니다. TLS를 사용하지 않는다면 security.protocol을 바꾸세요.</translation>
+    </message>
+    <message>
       <source>The program at {address} is not a Kafka broker. Check the port.</source>
       <translation>{address}의 프로그램은 Kafka 브로커가 아닙니다. 포트를 확인하세요.</translation>
     </message>
     <message>
-      <source>{address} expects TLS. Use a PLAINTEXT listener.</source>
-      <translation>{address}에는 TLS가 필요합니다. PLAINTEXT 리스너를 사용하세요.</translation>
+      <source>{address} expects TLS. Set security.protocol to SSL or SASL_SSL.</source>
+      <translation>{address}에는 TLS가 필요합니다. security.protocol을 SSL 또는 SASL_SSL로 설정하세요.</translation>
     </message>
   </context>
   <context>
@@ -75,6 +83,17 @@
     <message>
       <source>{text} is not an address. Write host:port, such as localhost:9092.</source>
       <translation>주소가 아닙니다: {text}. localhost:9092처럼 호스트:포트 형식으로 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/offset_lists.py</name>
+    <message>
+      <source>Line {line} is not topic,partition,offset, such as orders,0,500.</source>
+      <translation>{line}번째 줄이 orders,0,500과 같은 토픽,파티션,오프셋 형식이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>Line {line} gives a second offset for {partition}.</source>
+      <translation>{line}번째 줄에 {partition}의 오프셋이 중복됩니다.</translation>
     </message>
   </context>
   <context>
@@ -403,14 +422,6 @@
   </context>
   <context>
     <name>kafkalab/ui/features/groups/offset_files.py</name>
-    <message>
-      <source>Line {line} is not topic,partition,offset, such as orders,0,500.</source>
-      <translation>{line}번째 줄이 orders,0,500과 같은 토픽,파티션,오프셋 형식이 아닙니다.</translation>
-    </message>
-    <message>
-      <source>Line {line} gives a second offset for {partition}.</source>
-      <translation>{line}번째 줄에 {partition}의 오프셋이 중복됩니다.</translation>
-    </message>
     <message>
       <source>The file has no offsets for group {group}.</source>
       <translation>파일에 {group} 그룹의 오프셋이 없습니다.</translation>

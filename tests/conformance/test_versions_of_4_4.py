@@ -74,7 +74,8 @@ class Transaction:
 
 def test_each_api_is_served_in_the_versions_of_4_4(node: Node) -> None:
     rows = node.ask((ApiKey.API_VERSIONS, 5, SOFTWARE))["api_keys"]
-    listed = {row["api_key"]: (row["min_version"], row["max_version"]) for row in rows if row["api_key"] in API_SPECS}
+    served = {spec.key for spec in API_SPECS.values() if spec.on_broker or spec.on_controller}
+    listed = {row["api_key"]: (row["min_version"], row["max_version"]) for row in rows if row["api_key"] in served}
     assert listed == {key: (API_SPECS[key].advertised_min_version, API_SPECS[key].max_version) for key in listed}
     assert [listed[key][1] for key in (ApiKey.API_VERSIONS, ApiKey.TXN_OFFSET_COMMIT, ApiKey.DELETE_GROUPS)] == [5, 6, 3]
 

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.errors import BrokerError, ClientError, check
+from kafkalab.engine.client.coordinators import ask_coordinator
+from kafkalab.engine.client.errors import BrokerError, ClientError
+from kafkalab.engine.client.group_descriptions import describe_group
 from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.partition_requests import by_partition, checked
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
@@ -34,49 +38,50 @@ class Member(NamedTuple):
     client_id: str
 
 
+def fetch_offsets(client: KafkaClient, group: str) -> dict[TopicPartition, Any]:
+    """The entries of OffsetFetch for all offsets of a group; none for a group that does not exist."""
+    body = {"group_id": group, "topics": None}
+    response = ask_coordinator(client, group, ApiKey.OFFSET_FETCH, body, lambda one: [one, *_partitions(one)])
+    return {partition: one for partition, one in by_partition(response.topics).items() if one.committed_offset >= 0}
+
+
 def committed_offsets(client: KafkaClient, group: str) -> dict[TopicPartition, Committed]:
     """All offsets of a group; none for a group that does not exist."""
-    response = _ask(client, group, ApiKey.OFFSET_FETCH, {"group_id": group, "topics": None}, lambda one: [one, *_partitions(one)])
-    return {
-        TopicPartition(topic.name, one.partition_index): Committed(one.committed_offset, one.metadata or "")
-        for topic in response.topics
-        for one in topic.partitions
-        if one.committed_offset >= 0
-    }
+    with _explained(group):
+        fetched = fetch_offsets(client, group)
+    return {partition: Committed(one.committed_offset, one.metadata or "") for partition, one in fetched.items()}
+
+
+def commit_offsets(client: KafkaClient, group: str, offsets: Mapping[TopicPartition, Committed]) -> None:
+    """Commit offsets for a group without members."""
+    topics = by_topic(
+        (partition, {"partition_index": partition.partition, "committed_offset": one.offset, "committed_metadata": one.metadata})
+        for partition, one in offsets.items()
+    )
+    if topics:
+        ask_coordinator(client, group, ApiKey.OFFSET_COMMIT, {"group_id": group, "topics": topics}, _partitions)
+
+
+def delete_offsets(client: KafkaClient, group: str, partitions: Iterable[TopicPartition]) -> dict[TopicPartition, Any]:
+    """Delete offsets, and return each partition's entry of the response, which may have an error."""
+    topics = by_topic((one, {"partition_index": one.partition}) for one in partitions)
+    return by_partition(ask_coordinator(client, group, ApiKey.OFFSET_DELETE, {"group_id": group, "topics": topics}).topics)
 
 
 def set_offsets(client: KafkaClient, group: str, offsets: Mapping[TopicPartition, Committed | None]) -> None:
     """Commit offsets for a group without members; None deletes an offset."""
     # The coordinator would refuse only an unknown partition, and commit the others.
     client.retry(lambda: [client.partition(partition) for partition in offsets])
-    committed = by_topic(
-        (partition, {"partition_index": partition.partition, "committed_offset": one.offset, "committed_metadata": one.metadata})
-        for partition, one in offsets.items()
-        if one is not None
-    )
-    if committed:
-        _ask(client, group, ApiKey.OFFSET_COMMIT, {"group_id": group, "topics": committed}, _partitions)
-    if deleted := by_topic((partition, {"partition_index": partition.partition}) for partition, one in offsets.items() if one is None):
-        _ask(client, group, ApiKey.OFFSET_DELETE, {"group_id": group, "topics": deleted}, lambda one: [one, *_partitions(one)])
+    with _explained(group):
+        commit_offsets(client, group, {partition: one for partition, one in offsets.items() if one is not None})
+        if deleted := [partition for partition, one in offsets.items() if one is None]:
+            client.retry(lambda: [checked(one) for one in delete_offsets(client, group, deleted).values()])
 
 
 def members_of(client: KafkaClient, group: str) -> list[Member]:
     """The members of a group."""
-
-    def describe_consumer_group() -> list[Member] | None:
-        coordinator = client.coordinator(group)
-        if client.version(coordinator, ApiKey.CONSUMER_GROUP_DESCRIBE) is None:
-            return None
-        described = client.send(coordinator, ApiKey.CONSUMER_GROUP_DESCRIBE, {"group_ids": [group]}).groups[0]
-        if described.error_code in (Errors.GROUP_ID_NOT_FOUND, Errors.UNSUPPORTED_VERSION):
-            return None
-        check(described.error_code, described.error_message)
-        return [Member(one.member_id, one.instance_id, one.client_id) for one in described.members]
-
-    if (members := client.retry(describe_consumer_group)) is not None:
-        return members
-    classic = _ask(client, group, ApiKey.DESCRIBE_GROUPS, {"groups": [group]}, lambda one: one.groups).groups[0]
-    return [Member(one.member_id, one.group_instance_id, one.client_id) for one in classic.members]
+    with _explained(group):
+        return [Member(one.member_id, one.instance_id, one.client_id) for one in describe_group(client, group).members]
 
 
 def remove_members(client: KafkaClient, group: str, name: str | None) -> list[str]:
@@ -94,31 +99,31 @@ def remove_members(client: KafkaClient, group: str, name: str | None) -> list[st
         # An unknown member has left meanwhile, or by an earlier attempt.
         return [one for one in (response, *response.members) if one.error_code != Errors.UNKNOWN_MEMBER_ID]
 
-    for body in bodies:
-        _ask(client, group, ApiKey.LEAVE_GROUP, {"group_id": group, **body}, results)
+    with _explained(group):
+        for body in bodies:
+            ask_coordinator(client, group, ApiKey.LEAVE_GROUP, {"group_id": group, **body}, results)
     return [member.member_id for member in members]
 
 
 def delete_group(client: KafkaClient, group: str) -> None:
     """Delete a group without members, with its offsets."""
-    _ask(client, group, ApiKey.DELETE_GROUPS, {"groups_names": [group]}, lambda one: one.results)
+    with _explained(group):
+        request_deletion(client, group)
+
+
+def request_deletion(client: KafkaClient, group: str) -> None:
+    """Delete a group of any type; a refusal is raised as the broker gave it."""
+    ask_coordinator(client, group, ApiKey.DELETE_GROUPS, {"groups_names": [group]}, lambda one: one.results)
 
 
 def _partitions(response: Any) -> list[Any]:
     return [one for topic in response.topics for one in topic.partitions]
 
 
-def _ask(client: KafkaClient, group: str, api_key: ApiKey, body: Body, results: Callable[[Any], Iterable[Any]]) -> Any:
-    """Ask a group's coordinator. ``results`` picks the parts of the response that have error codes."""
-
-    def attempt() -> Any:
-        response = client.send(client.coordinator(group), api_key, body)
-        for result in results(response):
-            check(result.error_code)
-        return response
-
+@contextmanager
+def _explained(group: str) -> Iterator[None]:
     try:
-        return client.retry(attempt)
+        yield
     except BrokerError as e:
         if e.error in _HAS_MEMBERS:
             text = translatable("Group {group} has members ({error}). Stop its consumers first.")

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed, check
 from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.partition_requests import Ask, Outcomes, ask_leaders, by_partition
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
@@ -37,24 +38,21 @@ def list_offsets(
     :param partial: make one attempt and leave out the partitions that fail, instead of retrying until all succeed.
     """
     found: dict[TopicPartition, ListedOffset] = {}
-    options = {"replica_id": -1, "isolation_level": int(read_committed), "timeout": client.broker_timeout_ms}
+    ask = _asking_for(client, timestamps, read_committed)
 
     def attempt() -> dict[TopicPartition, ListedOffset]:
         failure: ClientError | None = None
         for leader, led in client.by_leader([one for one in timestamps if one not in found], partial=partial).items():
-            topics = by_topic((one, {"partition_index": one.partition, "timestamp": timestamps[one]}) for one in led)
             try:
-                response = client.send(leader, ApiKey.LIST_OFFSETS, {**options, "topics": topics})
+                topics = ask(leader, led)
             except ConnectionFailed as e:
                 failure = e
                 continue
-            for topic in response.topics:
-                for result in topic.partitions:
-                    partition = TopicPartition(topic.name, result.partition_index)
-                    if result.error_code:
-                        failure = BrokerError(Errors.of(result.error_code), str(partition))
-                    else:
-                        found[partition] = ListedOffset(result.offset, result.timestamp)
+            for partition, result in by_partition(topics).items():
+                if result.error_code:
+                    failure = BrokerError(Errors.of(result.error_code), str(partition))
+                else:
+                    found[partition] = ListedOffset(result.offset, result.timestamp)
         if failure is not None and not partial:
             raise failure
         if len(found) < len(timestamps):
@@ -62,6 +60,21 @@ def list_offsets(
         return found
 
     return attempt() if partial else client.retry(attempt)
+
+
+def list_each_offset(client: KafkaClient, timestamps: Mapping[TopicPartition, int]) -> Outcomes:
+    """Like :func:`list_offsets`, but a partition that fails does not fail the others."""
+    return ask_leaders(client, timestamps, _asking_for(client, timestamps, read_committed=False))
+
+
+def _asking_for(client: KafkaClient, timestamps: Mapping[TopicPartition, int], read_committed: bool) -> Ask:
+    options = {"replica_id": -1, "isolation_level": int(read_committed), "timeout": client.broker_timeout_ms}
+
+    def ask(leader: int, led: Iterable[TopicPartition]) -> Any:
+        topics = by_topic((one, {"partition_index": one.partition, "timestamp": timestamps[one]}) for one in led)
+        return client.send(leader, ApiKey.LIST_OFFSETS, {**options, "topics": topics}).topics
+
+    return ask
 
 
 def partitions_of(client: KafkaClient, topic: str) -> list[TopicPartition]:

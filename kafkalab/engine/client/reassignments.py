@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.configs import Changes
-from kafkalab.engine.client.errors import ClientError, check
+from kafkalab.engine.client.errors import BrokerError, ClientError
 from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.partition_requests import by_partition, checked, error_of
 from kafkalab.engine.client.placement import Plan, balance
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
@@ -26,21 +27,18 @@ class Move(NamedTuple):
     adding: tuple[int, ...]
 
 
+def list_reassignments(client: KafkaClient) -> dict[TopicPartition, Any]:
+    """The entries of ListPartitionReassignments."""
+    response = client.retry(lambda: checked(client.send(client.controller(), ApiKey.LIST_PARTITION_REASSIGNMENTS, {"topics": None})))
+    return by_partition(response.topics)
+
+
 def list_moves(client: KafkaClient) -> dict[TopicPartition, Move]:
     """The moves in progress, according to the active controller."""
-
-    def attempt() -> dict[TopicPartition, Move]:
-        response = client.send(client.controller(), ApiKey.LIST_PARTITION_REASSIGNMENTS, {"topics": None})
-        check(response.error_code, response.error_message)
-        return {
-            TopicPartition(topic.name, one.partition_index): Move(
-                tuple(broker for broker in one.replicas if broker not in one.adding_replicas), one.adding_replicas
-            )
-            for topic in response.topics
-            for one in topic.partitions
-        }
-
-    return client.retry(attempt)
+    return {
+        partition: Move(tuple(broker for broker in one.replicas if broker not in one.adding_replicas), one.adding_replicas)
+        for partition, one in list_reassignments(client).items()
+    }
 
 
 def moves_with(client: KafkaClient, plan: Plan) -> dict[TopicPartition, Move]:
@@ -75,16 +73,23 @@ def propose_plan(client: KafkaClient, topic: str | None, brokers: Sequence[int] 
 
 def reassign(client: KafkaClient, plan: Mapping[TopicPartition, Sequence[int] | None]) -> None:
     """Start moves; None cancels the move of a partition if it has one."""
-    body = {"topics": by_topic((one, {"partition_index": one.partition, "replicas": replicas}) for one, replicas in plan.items())}
 
     def attempt() -> None:
-        response = client.send(client.controller(), ApiKey.ALTER_PARTITION_REASSIGNMENTS, body)
-        check(response.error_code, response.error_message)
-        for result in (one for topic in response.responses for one in topic.partitions):
-            if result.error_code != Errors.NO_REASSIGNMENT_IN_PROGRESS:
-                check(result.error_code, result.error_message)
+        for refusal in alter_reassignments(client, plan).values():
+            if refusal.error is not Errors.NO_REASSIGNMENT_IN_PROGRESS:
+                raise refusal
 
     client.retry(attempt)
+
+
+def alter_reassignments(
+    client: KafkaClient, plan: Mapping[TopicPartition, Sequence[int] | None], *, may_change_factor: bool = True
+) -> dict[TopicPartition, BrokerError]:
+    """One attempt of :func:`reassign`, which returns the refusals of single partitions."""
+    topics = by_topic((one, {"partition_index": one.partition, "replicas": replicas}) for one, replicas in plan.items())
+    body = {"topics": topics, "allow_replication_factor_change": may_change_factor}
+    response = checked(client.send(client.controller(), ApiKey.ALTER_PARTITION_REASSIGNMENTS, body))
+    return {partition: error for partition, result in by_partition(response.responses).items() if (error := error_of(result))}
 
 
 def throttled_replicas(moves: Mapping[TopicPartition, Move]) -> dict[str, Changes]:

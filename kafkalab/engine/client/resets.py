@@ -50,6 +50,13 @@ def plan_reset(
         partitions = [TopicPartition(topic, number) for number in numbers] or partitions_of(client, topic)
     if not partitions:
         raise ClientError(translatable("Group {group} has no committed offsets. Name a topic.").format(group=group))
+    return plan_changes(client, partitions, target, committed)
+
+
+def plan_changes(
+    client: KafkaClient, partitions: Collection[TopicPartition], target: Target, committed: Mapping[TopicPartition, Committed]
+) -> list[OffsetChange]:
+    """What a reset would change in these partitions."""
     # The ends come first: a record that is written between the two requests must not be skipped.
     logs = log_ranges(client, partitions)
     by_time = list_offsets(client, dict.fromkeys(partitions, max(0, target.number))) if target.kind == "time" else {}

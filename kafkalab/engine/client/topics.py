@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, check
 from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.client.offsets import log_ranges
+from kafkalab.engine.client.partition_requests import Outcomes, ask_leaders
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
@@ -47,14 +49,20 @@ def delete_records(client: KafkaClient, before: Mapping[TopicPartition, int]) ->
             text = translatable("The offset for {partition} must be from 0 to {end}, its high watermark.")
             raise ClientError(text.format(partition=partition, end=offsets.stop))
 
-    def attempt() -> None:
-        for leader, led in client.by_leader(before).items():
-            topics = by_topic((one, {"partition_index": one.partition, "offset": before[one]}) for one in led)
-            for topic in client.send(leader, ApiKey.DELETE_RECORDS, {"topics": topics, "timeout": client.broker_timeout_ms}).topics:
-                for result in topic.partitions:
-                    if result.error_code == Errors.POLICY_VIOLATION:
-                        text = translatable("Records of {topic} can only be deleted while its cleanup.policy includes delete.")
-                        raise ClientError(text.format(topic=topic.name))
-                    check(result.error_code, f"{topic.name}-{result.partition_index}")
+    for partition, failure in delete_records_in_each(client, before).failures.items():
+        if not isinstance(failure, BrokerError):
+            raise failure
+        if failure.error is Errors.POLICY_VIOLATION:
+            text = translatable("Records of {topic} can only be deleted while its cleanup.policy includes delete.")
+            raise ClientError(text.format(topic=partition.topic))
+        raise BrokerError(failure.error, str(partition))
 
-    client.retry(attempt)
+
+def delete_records_in_each(client: KafkaClient, before: Mapping[TopicPartition, int]) -> Outcomes:
+    """Move the log starts of those partitions whose leaders agree; -1 stands for the high watermark."""
+
+    def ask(leader: int, led: Iterable[TopicPartition]) -> Any:
+        topics = by_topic((one, {"partition_index": one.partition, "offset": before[one]}) for one in led)
+        return client.send(leader, ApiKey.DELETE_RECORDS, {"topics": topics, "timeout": client.broker_timeout_ms}).topics
+
+    return ask_leaders(client, before, ask)

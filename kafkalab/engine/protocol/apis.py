@@ -88,9 +88,14 @@ class ApiKey(IntEnum):
     ASSIGN_REPLICAS_TO_DIRS = 73
     LIST_CONFIG_RESOURCES = 74
     DESCRIBE_TOPIC_PARTITIONS = 75
+    SHARE_GROUP_DESCRIBE = 77
     ADD_RAFT_VOTER = 80
     REMOVE_RAFT_VOTER = 81
     UPDATE_RAFT_VOTER = 82
+    STREAMS_GROUP_DESCRIBE = 89
+    DESCRIBE_SHARE_GROUP_OFFSETS = 90
+    ALTER_SHARE_GROUP_OFFSETS = 91
+    DELETE_SHARE_GROUP_OFFSETS = 92
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +119,7 @@ class ApiSpec:
 
 _B, _C, _BC = (True, False), (False, True), (True, True)
 _NOT_SERVED: Final = (False, False)
-"""Only for requests that a broker sends itself."""
+"""Only for requests that the tools send to other clusters."""
 _NEVER: Final = 0x7FFF
 """Higher than every version, for an API that has no flexible version."""
 
@@ -194,9 +199,14 @@ _TABLE: Final[Mapping[ApiKey, tuple[int, int, int, tuple[bool, bool], bool]]] = 
     ApiKey.ASSIGN_REPLICAS_TO_DIRS: (0, 0, 0, _C, False),
     ApiKey.LIST_CONFIG_RESOURCES: (0, 1, 0, _B, False),
     ApiKey.DESCRIBE_TOPIC_PARTITIONS: (0, 0, 0, _B, False),
+    ApiKey.SHARE_GROUP_DESCRIBE: (1, 1, 0, _NOT_SERVED, False),
     ApiKey.ADD_RAFT_VOTER: (0, 1, 0, _BC, True),
     ApiKey.REMOVE_RAFT_VOTER: (0, 0, 0, _BC, True),
     ApiKey.UPDATE_RAFT_VOTER: (0, 0, 0, _C, False),
+    ApiKey.STREAMS_GROUP_DESCRIBE: (0, 0, 0, _NOT_SERVED, False),
+    ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS: (0, 1, 0, _NOT_SERVED, False),
+    ApiKey.ALTER_SHARE_GROUP_OFFSETS: (0, 0, 0, _NOT_SERVED, False),
+    ApiKey.DELETE_SHARE_GROUP_OFFSETS: (0, 0, 0, _NOT_SERVED, False),
 }
 
 # The broker's own handler runs first and forwards a part of the request, or none of it.

@@ -1,0 +1,62 @@
+"""The log directories of brokers, and moves of replicas between them (KIP-113)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from functools import partial
+from typing import Any, NamedTuple
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError
+from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.partition_requests import by_partition, checked, error_of
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+
+
+class Replica(NamedTuple):
+    """A partition on one broker."""
+
+    broker: int
+    partition: TopicPartition
+
+    def __str__(self) -> str:
+        return f"{self.partition}-{self.broker}"
+
+
+class ReplicaDirs(NamedTuple):
+    """Where replicas are, and where those that move are going. A replica in an offline directory is in neither."""
+
+    current: dict[Replica, str]
+    future: dict[Replica, str]
+
+
+def describe_log_dirs(client: KafkaClient, broker: int, partitions: Collection[TopicPartition] | None = None) -> Sequence[Any]:
+    """A broker's directories as DescribeLogDirs has them, with these partitions or with all."""
+    topics = None if partitions is None else by_topic(((one, one.partition) for one in partitions), "topic")
+    return tuple(client.retry(lambda: checked(client.send(broker, ApiKey.DESCRIBE_LOG_DIRS, {"topics": topics}))).results)
+
+
+def replica_dirs(client: KafkaClient, replicas: Collection[Replica]) -> ReplicaDirs:
+    """The directories of replicas."""
+    dirs = ReplicaDirs({}, {})
+    for broker in {one.broker for one in replicas}:
+        for directory in describe_log_dirs(client, broker, [one.partition for one in replicas if one.broker == broker]):
+            for partition, log in by_partition(directory.topics).items():
+                (dirs.future if log.is_future_key else dirs.current)[Replica(broker, partition)] = directory.log_dir
+    return dirs
+
+
+def move_to_dirs(client: KafkaClient, targets: Mapping[Replica, str]) -> dict[Replica, BrokerError]:
+    """Start moves, and return the refusals. With REPLICA_NOT_AVAILABLE, the broker remembers the directory for a replica to come."""
+    wanted: dict[int, dict[str, list[tuple[TopicPartition, int]]]] = {}
+    for (broker, partition), path in targets.items():
+        wanted.setdefault(broker, {}).setdefault(path, []).append((partition, partition.partition))
+    refusals = {}
+    for broker, paths in wanted.items():
+        body = {"dirs": [{"path": path, "topics": by_topic(entries)} for path, entries in paths.items()]}
+        response = client.retry(partial(client.send, broker, ApiKey.ALTER_REPLICA_LOG_DIRS, body))
+        for partition, result in by_partition(response.results, "topic_name").items():
+            if error := error_of(result):
+                refusals[Replica(broker, partition)] = error
+    return refusals

@@ -1,0 +1,41 @@
+"""Lists of offsets in CSV, as ``kafka-consumer-groups --export`` writes them and as spreadsheets save them again."""
+
+from __future__ import annotations
+
+import csv
+import re
+from typing import Final
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
+
+_ENTRY: Final = re.compile(r"([\w.-]+),(\d{1,9}),(\d{1,18})", re.ASCII)
+
+
+def parse_offsets(text: str, group: str, *, needs_group: bool = False) -> dict[TopicPartition, int]:
+    """The offsets for a group, from lines ``[group,]topic,partition,offset``. Raises ValueError with a message for the user.
+
+    :param needs_group: lines that name no group do not count.
+    """
+    offsets: dict[TopicPartition, int] = {}
+    for number, line in enumerate(text.splitlines(), 1):
+        cells = _cells(line)
+        if not cells or [cell.lower() for cell in cells[-3:-1]] == ["topic", "partition"] or re.fullmatch("sep=.", line):
+            continue
+        if len(cells) not in (3, 4) or (entry := _ENTRY.fullmatch(",".join(cells[-3:]))) is None:
+            raise ValueError(translatable("Line {line} is not topic,partition,offset, such as orders,0,500.").format(line=number))
+        partition, offset = TopicPartition(entry[1], int(entry[2])), int(entry[3])
+        counts = cells[0] == group if len(cells) == 4 else not needs_group
+        if counts and offsets.setdefault(partition, offset) != offset:
+            raise ValueError(translatable("Line {line} gives a second offset for {partition}.").format(line=number, partition=partition))
+    return offsets
+
+
+def _cells(line: str) -> list[str]:
+    try:
+        cells = [cell.strip() for cell in next(csv.reader([line], delimiter=max(",;\t", key=line.count), skipinitialspace=True))]
+    except csv.Error:
+        return [line]
+    while cells and not cells[-1]:
+        cells.pop()
+    return cells

@@ -1,0 +1,90 @@
+"""Finding and ending transactions from outside their producers (KIP-664)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from typing import Any
+
+from kafkalab.engine.client.client import TRANSACTION_KEY, KafkaClient
+from kafkalab.engine.client.coordinators import ask_all_coordinators, ask_coordinator
+from kafkalab.engine.client.errors import BrokerError
+from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.partition_requests import ask_leaders, by_partition, checked
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+
+
+def list_transactions(client: KafkaClient, **filters: Any) -> list[tuple[int, Any]]:
+    """The entries of ListTransactions, each with its coordinator's id. ``filters`` are fields of the request."""
+    responses = ask_all_coordinators(client, ApiKey.LIST_TRANSACTIONS, filters)
+    return [(broker, one) for broker, response in responses.items() for one in response.transaction_states]
+
+
+def describe_transaction(client: KafkaClient, transactional_id: str) -> Any:
+    """The entry of DescribeTransactions."""
+    body = {"transactional_ids": [transactional_id]}
+    response = ask_coordinator(
+        client, transactional_id, ApiKey.DESCRIBE_TRANSACTIONS, body, lambda one: one.transaction_states, TRANSACTION_KEY
+    )
+    return response.transaction_states[0]
+
+
+def added_partitions(transaction: Any) -> list[TopicPartition]:
+    """The partitions of a described transaction."""
+    return [TopicPartition(topic.topic, number) for topic in transaction.topics for number in topic.partitions]
+
+
+def describe_producers(
+    client: KafkaClient, partitions: Sequence[TopicPartition], broker: int | None = None
+) -> list[tuple[TopicPartition, Any]]:
+    """The producers that the leaders of partitions remember, or their replicas on one broker."""
+
+    def ask(node_id: int, asked: Sequence[TopicPartition]) -> Any:
+        return client.send(node_id, ApiKey.DESCRIBE_PRODUCERS, {"topics": _topics(asked)}).topics
+
+    if broker is None:
+        results = ask_leaders(client, partitions, ask).all()
+    else:
+        results = by_partition(client.retry(lambda: ask(broker, partitions)))
+    return [(partition, producer) for partition, result in results.items() for producer in checked(result).active_producers]
+
+
+def hanging_among(client: KafkaClient, producers: Collection[tuple[TopicPartition, Any]]) -> list[tuple[TopicPartition, Any]]:
+    """Of producers with an open transaction in a partition, those to which no coordinator will ever send a marker."""
+    if not producers:
+        return []
+    known: set[tuple[TopicPartition, int]] = set()
+    for _, listed in list_transactions(client, producer_id_filters=list({one.producer_id for _, one in producers})):
+        try:
+            known.update((one, listed.producer_id) for one in added_partitions(describe_transaction(client, listed.transactional_id)))
+        except BrokerError as e:
+            if e.error is not Errors.TRANSACTIONAL_ID_NOT_FOUND:
+                raise
+    return [(partition, one) for partition, one in producers if (partition, one.producer_id) not in known]
+
+
+def write_abort_marker(
+    client: KafkaClient, partition: TopicPartition, producer_id: int, producer_epoch: int, coordinator_epoch: int
+) -> None:
+    """Abort a producer's transaction in one partition, past its coordinator."""
+    marker = {
+        "producer_id": producer_id,
+        "producer_epoch": producer_epoch,
+        "coordinator_epoch": coordinator_epoch,
+        "transaction_result": False,
+        "topics": _topics([partition]),
+    }
+    ask_leaders(
+        client, [partition], lambda leader, _: client.send(leader, ApiKey.WRITE_TXN_MARKERS, {"markers": [marker]}).markers[0].topics
+    ).all()
+
+
+def fence_producer(client: KafkaClient, transactional_id: str) -> None:
+    """Take over a transactional id: its coordinator aborts the open transaction, and refuses the former producer from then on."""
+    body = {"transactional_id": transactional_id, "transaction_timeout": int(client.request_timeout_s * 1000)}
+    ask_coordinator(client, transactional_id, ApiKey.INIT_PRODUCER_ID, body, key_type=TRANSACTION_KEY)
+
+
+def _topics(partitions: Sequence[TopicPartition]) -> list[dict[str, Any]]:
+    return by_topic(((one, one.partition) for one in partitions), partitions="partition_indexes")
