@@ -1,0 +1,76 @@
+"""kafka-broker-api-versions.sh: the versions of each API that each broker serves."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from kio.schema.index import api_key_map, schema_name_map
+
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.engine.client.metadata import BrokerMetadata
+from kafkalab.engine.client.partition_requests import checked
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import as_tool_error
+from kafkalab.tools.frame.java import hash_order, show, string_hash
+from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG
+from kafkalab.tools.operations.lookups import error_data, lenient_status
+from kafkalab.version import __version__
+
+_ZOOKEEPER_APIS: Final = {4: "LeaderAndIsr", 5: "StopReplica", 6: "UpdateMetadata", 7: "ControlledShutdown"}
+"""Kafka 4 knows their names and none of their versions."""
+_REQUEST_VERSION: Final = 3
+
+
+def _api(key: int, served: Any) -> tuple[str, dict[str, object]]:
+    """The line and the data of an API. The usable version is the highest that Kafka 4.3's Java client has too."""
+    schema = api_key_map.get(key)
+    name = schema.title().replace("_", "") if schema else _ZOOKEEPER_APIS.get(key, "UNKNOWN")
+    low, high = (served.min_version, served.max_version) if served else (None, None)
+    text = "UNSUPPORTED" if served is None else str(low) if low == high else f"{low} to {high}"
+    usable = None
+    if served and name != "UNKNOWN":
+        versions = list(schema_name_map[schema]) if schema else [-1]
+        usable = max((one for one in versions if served.min_version <= one <= served.max_version), default=None)
+        age = "new" if max(versions) < served.min_version else "old"
+        text += f" [unusable: node too {age}]" if usable is None else f" [usable: {usable}]"
+    return f"{name}({key}): {text}", {"key": key, "name": name, "min_version": low, "max_version": high, "usable_version": usable}
+
+
+def _node_hash(broker: BrokerMetadata) -> int:
+    """``Node.hashCode``; 1237 is that of false, for a node that is not fenced."""
+    code = 1
+    for part in (string_hash(broker.address[0]), broker.node_id, broker.address[1], string_hash(broker.rack or ""), 1237):
+        code = 31 * code + part
+    return code
+
+
+def _print_broker(call: Call, broker: BrokerMetadata) -> bool:
+    host, port = broker.address
+    title = f"{host}:{port} (id: {broker.node_id} rack: {show(broker.rack)} isFenced: false) -> "
+    data = {"broker": broker.node_id, "host": host, "port": port, "rack": broker.rack}
+    software = {"client_software_name": "kafkalab", "client_software_version": __version__}
+    try:
+        response = checked(call.client.send(broker.node_id, ApiKey.API_VERSIONS, software, version_max=_REQUEST_VERSION))
+    except ClientError as e:
+        call.print(f"{title}ERROR: {e}", {**data, **error_data(as_tool_error(e))}, style="bad")
+        call.hint(f"Broker {broker.node_id} has stopped a moment ago, or its advertised.listeners cannot be reached from here.")
+        return False
+    served = {one.api_key: one for one in response.api_keys}
+    only_on_controllers = {spec.key for spec in API_SPECS.values() if spec.on_controller and not spec.on_broker}
+    apis = dict(_api(key, served.get(key)) for key in sorted(api_key_map.keys() - only_on_controllers | served.keys()))
+    call.print(title + "(\n\t" + ",\n\t".join(apis) + "\n)", {**data, "apis": list(apis.values()), "error": None})
+    return True
+
+
+def _run(call: Call) -> int:
+    call.properties.setdefault("request.timeout.ms", "5000")
+    # Health checks of containers use this tool because it fails at once while no broker listens.
+    while not (brokers := call.client.metadata(()).brokers):
+        call.progress("Waiting for a broker to enter service")
+        call.client.pause(0.05)
+    return lenient_status(call, [one for one in hash_order(brokers.values(), _node_hash) if not _print_broker(call, one)])
+
+
+COMMAND: Final = Command([BOOTSTRAP_SERVER._replace(required=True), COMMAND_CONFIG], _run, examples=["--bootstrap-server localhost:9092"])

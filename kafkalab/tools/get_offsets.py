@@ -1,0 +1,132 @@
+"""kafka-get-offsets.sh: offsets of partitions at the ends of their logs, or at a time."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Container, Sequence
+from typing import Final, NamedTuple
+
+from kafkalab.engine.client.offsets import list_each_offset
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, as_tool_error, did_you_mean
+from kafkalab.tools.frame.java import parse_int, split, topic_pattern
+from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+from kafkalab.tools.operations.lookups import error_data, known, lenient_status, partition_hint, require_version
+
+_PLACES: Final = {
+    "latest": -1,
+    "earliest": -2,
+    "max-timestamp": -3,
+    "earliest-local": -4,
+    "latest-tiered": -5,
+    "earliest-pending-upload": -6,
+}
+_FIRST_VERSIONS: Final = {-3: 7, -4: 8, -5: 9, -6: 11}
+"""Of ListOffsets; an older broker would take these numbers for times."""
+_ALL: Final = range(2**31)
+_SECONDS: Final = range(10**9, 10**10)
+"""As seconds these are the years 2001 to 2286, as milliseconds the first months of 1970."""
+
+
+class _Rule(NamedTuple):
+    matches: Callable[[str], object]
+    partitions: Container[int]
+
+
+def _timestamp(call: Call) -> int:
+    text = call.text("time", "latest")
+    try:
+        timestamp = _PLACES.get(text) or parse_int(text, 64)
+    except ToolError as e:
+        places = " / ".join(f"{number} or {name}" for name, number in _PLACES.items())
+        message = f"Malformed time argument {text}. Please use {places}, or a specified long format timestamp"
+        raise ToolError(message, hint=did_you_mean(text, _PLACES) or "A time is given in milliseconds since 1970.") from e
+    if timestamp in _SECONDS:
+        call.hint(f"--time takes milliseconds, so {timestamp} is a day in 1970. Did you mean {timestamp}000?")
+    return timestamp
+
+
+def _rule(text: str) -> _Rule:
+    match = re.fullmatch(r"([^:]*)(?::(?:([0-9]*)|([0-9]*)-([0-9]*)))?", text)
+    if match is None:
+        raise ToolError(f"Invalid rule specification: {text}", hint="Write orders, orders:1, orders:0-3, orders:2- or orders:-3.")
+    topics, only, first, end = match.groups()
+    partitions = [parse_int(only)] if only else _ALL[parse_int(first or "0") : parse_int(end) if end else None]
+    return _Rule(topic_pattern(topics or ".*"), partitions)
+
+
+def _rules(call: Call) -> list[_Rule]:
+    if call.has("topic-partitions"):
+        if call.has("topic", "partitions"):
+            raise ToolError("--topic-partitions cannot be used with --topic or --partitions")
+        return [_rule(one) for one in split(call.text("topic-partitions", ""))]
+    text = call.text("partitions")
+    try:
+        partitions = {parse_int(one) for one in split(text)} if text else _ALL
+    except ToolError as e:
+        raise ToolError(f"--partitions expects a comma separated list of numeric partition ids, but received: {text}") from e
+    return [_Rule(topic_pattern(call.text("topic", ".*")), partitions)]
+
+
+def _matching(call: Call, rules: Sequence[_Rule]) -> list[TopicPartition]:
+    topics = call.client.retry(call.client.metadata).topics
+    named = [
+        (topic, rule)
+        for topic in topics.values()
+        for rule in rules
+        if rule.matches(topic.name) and not (topic.is_internal and call.has("exclude-internal-topics"))
+    ]
+    found = {
+        TopicPartition(topic.name, one.partition) for topic, rule in named for one in topic.partitions if one.partition in rule.partitions
+    }
+    if found:
+        return sorted(found, key=str)
+    if named:
+        hint = partition_hint(call.client, TopicPartition(named[0][0].name, -1))
+    else:
+        hint = did_you_mean(call.text("topic", ""), topics) or "No topic that the client may describe matches with its whole name."
+    raise ToolError("Could not match any topic-partitions with the specified filters", hint=hint)
+
+
+def _run(call: Call) -> int:
+    timestamp, rules = _timestamp(call), _rules(call)
+    call.properties["client.id"] = "GetOffsetShell"
+    partitions = _matching(call, rules)
+    require_version(call, ApiKey.LIST_OFFSETS, _FIRST_VERSIONS.get(timestamp, 0), f"--time {timestamp}")
+    for partition in partitions:
+        call.hint(partition_hint(call.client, partition))
+    call.progress("Waiting for the leaders")
+    results, failures = list_each_offset(call.client, dict.fromkeys(partitions, timestamp))
+    for partition in partitions:
+        if partition in failures:
+            error = as_tool_error(failures[partition])
+            call.warn(f"Skip getting offsets for topic-partition {partition} due to error: {error.java_text}")
+            call.data(partition._asdict() | error_data(error))
+            call.hint(error.hint)
+        elif (found := results[partition]).offset >= 0:
+            data = {**partition._asdict(), "offset": found.offset, "timestamp": known(found.timestamp), "error": None}
+            call.print(f"{partition.topic}:{partition.partition}:{found.offset}", data)
+        elif timestamp >= 0:
+            call.hint("Partitions without a record at or after that time are left out.")
+    return lenient_status(call, failures)
+
+
+COMMAND: Final = Command(
+    [
+        BOOTSTRAP_SERVER._replace(required=True),
+        COMMAND_CONFIG,
+        Option("topic", "A topic, or a regular expression; by default all topics.", "TOPIC"),
+        Option("partitions", "Numbers of partitions, separated by commas; by default all.", "NUMBERS"),
+        Option("topic-partitions", "In place of those two, rules such as a:1,b:0-3,c.*:5-. The end of a range is excluded.", "RULES"),
+        Option(
+            "time", "Milliseconds since 1970, or a place in the log, also as -1 to -6; by default latest.", "TIME", choices=list(_PLACES)
+        ),
+        Option("exclude-internal-topics", "Leave out __consumer_offsets and the other internal topics."),
+    ],
+    _run,
+    report=lambda call, error: call.warn(f"Error occurred: {error.java_text}"),
+    examples=["--bootstrap-server localhost:9092 --topic orders --time earliest"],
+)

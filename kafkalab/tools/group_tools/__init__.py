@@ -1,0 +1,1 @@
+"""What the tools for consumer groups, share groups and streams groups share."""

@@ -1,0 +1,83 @@
+"""Share groups and streams groups have APIs of their own, which not every broker serves."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from functools import cached_property
+from typing import Any, ClassVar
+
+from kafkalab.engine.client.coordinators import Results, ask_coordinator
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.engine.client.group_descriptions import GroupListing
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.tools.frame.errors import ILLEGAL_ARGUMENT, ToolError, refusal
+from kafkalab.tools.group_tools.tool import STOP_MEMBERS, GroupTool, Row
+
+
+class NewerGroupTool(GroupTool):
+    """A tool for one of those two types."""
+
+    describing_api: ClassVar[ApiKey]
+    not_own: ClassVar[str]
+    """Kafka's words for a group that is not of this type."""
+    alternative: ClassVar[str] = ""
+
+    @cached_property
+    def lack(self) -> str | None:
+        """What the cluster lacks for this type of group, if anything."""
+        if self.client.retry(lambda: self.client.version(None, self.describing_api)) is not None:
+            return None
+        return (
+            f"This cluster has no {self.kind} groups: its brokers do not serve {API_SPECS[self.describing_api].name}. "
+            f"Apache Kafka has them by default since 4.2, and KafkaLab's brokers do not.{self.alternative}"
+        )
+
+    def listings(self, types: Collection[str] = ()) -> list[GroupListing]:
+        listings = super().listings(types)
+        self.call.hint(self.lack)
+        return listings
+
+    def explain(self, group: str, failure: ClientError) -> ToolError:
+        error = super().explain(group, failure)
+        if error.error is Errors.UNSUPPORTED_VERSION:
+            error.hint = self.lack or f"The feature is off; turn it on with kafka-features.sh upgrade --feature {self.kind}.version=1."
+        return error
+
+    def ask(self, group: str, api_key: ApiKey, body: Mapping[str, object], results: Results = lambda one: [one]) -> Any:
+        """The response of a group's coordinator."""
+        if self.lack:
+            raise refusal(Errors.UNSUPPORTED_VERSION, f"The node does not support {api_key.name}", hint=self.lack)
+        try:
+            return ask_coordinator(self.client, group, api_key, body, results)
+        except ClientError as e:
+            raise self.explain(group, e) from e
+
+    def description(self, group: str) -> Any:
+        """A group's entry in the response of the describing API."""
+        return self.ask(group, self.describing_api, {"group_ids": [group]}, lambda one: one.groups).groups[0]
+
+    def state_of(self, group: str) -> str:
+        """The state of a group."""
+        return str(self.description(group).group_state)
+
+    def state_row(self, group: Any, blanks: str) -> Row:
+        """The cells of ``--describe --state``."""
+        return {
+            "GROUP": group.group_id,
+            "COORDINATOR (ID)": self.coordinator_cell(group.group_id, blanks),
+            "STATE": group.group_state,
+            "GROUP-EPOCH": group.group_epoch,
+            "ASSIGNMENT-EPOCH": group.assignment_epoch,
+            "TARGET-ASSIGNMENT-EPOCH": group.assignment_epoch,
+            "#MEMBERS": len(group.members),
+        }
+
+    def obstacle_to_deletion(self, group: str) -> ToolError | None:
+        # DeleteGroups takes groups of any type.
+        listing = self.all_listings.get(group)
+        if listing is None or not self.is_own(listing):
+            return ToolError(f"Group '{group}' {self.not_own}.", exception=ILLEGAL_ARGUMENT, hint=self.lack or self.absence_hint(group))
+        if listing.state != "Empty":
+            return refusal(Errors.NON_EMPTY_GROUP, f"{self.kind.title()} group '{group}' is not EMPTY.", hint=STOP_MEMBERS)
+        return None

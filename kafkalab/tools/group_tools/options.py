@@ -1,0 +1,110 @@
+"""The options of the group tools, and the combinations that they refuse."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.errors import UsageError
+from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+
+ACTIONS: Final = ("list", "describe", "delete", "reset-offsets", "delete-offsets")
+GROUP_SCOPES: Final = ("all-groups", "group")
+VIEWS: Final = ("members", "offsets", "state")
+
+GROUP_OPTIONS: Final = (
+    BOOTSTRAP_SERVER,
+    COMMAND_CONFIG,
+    Option("list", "List the groups."),
+    Option("describe", "Show the offsets and lags of groups, or their members or states."),
+    Option("delete", "Delete groups that have no members, with their offsets."),
+    Option("reset-offsets", "Move the offsets of groups that have no members."),
+    Option("delete-offsets", "Delete a group's offsets in topics that it does not read now."),
+    Option("group", "A group; may be repeated.", "GROUP"),
+    Option("all-groups", "All groups."),
+    Option("offsets", "Describe offsets and lags, as by default."),
+    Option("members", "Describe the members."),
+    Option("state", "Describe the state. With --list, show the states, or only the groups in those given.", "[STATES]"),
+    Option("verbose", "Describe epochs and assignments too."),
+    Option("timeout", "How long to try each request; by default 30000.", "MS"),
+    Option("dry-run", "Only show what a reset would do."),
+    Option("execute", "Carry out the reset."),
+)
+TOPIC_OPTIONS: Final = (
+    Option("topic", "A topic whose offsets to reset or delete, or partitions of it as in orders:0,1; may be repeated.", "TOPIC"),
+    Option("all-topics", "Reset wherever the group has offsets."),
+)
+BASIC_TARGETS: Final = (
+    Option(
+        "to-datetime", "Reset to the first record from this time on, such as 2026-03-01T13:50:00.000; UTC unless it has a zone.", "TIME"
+    ),
+    Option("to-earliest", "Reset to the start of each log."),
+    Option("to-latest", "Reset to the end of each log."),
+)
+ALL_TARGETS: Final = (
+    Option("to-offset", "Reset to this offset, or to the nearest end of the log.", "OFFSET"),
+    *BASIC_TARGETS,
+    Option("by-duration", "Reset to so long ago, such as PT1H30M or P2D.", "DURATION"),
+    Option("to-current", "Keep the offsets; with --export this makes a backup."),
+    Option("shift-by", "Move each offset forward by so many, or back if negative.", "N"),
+    Option("from-file", "Reset to the offsets in a CSV file, as --export prints them.", "FILE"),
+)
+EXPORT: Final = Option("export", "Print the new offsets as CSV.")
+
+_ONLY_WITH: Final = {
+    "members": ["describe"],
+    "offsets": ["describe"],
+    "verbose": ["describe"],
+    "state": ["describe", "list"],
+    "type": ["list"],
+}
+
+
+def bracketed(names: Iterable[str]) -> str:
+    """Options as Kafka's messages name them."""
+    return ", ".join(f"[{name}]" for name in names)
+
+
+def takes_one_of(call: Call, option: str, *others: str) -> None:
+    """Refuse an option without any of the others."""
+    if call.has(option) and not call.has(*others):
+        raise UsageError(f"Option [{option}] takes one of these options: {bracketed(others)}")
+
+
+def require_mode(call: Call) -> None:
+    """Refuse a reset that does not say whether it is meant."""
+    if call.has("reset-offsets") and not call.has("dry-run", "execute"):
+        raise UsageError("Option [reset-offsets] takes the option: [execute] or [dry-run]")
+
+
+def check_topic_options(call: Call) -> None:
+    """Refuse ``--topic`` where it has no meaning, and its absence where it is needed."""
+    if call.has("delete-offsets") and not (call.has("group") and call.has("topic")):
+        raise UsageError("Option [delete-offsets] takes the following options: [group], [topic]")
+    call.forbid("topic", "list", "describe")
+
+
+def check_group_options(call: Call) -> None:
+    """Refuse what all three tools refuse."""
+    for option, actions in _ONLY_WITH.items():
+        if call.has(option) and not call.has(*actions):
+            message = f"Option(s) [{option}] are unavailable given other options on the command line"
+            raise UsageError(message, hint=f"--{option} needs --{' or --'.join(actions)}.")
+    for action in ("describe", "delete", "reset-offsets"):
+        takes_one_of(call, action, *GROUP_SCOPES)
+    if len(call.which(*VIEWS)) > 1:
+        raise UsageError(f"Option [describe] takes at most one of these options: {bracketed(VIEWS)}")
+    if call.has("describe") and call.texts("state"):
+        raise UsageError("Option [describe] does not take a value for [state]")
+    if call.has("reset-offsets"):
+        if call.has("dry-run") and call.has("execute"):
+            raise UsageError("Option [reset-offsets] only accepts one of [execute] and [dry-run]")
+        if targets := call.which(*(one.name for one in ALL_TARGETS)):
+            call.forbid(*targets)
+    elif call.has("dry-run") and call.has("delete", "delete-offsets"):
+        # Kafka's tools for consumer groups and share groups ignore the option, and delete.
+        raise UsageError(
+            "Only Option [reset-offsets] accepts [execute] or [dry-run]", hint="A deletion has no dry run. Nothing was deleted."
+        )
+    call.forbid("group", "all-groups", "list")

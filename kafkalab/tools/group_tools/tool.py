@@ -1,0 +1,231 @@
+"""One run of a tool for one type of groups: its five actions, its tables and its ways to fail."""
+
+from __future__ import annotations
+
+import re
+from abc import ABC, abstractmethod
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property
+from typing import ClassVar, Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, ClientError
+from kafkalab.engine.client.group_descriptions import GroupListing, list_groups
+from kafkalab.engine.client.groups import request_deletion
+from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import OFFSETS_TOPIC, TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, did_you_mean
+from kafkalab.tools.frame.java import hash_order, split
+from kafkalab.tools.group_tools.options import ACTIONS, check_group_options
+from kafkalab.tools.operations.lookups import brokers_in_service, commas, error_data, lenient_status, require_version
+
+Row = Mapping[str, object]
+"""Cells by the title of their column."""
+_TOOL_OF_TYPE: Final = {"Classic": "consumer", "Consumer": "consumer", "Share": "share", "Streams": "streams"}
+STOP_MEMBERS: Final = "Stop the group's members first; --describe --members shows them. A killed one stays until its session times out."
+
+
+def nested(error: ToolError) -> ToolError:
+    """A failure as Kafka's tools word it where they wrap the admin client's exception once more."""
+    return ToolError(error.java_text, hint=error.hint, error=error.error, exception="java.util.concurrent.ExecutionException")
+
+
+def assignment_text(partitions: Iterable[TopicPartition]) -> str:
+    """Like ``orders:0,1;payments:2``."""
+    return ";".join(sorted(f"{one['name']}:{commas(one['partitions'])}" for one in by_topic((one, one.partition) for one in partitions)))
+
+
+def quoted(groups: Iterable[str]) -> str:
+    """Groups as the reports of deletions list them."""
+    return ", ".join(f"'{one}'" for one in hash_order(groups))
+
+
+class GroupTool(ABC):
+    """Subclasses supply what differs between the types."""
+
+    kind: ClassVar[str]
+    """``consumer``, ``share`` or ``streams``."""
+    states: ClassVar[Sequence[str]]
+    failure_status: ClassVar[int] = 0
+    """Kafka's exit status after a request has failed."""
+    partial_deletion_end: ClassVar[str] = ""
+
+    def __init__(self, call: Call) -> None:
+        self.call = call
+        self.has_failed = False
+
+    @property
+    def client(self) -> KafkaClient:
+        """The client of the call."""
+        return self.call.client
+
+    def run(self, action: str) -> int:
+        """Do one of the actions, and return the exit status."""
+        self.call.require("bootstrap-server")
+        check_group_options(self.call)
+        timeout_ms = self.call.number("timeout", 30_000, bits=64)
+        try:
+            self.call.properties["default.api.timeout.ms"] = str(timeout_ms)
+            dict(zip(ACTIONS, (self.print_list, self.describe, self.delete, self.reset_offsets, self.delete_offsets), strict=True))[
+                action
+            ]()
+        except UsageError:
+            raise
+        except (ToolError, ClientError) as e:
+            error = as_tool_error(e)
+            self.fail(f"Executing {self.kind} group command failed due to {error.java_text}", error.hint, error.error)
+            return self.failure_status or lenient_status(self.call, error)
+        return lenient_status(self.call, self.has_failed)
+
+    @abstractmethod
+    def describe(self) -> None:
+        """``--describe``."""
+
+    @abstractmethod
+    def reset_offsets(self) -> None:
+        """``--reset-offsets``."""
+
+    @abstractmethod
+    def delete_offsets(self) -> None:
+        """``--delete-offsets``."""
+
+    @abstractmethod
+    def state_of(self, group: str) -> str:
+        """The state of a group."""
+
+    def active_state(self, group: str) -> str | None:
+        """The state of a group that has members. A group that does not exist can be reset, which creates it."""
+        try:
+            state = self.state_of(group)
+        except ToolError as e:
+            if e.error is not Errors.GROUP_ID_NOT_FOUND:
+                raise
+            self.call.hint(e.hint)
+            return None
+        return None if state in ("Empty", "Dead") else state
+
+    def fail(self, message: str, hint: str | None = None, error: Errors | None = None) -> None:
+        """Report a failure, on standard output as Kafka's tools do, and go on."""
+        self.has_failed = True
+        self.call.print(f"\nError: {message}", {**error_data(ToolError(message, error=error)), "hint": hint}, style="bad")
+        self.call.hint(hint)
+
+    def table(self, columns: str, rows: Sequence[Row], *, gap: bool = True, end: str = "") -> None:
+        """Print rows below an empty line, unless ``gap`` is false.
+
+        :param columns: like ``GROUP:15+, EPOCH:12?, LAG:0``, titles with Kafka's widths. A column with ``+`` grows with its content, and
+            one with ``?`` needs ``--verbose`` or ``--json``.
+        """
+        widths = {}
+        for title, width, marks in re.findall(r" *([^:,]+):(\d+)([+?]*)", columns):
+            if "?" not in marks or self.call.has("verbose", "json"):
+                widths[title] = max([int(width), *(len(str(row[title])) for row in rows if "+" in marks)])
+        if gap:
+            self.call.layout(style=None)
+        self.call.table(list(widths), [[row[title] for title in widths] for row in rows], widths=list(widths.values()), end=end)
+
+    def assignment_cell(self, partitions: Sequence[TopicPartition], empty: str | None = None) -> object:
+        """Partitions as text, or for ``--json`` as a list."""
+        return [one._asdict() for one in partitions] if self.call.is_json else assignment_text(partitions) or empty
+
+    def coordinator_cell(self, group: str, blanks: str = "  ") -> str | int:
+        """The address and the id of a group's coordinator, or for ``--json`` the id."""
+        node_id = self.client.retry(lambda: self.client.coordinator(group))
+        broker = None if self.call.is_json else brokers_in_service(self.client).get(node_id)
+        return node_id if broker is None else f"{commas(broker.address, ':')}{blanks}({node_id})"
+
+    @cached_property
+    def all_listings(self) -> dict[str, GroupListing]:
+        """The groups of all types, by name."""
+        try:
+            return {one.group_id: one for one in list_groups(self.client)}
+        except ClientError as e:
+            raise nested(as_tool_error(e)) from e
+
+    def is_own(self, listing: GroupListing) -> bool:
+        """Whether a group is of this tool's type."""
+        return listing.type.lower() == self.kind
+
+    def listings(self, types: Collection[str] = ()) -> list[GroupListing]:
+        """The groups of this tool, in the states that ``--state`` names."""
+        if states := self.chosen("state", "state", self.states):
+            require_version(self.call, ApiKey.LIST_GROUPS, 4, "--state")
+        own = (one for one in self.all_listings.values() if self.is_own(one))
+        names = (one.group_id for one in own if (not states or one.state in states) and (not types or one.type in types))
+        return [self.all_listings[name] for name in hash_order(names)]
+
+    def chosen(self, option: str, noun: str, valid: Sequence[str]) -> set[str]:
+        """Those valid words that an option lists, in any case."""
+        text, spelled = self.call.text(option, ""), {one.lower(): one for one in valid}
+        try:
+            return {spelled[one.strip().lower()] for one in split(text) if text}
+        except KeyError as e:
+            raise UsageError(f"Invalid {noun} list '{text}'. Valid {option}s are: {', '.join(valid)}") from e
+
+    def groups(self) -> list[str]:
+        """The groups that the command line means."""
+        return [one.group_id for one in self.listings()] if self.call.has("all-groups") else list(dict.fromkeys(self.call.texts("group")))
+
+    def print_list(self) -> None:
+        """``--list``."""
+        listings = self.listings()
+        if self.call.has("state"):
+            self.table("GROUP:15+, STATE:0", [{"GROUP": one.group_id, "STATE": one.state} for one in listings], gap=False)
+            return
+        for one in listings:
+            self.call.print(one.group_id, {"group": one.group_id, "type": one.type, "state": one.state})
+
+    def explain(self, group: str, failure: ClientError) -> ToolError:
+        """A failed request for a group, with its cause."""
+        error = as_tool_error(failure)
+        if error.error is Errors.GROUP_ID_NOT_FOUND:
+            error.hint = self.absence_hint(group)
+        elif error.error in (Errors.NON_EMPTY_GROUP, Errors.GROUP_SUBSCRIBED_TO_TOPIC, Errors.UNKNOWN_MEMBER_ID):
+            error.hint = STOP_MEMBERS
+        elif isinstance(cause := failure.__cause__, BrokerError) and cause.error is Errors.COORDINATOR_NOT_AVAILABLE:
+            error.hint = f"A partition of {OFFSETS_TOPIC} has no leader, or fewer brokers run than offsets.topic.replication.factor."
+        return error
+
+    def absence_hint(self, group: str) -> str | None:
+        """Why this tool finds no such group."""
+        with suppress(ToolError):
+            if (other := self.all_listings.get(group)) and (tool := _TOOL_OF_TYPE.get(other.type, self.kind)) != self.kind:
+                return f"'{group}' is a {other.type.lower()} group; use kafka-{tool}-groups.sh."
+            near = did_you_mean(group, self.all_listings.keys() - {group})
+            return f"There is no group '{group}'. {near or 'No member has joined it yet, or it was deleted or has expired.'}"
+        return None
+
+    def obstacle_to_deletion(self, group: str) -> ToolError | None:
+        """Why a group is not to be deleted, if that is known without asking."""
+        return None
+
+    def delete(self) -> list[str]:
+        """``--delete``; returns the deleted groups."""
+        groups, failures = self.groups(), {}
+        for group in groups:
+            try:
+                if obstacle := self.obstacle_to_deletion(group):
+                    failures[group] = obstacle
+                else:
+                    request_deletion(self.client, group)
+            except ClientError as e:
+                failures[group] = self.explain(group, BrokerError(e.error) if isinstance(e, BrokerError) else e)
+            self.call.data({"group": group, **error_data(failures.get(group))})
+        deleted = [one for one in groups if one not in failures]
+        if not failures:
+            self.call.layout(f"Deletion of requested {self.kind} groups ({quoted(deleted)}) was successful.", style="good")
+            return deleted
+        self.has_failed = True
+        self.call.layout(f"\nError: Deletion of some {self.kind} groups failed:", style="bad")
+        for group in hash_order(failures):
+            self.call.layout(f"* Group '{group}' could not be deleted due to: {failures[group].java_text}", style=None)
+            self.call.hint(failures[group].hint)
+        if deleted:
+            self.call.layout(
+                f"\nThese {self.kind} groups were deleted successfully: {quoted(deleted)}{self.partial_deletion_end}", style=None
+            )
+        return deleted

@@ -1,0 +1,50 @@
+"""kafka-groups.sh: the groups of all types."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.client.group_descriptions import CONSUMER_PROTOCOLS, list_groups
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import UsageError
+from kafkalab.tools.frame.java import hash_order, string_hash
+from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+
+_TYPES: Final = ("classic", "consumer", "share", "streams")
+
+
+def _run(call: Call) -> None:
+    call.one_of("list", message="Command must include exactly one action: --list.")
+    if call.text("group-type", "classic").lower() not in _TYPES:
+        raise UsageError("--group-type must be a valid group type.", hint=f"The types are {', '.join(_TYPES)}.")
+    call.forbid("consumer", "group-type", "protocol", "share", "streams")
+    call.forbid("share", "group-type", "protocol", "streams")
+    call.forbid("streams", "group-type", "protocol")
+    types = [one.title() for one in call.which("share", "streams") or call.texts("group-type") or _TYPES]
+    protocols = CONSUMER_PROTOCOLS if call.has("consumer") else call.texts("protocol")
+    listed = hash_order(list_groups(call.client), lambda one: string_hash(one.group_id))
+    groups = [one for one in listed if one.type in types and (not protocols or one.protocol in protocols)]
+    width = max([20, *(len(cell) for one in groups for cell in (one.group_id, one.protocol))])
+    call.layout(" ".join(title.ljust(width) for title in ("GROUP", "TYPE", "PROTOCOL")))
+    for name, kind, protocol, state in groups:
+        call.print(
+            f"{name:{width}} {kind:{width}} {protocol:{width}} ", {"group": name, "type": kind, "protocol": protocol, "state": state}
+        )
+
+
+COMMAND: Final = Command(
+    [
+        BOOTSTRAP_SERVER._replace(required=True),
+        COMMAND_CONFIG,
+        Option("list", "List the groups."),
+        Option("group-type", "Only groups of this type.", "TYPE", choices=_TYPES),
+        Option("protocol", "Only groups with this protocol type, such as consumer or connect.", "NAME"),
+        Option("consumer", "Only groups of consumers, of either type, and groups that only store offsets."),
+        Option("share", "Only share groups."),
+        Option("streams", "Only streams groups."),
+    ],
+    _run,
+    report=lambda call, error: call.print(f"Error while executing groups command : {error.message}", style="bad"),
+    examples=["--bootstrap-server localhost:9092 --list"],
+)

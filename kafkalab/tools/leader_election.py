@@ -1,0 +1,135 @@
+"""kafka-leader-election.sh: gives partitions their preferred leader, or any leader."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any, Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.partition_requests import checked
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.frame.call import Call, load_properties
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, refusal
+from kafkalab.tools.frame.java import show
+from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+from kafkalab.tools.operations.input_files import read_json, repeated
+from kafkalab.tools.operations.lookups import commas, error_data, partition_hint, partition_order, require_version
+
+_EXAMPLE: Final = '{"partitions":[{"topic":"orders","partition":0}]}'
+_TYPES: Final = ("PREFERRED", "UNCLEAN")
+"""In the order of their numbers in ElectLeaders."""
+_SCOPES: Final = ("topic", "all-topic-partitions", "path-to-json-file")
+_REFUSALS: Final[Mapping[Errors | None, str]] = {
+    Errors.REQUEST_TIMED_OUT: "Timeout waiting for election results",
+    Errors.CLUSTER_AUTHORIZATION_FAILED: "Not authorized to perform leader election",
+}
+
+
+def _partitions(call: Call) -> list[TopicPartition] | None:
+    scope = call.one_of(*_SCOPES, message=f"One and only one of the following options is required: {', '.join(_SCOPES)}")
+    if scope == "topic":
+        if not call.has("partition"):
+            raise UsageError("Missing required option(s): partition")
+        return [TopicPartition(call.text("topic", ""), call.number("partition", 0))]
+    if call.has("partition"):
+        raise UsageError("Option partition is only allowed if topic is used")
+    if scope == "all-topic-partitions":
+        return None
+    root = read_json(call.text(scope, ""), _EXAMPLE, is_versioned=False)
+    if not root.has("partitions"):
+        raise root.error('Replica election data is missing "partitions" field')
+    partitions = [one.partition() for one in root.elements("partitions")]
+    if twice := repeated(partitions):
+        raise ToolError(f"Replica election data contains duplicate partitions: {show(partition_order(twice))}")
+    return partitions
+
+
+def _elect(call: Call, kind: str, partitions: list[TopicPartition] | None) -> dict[TopicPartition, Any]:
+    topics = None if partitions is None else by_topic(((one, one.partition) for one in partition_order(partitions)), "topic")
+    body = {"election_type": _TYPES.index(kind), "topic_partitions": topics, "timeout": call.client.broker_timeout_ms}
+    try:
+        if kind == "UNCLEAN":
+            require_version(call, ApiKey.ELECT_LEADERS, 1, "unclean elections")
+        response = checked(call.client.ask_controller(ApiKey.ELECT_LEADERS, body))
+    except ClientError as e:
+        if message := _REFUSALS.get(as_tool_error(e).error):
+            call.print(message)
+        raise
+    results = {
+        TopicPartition(topic.topic, one.partition_id): one for topic in response.replica_election_results for one in topic.partition_result
+    }
+    return {partition: results[partition] for partition in partition_order(results)}
+
+
+def _cause(client: KafkaClient, partition: TopicPartition, error: ToolError) -> str | None:
+    if error.error is Errors.PREFERRED_LEADER_NOT_AVAILABLE:
+        with suppress(ClientError):
+            state = client.partition(partition)
+            reason = "is out of service. Start it" if state.replicas[0] in state.offline_replicas else "is not in sync. Let it catch up"
+            return f"The preferred leader, broker {state.replicas[0]}, {reason}, and elect again."
+    return error.hint or partition_hint(client, partition)
+
+
+def _run(call: Call) -> None:
+    if missing := [name for name in ("bootstrap-server", "election-type") if not call.has(name)]:
+        raise UsageError(f"Missing required option(s): {', '.join(missing)}")
+    call.forbid("admin.config", "command-config")
+    partitions, kind = _partitions(call), call.text("election-type", "").upper()
+    if kind not in _TYPES:
+        raise UsageError(f"Cannot parse argument '{call.text('election-type')}' of option election-type", hint="Give preferred or unclean.")
+    if path := call.text("admin.config"):
+        call.print("Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.")
+        call.properties.update(load_properties(path))
+    call.properties.setdefault("default.api.timeout.ms", "30000")
+    call.properties.setdefault("request.timeout.ms", "15000")
+    results = _elect(call, kind, partitions)
+    if not results and partitions is None:
+        call.hint(f"Nothing to elect: every partition has {'its preferred' if kind == 'PREFERRED' else 'a'} leader.")
+    _print_results(call, kind, results)
+
+
+def _print_results(call: Call, kind: str, results: Mapping[TopicPartition, Any]) -> None:
+    successes = {
+        Errors.NONE: f"Successfully completed leader election ({kind})",
+        Errors.ELECTION_NOT_NEEDED: "Valid replica already elected",
+    }
+    for code, text in successes.items():
+        if done := partition_order(partition for partition, one in results.items() if one.error_code == code):
+            call.layout(f"{text} for partitions {commas(done, ', ')}", style=None)
+        for partition in done:
+            call.data({**partition._asdict(), "elected": code is Errors.NONE, "error": None})
+    failed = partition_order(partition for partition, one in results.items() if one.error_code not in successes)
+    for partition in failed:
+        error = refusal(results[partition].error_code, results[partition].error_message)
+        data = {**partition._asdict(), "elected": False, **error_data(error)}
+        call.print(f"Error completing leader election ({kind}) for partition: {partition}: {error.java_text}", data, style="bad")
+        call.hint(_cause(call.client, partition, error))
+    if failed:
+        raise ToolError(f"{len(failed)} replica(s) could not be elected")
+
+
+COMMAND: Final = Command(
+    [
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        Option("admin.config", "The former name of --command-config.", "FILE"),
+        Option(
+            "election-type",
+            "preferred makes the first replica lead. unclean gives a partition without a leader any live replica, and may lose records.",
+            "TYPE",
+            choices=("preferred", "unclean"),
+        ),
+        Option("topic", "The topic of one partition.", "TOPIC"),
+        Option("partition", "The number of that partition.", "N"),
+        Option("all-topic-partitions", "All partitions that need the election."),
+        Option("path-to-json-file", f"A list of partitions: {_EXAMPLE}", "FILE"),
+    ],
+    _run,
+    examples=["--bootstrap-server localhost:9092 --election-type preferred --all-topic-partitions"],
+)

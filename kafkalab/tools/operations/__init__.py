@@ -1,0 +1,1 @@
+"""What the tools for partitions, replicas and offsets share."""

@@ -1,0 +1,113 @@
+"""The JSON and CSV files that tools read, in the encodings that editors and PowerShell save."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Final, NamedTuple, TypeVar
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.tools.frame.errors import ToolError
+
+T = TypeVar("T")
+SIZE_MAX: Final = 256_000_000
+"""Bytes; a plan for a million partitions is smaller."""
+_KINDS: Final[Mapping[type, str]] = {dict: "an object in { }", list: "a list in [ ]", str: "a text in quotes", int: "a whole number"}
+_MISTAKES: Final = {
+    r"\A\s*\Z": "The file is empty.",
+    r"(Current|Proposed) partition re": "This is a tool's whole output. Keep only the one line of JSON that you want to apply.",
+    "[“”„]": 'The file has typographic quotes, as web pages show them. Replace them with ".',
+    "\xa0": "The file has no-break spaces, as web pages have them. Replace them with blanks.",
+    r"\A\s*'": "Remove the single quotes around the text; cmd.exe's echo writes them into the file.",
+    r",\s*[]}]": "JSON allows no comma after the last element.",
+    r"(?m)^\s*(//|#|/\*)": "JSON allows no comments.",
+    r'"\w:\\[^\\]': "In JSON each backslash of a path is written twice.",
+}
+
+
+def read_text(path: str) -> str:
+    """The content of a text file, or of a pipe such as ``/dev/stdin``."""
+    try:
+        with Path(path).open("rb") as stream:
+            data = stream.read(SIZE_MAX + 1)
+        if len(data) <= SIZE_MAX:
+            return data.decode(json.detect_encoding(data))
+        hint = f"It is larger than {SIZE_MAX // 10**6} MB."
+    except OSError as e:
+        is_content = path.lstrip().startswith("{")
+        hint = "Save the JSON in a file, and give that file's name." if is_content else f"{e.strerror}: {Path(path).absolute()}"
+    except UnicodeDecodeError:
+        hint = "It is not text in UTF-8 or UTF-16. Save it as UTF-8."
+    raise ToolError(f"Unable to read file {path}", hint=hint)
+
+
+def repeated(items: Iterable[T]) -> list[T]:
+    """The items that occur more than once."""
+    return [item for item, count in Counter(items).items() if count > 1]
+
+
+class JsonValue(NamedTuple):
+    """A value in a JSON file, which knows its place for messages."""
+
+    value: object
+    place: str
+    example: str
+
+    def has(self, name: str) -> bool:
+        """Whether this object has a field."""
+        return name in self._as(dict)
+
+    def field(self, name: str) -> JsonValue:
+        """A field of this object."""
+        if not self.has(name):
+            raise self.error(f"No such field exists: `{name}`")
+        return JsonValue(self._as(dict)[name], f"{self.place}.{name}", self.example)
+
+    def elements(self, name: str) -> list[JsonValue]:
+        """The elements of a list in this object."""
+        field = self.field(name)
+        return [JsonValue(one, f"{field.place}[{index}]", self.example) for index, one in enumerate(field._as(list))]
+
+    def text(self) -> str:
+        """This string."""
+        return self._as(str)
+
+    def number(self, bits: int = 32) -> int:
+        """This signed integer."""
+        if (number := self._as(int)).bit_length() >= bits:
+            raise self.error(f"The number does not fit into {bits} bits")
+        return number
+
+    def partition(self) -> TopicPartition:
+        """The partition that this object names."""
+        return TopicPartition(self.field("topic").text(), self.field("partition").number())
+
+    def error(self, message: str) -> ToolError:
+        """A failure at this place."""
+        return ToolError(message, hint=f"See {self.place.lstrip('.') or 'the top level'} in the file. Its form is {self.example}")
+
+    def _as(self, kind: type[T]) -> T:
+        if not isinstance(self.value, kind) or isinstance(self.value, bool):
+            raise self.error(f"Expected {_KINDS[kind]}, received {json.dumps(self.value)[:60]}")
+        return self.value
+
+
+def read_json(path: str, example: str, *, is_versioned: bool = True) -> JsonValue:
+    """The object in a file. ``example`` shows the expected form in hints."""
+    text = read_text(path)
+    try:
+        # Kafka ignores what follows the first value, such as the line "Save this to use as…" below a plan.
+        value, end = json.JSONDecoder().raw_decode(text, len(text) - len(text.lstrip()))
+        if "{" in text[end:]:
+            raise json.JSONDecodeError("A second object follows the first", text, text.index("{", end))
+    except (ValueError, RecursionError) as e:
+        place = f", line {e.lineno}, column {e.colno}: {e.msg}" if isinstance(e, json.JSONDecodeError) else ""
+        cause = next((cause for sign, cause in _MISTAKES.items() if re.search(sign, text[:20_000])), f"Its form is {example}")
+        raise ToolError("The input string is not a valid JSON", hint=f"{path}{place}. {cause}") from e
+    root = JsonValue(value, "", example)
+    if is_versioned and root.has("version") and (version := root.field("version").number()) != 1:
+        raise ToolError(f"Not supported version field value {version}", hint="This is the version of the format, and always 1.")
+    return root

@@ -1,0 +1,105 @@
+"""Looking up topics, partitions and brokers, with the cause when one is missing."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from contextlib import suppress
+from functools import partial
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, ClientError
+from kafkalab.engine.client.metadata import BrokerMetadata, PartitionMetadata
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.errors import ToolError, did_you_mean, refusal
+from kafkalab.tools.frame.java import hash_order, parse_int, string_hash
+
+
+def partition_order(partitions: Iterable[TopicPartition]) -> list[TopicPartition]:
+    """Partitions as Kafka's tools list them when they do not sort: by ``TopicPartition.hashCode``."""
+    return hash_order(partitions, lambda one: 31 * (31 + one.partition) + string_hash(one.topic))
+
+
+def commas(items: Iterable[object], separator: str = ",") -> str:
+    """A list as text."""
+    return separator.join(map(str, items))
+
+
+def brokers_in_service(client: KafkaClient) -> Mapping[int, BrokerMetadata]:
+    """The brokers that are registered and not fenced."""
+    return client.retry(lambda: client.metadata(())).brokers
+
+
+def in_service_hint(brokers: Iterable[int]) -> str:
+    """The hint for a broker id that the cluster does not list."""
+    return f"Brokers in service: {commas(sorted(brokers), ', ')}. A stopped or fenced broker is not among them."
+
+
+def partitions_in_topics(client: KafkaClient, topics: Collection[str] | None) -> dict[TopicPartition, PartitionMetadata]:
+    """The partitions of all topics, or of those of some topics that exist."""
+    listed = client.retry(lambda: client.metadata(topics)).topics
+    # Very old brokers are asked for all topics, since naming one would create it.
+    found = [listed[name] for name in (listed if topics is None else topics) if name in listed]
+    return {TopicPartition(topic.name, one.partition): one for topic in found for one in topic.partitions}
+
+
+def require_topics(client: KafkaClient, topics: Collection[str], unknown: str = "") -> dict[TopicPartition, PartitionMetadata]:
+    """The partitions of topics that must all exist. ``unknown`` is the message for one that does not, with ``{}`` for its name."""
+    partitions = partitions_in_topics(client, topics)
+    for name in sorted(set(topics) - {one.topic for one in partitions}):
+        try:
+            topic = client.retry(partial(client.topic, name), final=[Errors.UNKNOWN_TOPIC_OR_PARTITION])
+        except BrokerError as e:
+            if e.error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
+                raise refusal(e.error, unknown.format(name), hint=partition_hint(client, TopicPartition(name, 0))) from e
+            raise refusal(e.error) from e
+        partitions |= {TopicPartition(name, one.partition): one for one in topic.partitions}
+    return partitions
+
+
+def partition_hint(client: KafkaClient, partition: TopicPartition) -> str | None:
+    """Why a partition cannot be used, if the metadata tells."""
+    with suppress(ClientError):
+        try:
+            partitions = client.topic(partition.topic).partitions
+        except BrokerError as e:
+            if e.error is not Errors.UNKNOWN_TOPIC_OR_PARTITION:
+                raise
+            return f"There is no topic '{partition.topic}'. {did_you_mean(partition.topic, client.metadata().topics) or ''}".rstrip()
+        if not 0 <= partition.partition < len(partitions):
+            return f"The partitions of {partition.topic} are numbered from 0 to {len(partitions) - 1}."
+        if (state := partitions[partition.partition]).leader < 0:
+            return f"{partition} has no leader. Its replicas are on these brokers: {commas(state.replicas, ', ')}."
+    return None
+
+
+def require_version(call: Call, api_key: ApiKey, version: int, feature: str) -> None:
+    """Refuse an option that the request of an older broker has no field for, since the broker would act as if it was not given."""
+    if (call.client.retry(lambda: call.client.version(None, api_key)) or 0) < version:
+        message = f"The broker is too old for {feature}, which needs version {version} of {API_SPECS[api_key].name}."
+        raise refusal(Errors.UNSUPPORTED_VERSION, message)
+
+
+def error_data(error: ToolError | None) -> dict[str, str | None]:
+    """The fields of a failed or successful result in ``--json``."""
+    return {"error": None} if error is None else {"error": error.error.name if error.error else "FAILED", "message": error.message}
+
+
+def lenient_status(call: Call, failures: object) -> int:
+    """The exit status where Kafka's tool ends with 0 despite failures. No script for Kafka has ``--json``, so with that it is 1."""
+    return int(call.is_json and bool(failures))
+
+
+def known(number: int) -> int | None:
+    """A number of a response, or None for the -1 that stands for no value."""
+    return number if number >= 0 else None
+
+
+def broker_ids(call: Call) -> list[int]:
+    """The ids in ``--broker-list``."""
+    try:
+        return [parse_int(one.strip()) for one in call.text("broker-list", "").split(",") if one]
+    except ToolError as e:
+        raise ToolError(e.message, hint="--broker-list takes the ids of brokers, such as 1,2,3.") from e

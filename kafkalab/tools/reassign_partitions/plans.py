@@ -1,0 +1,137 @@
+"""Plans: their JSON form, their checks, and ``--generate``."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Container, Mapping, Sequence
+from typing import Final, NamedTuple
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.log_dirs import Replica, replica_dirs
+from kafkalab.engine.client.metadata import BrokerMetadata, PartitionMetadata
+from kafkalab.engine.client.placement import Plan, balance
+from kafkalab.engine.client.reassignments import list_reassignments
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.frame.java import hash_order, show
+from kafkalab.tools.operations.input_files import JsonValue, read_json, repeated
+from kafkalab.tools.operations.lookups import broker_ids, brokers_in_service, commas, in_service_hint, partition_order, require_topics
+
+PLAN_EXAMPLE: Final = '{"partitions":[{"topic":"orders","partition":0,"replicas":[2,3]}]}'
+TOPICS_EXAMPLE: Final = '{"topics":[{"topic":"orders"}]}'
+UNKNOWN_TOPIC: Final = "Topic {} not found."
+_ANY_DIR: Final = "any"
+
+
+class PlanFile(NamedTuple):
+    """The brokers of partitions, and the directories of those replicas that name one."""
+
+    replicas: Plan
+    dirs: Mapping[Replica, str]
+
+    @property
+    def brokers(self) -> set[int]:
+        """All brokers that it names."""
+        return {broker for replicas in self.replicas.values() for broker in replicas}
+
+    def data(self) -> dict[str, object]:
+        """The content of its file."""
+        partitions = [
+            {
+                **partition._asdict(),
+                "replicas": replicas,
+                "log_dirs": [self.dirs.get(Replica(one, partition), _ANY_DIR) for one in replicas],
+            }
+            for partition, replicas in sorted(self.replicas.items())
+        ]
+        return {"version": 1, "partitions": partitions}
+
+    def __str__(self) -> str:
+        return json.dumps(self.data(), separators=(",", ":"), ensure_ascii=False)
+
+
+def _entries(call: Call, option: str, field: str, example: str) -> list[JsonValue]:
+    root = read_json(call.text(option, ""), example)
+    if root.has(field):
+        return root.elements(field)
+    call.hint(f'The file has no "{field}". The form for --{option} is {example}')
+    return []
+
+
+def read_plan(call: Call) -> PlanFile:
+    """The plan in ``--reassignment-json-file``."""
+    entries, dirs = [], {}
+    for entry in _entries(call, "reassignment-json-file", "partitions", PLAN_EXAMPLE):
+        partition, replicas = entry.partition(), [one.number() for one in entry.elements("replicas")]
+        paths = [one.text() for one in entry.elements("log_dirs")] if entry.has("log_dirs") else [_ANY_DIR] * len(replicas)
+        if len(paths) != len(replicas):
+            message = f"Size of replicas list {replicas} is different from size of log dirs list {show(paths)} for partition {partition}"
+            raise ToolError(message, hint='Give a path or "any" for each replica, or leave "log_dirs" out.')
+        entries.append((partition, replicas))
+        dirs.update({Replica(broker, partition): path for broker, path in zip(replicas, paths, strict=True) if path != _ANY_DIR})
+    if call.has("execute"):
+        _check_entries(entries)
+    return PlanFile(dict(entries), dirs)
+
+
+def _check_entries(entries: Sequence[tuple[TopicPartition, list[int]]]) -> None:
+    if not entries:
+        raise ToolError("Partition reassignment list cannot be empty")
+    if empty := [partition for partition, replicas in entries if not replicas]:
+        raise ToolError("Partition replica list cannot be empty", hint=f"See {empty[0]}.")
+    if twice := repeated(partition for partition, _ in entries):
+        raise ToolError(f"Partition reassignment contains duplicate topic partitions: {commas(partition_order(twice))}")
+    if wrong := [f"{one} contains multiple entries for {commas(sorted(ids))}" for one, replicas in entries if (ids := repeated(replicas))]:
+        raise ToolError(f"Partition replica lists may not contain duplicate entries: {'. '.join(wrong)}")
+
+
+def present_plan(client: KafkaClient, states: Mapping[TopicPartition, PartitionMetadata], in_service: Container[int]) -> PlanFile:
+    """The plan that would put partitions where they are now."""
+    reachable = [Replica(broker, partition) for partition, state in states.items() for broker in state.replicas if broker in in_service]
+    return PlanFile({partition: state.replicas for partition, state in states.items()}, replica_dirs(client, reachable).current)
+
+
+def _racks(call: Call, wanted: Sequence[int], brokers: Mapping[int, BrokerMetadata]) -> dict[int, str | None]:
+    if absent := [one for one in wanted if one not in brokers]:
+        call.hint(f"Left out of --broker-list: {commas(absent, ', ')}. {in_service_hint(brokers)}")
+    racks = {one: None if call.has("disable-rack-aware") else brokers[one].rack for one in wanted if one in brokers}
+    if 0 < len(rackless := [one for one, rack in racks.items() if rack is None]) < len(racks):
+        raise ToolError(
+            "Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment without rack "
+            "information.",
+            hint=f"Brokers without broker.rack: {commas(rackless, ', ')}.",
+        )
+    return racks
+
+
+def generate(call: Call) -> None:
+    """Propose a plan. Kafka's tool places all replicas anew at random; this one moves only those that have to move."""
+    wanted = broker_ids(call)
+    if twice := repeated(wanted):
+        raise ToolError(f"Broker list contains duplicate entries: {sorted(twice)}")
+    topics = [one.field("topic").text() for one in _entries(call, "topics-to-move-json-file", "topics", TOPICS_EXAMPLE)]
+    if named_twice := repeated(topics):
+        raise ToolError(f"List of topics to reassign contains duplicate entries: {show(hash_order(named_twice))}")
+    brokers = brokers_in_service(call.client)
+    present = present_plan(call.client, require_topics(call.client, topics, UNKNOWN_TOPIC), brokers)
+    racks = _racks(call, wanted, brokers)
+    # During a move the metadata has the old and the new replicas, and a plan from those would raise the replication factor.
+    settled = dict(present.replicas)
+    for partition, move in list_reassignments(call.client).items():
+        if partition in settled:
+            settled[partition] = [one for one in move.replicas if one not in move.removing_replicas]
+    for partition, replicas in settled.items():
+        if len(replicas) > len(racks):
+            message = (
+                f"The target replication factor of {len(replicas)} cannot be reached because only {len(racks)} broker(s) are registered"
+            )
+            hint = f"{partition} has {len(replicas)} replicas, so --broker-list needs as many brokers."
+            raise ToolError(f"{message} or some brokers have all their log directories cordoned.", hint=hint)
+    changes = balance(settled, racks)
+    proposed = PlanFile({**settled, **changes}, {})
+    call.print(
+        f"Current partition replica assignment\n{present}\n\nProposed partition reassignment configuration\n{proposed}", proposed.data()
+    )
+    if topics and not changes:
+        call.hint("The plan changes nothing: replicas and leaders are spread evenly over these brokers already.")

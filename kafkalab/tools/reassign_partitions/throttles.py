@@ -1,0 +1,76 @@
+"""The settings that limit the speed of moves (KIP-73, KIP-113)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import Final
+
+from kafkalab.engine.client.configs import BROKER_RESOURCE, TOPIC_RESOURCE, Changes, alter_request
+from kafkalab.engine.client.partition_requests import checked
+from kafkalab.engine.client.reassignments import THROTTLED_RATES, THROTTLED_REPLICAS, moves_with, throttled_replicas
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.java import hash_order
+from kafkalab.tools.operations.lookups import brokers_in_service, commas
+from kafkalab.tools.reassign_partitions.plans import PlanFile
+
+_DIR_RATE: Final = "replica.alter.log.dirs.io.max.bytes.per.second"
+
+
+def plural(noun: str, items: Collection[object]) -> str:
+    """The noun for so many items."""
+    return noun if len(items) == 1 else f"{noun}s"
+
+
+def _alter(call: Call, resource_type: int, changes: Mapping[str, Changes], broker: int | None = None) -> None:
+    client, body = call.client, alter_request(resource_type, changes)
+
+    def attempt() -> None:
+        for result in client.send(client.controller() if broker is None else broker, ApiKey.INCREMENTAL_ALTER_CONFIGS, body).responses:
+            checked(result)
+
+    client.retry(attempt, final=[Errors.UNKNOWN_TOPIC_OR_PARTITION])
+
+
+def _alter_brokers(call: Call, brokers: Iterable[int], changes: Changes) -> None:
+    in_service = brokers_in_service(call.client)
+    for broker in brokers:
+        if call.has("bootstrap-controller"):
+            _alter(call, BROKER_RESOURCE, {str(broker): changes})
+        elif broker in in_service:
+            _alter(call, BROKER_RESOURCE, {str(broker): changes}, broker)
+        else:
+            call.hint(f"Broker {broker} is not in service, so its throttle stays as it is. Run --verify when it is back.")
+
+
+def set_throttles(call: Call, plan: PlanFile) -> None:
+    """Apply the throttles of the command line, to the plan and to the moves that are in progress already."""
+    rate, dir_rate = (call.number(name, -1, bits=64) for name in ("throttle", "replica-alter-log-dirs-throttle"))
+    if max(rate, dir_rate) >= 0:
+        call.print("Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.")
+    if rate >= 0:
+        moves = moves_with(call.client, plan.replicas)
+        _alter(call, TOPIC_RESOURCE, throttled_replicas(moves))
+        brokers = {broker for move in moves.values() for broker in (*move.sources, *move.adding)}
+        _alter_brokers(call, brokers, dict.fromkeys(THROTTLED_RATES, str(rate)))
+        call.print(f"The inter-broker throttle limit was set to {rate} B/s")
+    if dir_rate >= 0:
+        _alter_brokers(call, {one.broker for one in plan.dirs}, {_DIR_RATE: str(dir_rate)})
+        call.print(f"The replica-alter-dir throttle limit was set to {dir_rate} B/s")
+
+
+def clear_throttles(call: Call, plan: PlanFile) -> None:
+    """Remove the throttles of all brokers and of the plan's topics, unless the command line preserves them."""
+    if call.has("preserve-throttles"):
+        return
+    if call.has("bootstrap-controller"):
+        call.hint("Controllers do not list the brokers. To clear the throttles of those outside the plan, run --verify at a broker.")
+        brokers = hash_order(plan.brokers, int)
+    else:
+        brokers = hash_order([*brokers_in_service(call.client), *plan.brokers], int)
+    call.print(f"Clearing broker-level throttles on {plural('broker', brokers)} {commas(brokers)}")
+    _alter_brokers(call, brokers, dict.fromkeys((*THROTTLED_RATES, _DIR_RATE)))
+    topics = hash_order(one.topic for one in plan.replicas)
+    call.print(f"Clearing topic-level throttles on {plural('topic', topics)} {commas(topics)}")
+    _alter(call, TOPIC_RESOURCE, dict.fromkeys(topics, dict.fromkeys(THROTTLED_REPLICAS)))

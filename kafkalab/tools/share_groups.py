@@ -1,0 +1,136 @@
+"""kafka-share-groups.sh: groups whose members share partitions like a queue (KIP-932). KafkaLab's own brokers have none."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from kafkalab.engine.client.group_descriptions import partitions_in
+from kafkalab.engine.client.metadata import by_topic
+from kafkalab.engine.client.partition_requests import by_partition, error_of
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, refusal
+from kafkalab.tools.group_tools.committed import GROUP_ERRORS
+from kafkalab.tools.group_tools.newer_types import NewerGroupTool
+from kafkalab.tools.group_tools.options import (
+    ACTIONS,
+    BASIC_TARGETS,
+    GROUP_OPTIONS,
+    GROUP_SCOPES,
+    TOPIC_OPTIONS,
+    check_topic_options,
+    require_mode,
+    takes_one_of,
+)
+from kafkalab.tools.group_tools.resets import Reset, named_partitions, print_resets
+from kafkalab.tools.group_tools.tool import STOP_MEMBERS, Row
+from kafkalab.tools.operations.lookups import known
+
+_MEMBER_COLUMNS: Final = "GROUP:15+, CONSUMER-ID:15+, HOST:15+, CLIENT-ID:15+, #PARTITIONS:12, MEMBER-EPOCH:13?, ASSIGNMENT:0"
+_STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, STATE:15, GROUP-EPOCH:12?, ASSIGNMENT-EPOCH:17?, #MEMBERS:0"
+
+
+class _ShareGroups(NewerGroupTool):
+    kind = "share"
+    states = ("Stable", "Empty", "Dead")
+    describing_api = ApiKey.SHARE_GROUP_DESCRIBE
+    not_own = "is not a share group"
+
+    def _offsets(self, group: str) -> dict[TopicPartition, Any]:
+        response = self.ask(
+            group, ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, {"groups": [{"group_id": group, "topics": None}]}, lambda one: one.groups
+        )
+        offsets = {}
+        for partition, one in by_partition(response.groups[0].topics, "topic_name").items():
+            if error := error_of(one):
+                self.call.hint(f"{partition} is left out: {as_tool_error(error).message}")
+            else:
+                offsets[partition] = one
+        return offsets
+
+    def describe(self) -> None:
+        for group in [self.description(name) for name in sorted(self.groups())]:
+            if not self.call.has("members", "state"):
+                self._print_offsets(group.group_id)
+                continue
+            if not group.members:
+                self.call.warn(f"\nShare group '{group.group_id}' has no active members.", style="warning")
+            if self.call.has("state"):
+                self.table(_STATE_COLUMNS, [self.state_row(group, "  ")])
+            elif members := sorted(group.members, key=lambda one: one.member_id):
+                self.table(_MEMBER_COLUMNS, [self._member_row(group.group_id, one) for one in members])
+
+    def _member_row(self, group: str, member: Any) -> Row:
+        partitions = partitions_in(member.assignment)
+        return {
+            "GROUP": group,
+            "CONSUMER-ID": member.member_id,
+            "HOST": member.client_host,
+            "CLIENT-ID": member.client_id,
+            "#PARTITIONS": len(partitions),
+            "MEMBER-EPOCH": member.member_epoch,
+            "ASSIGNMENT": self.assignment_cell(partitions, ""),
+        }
+
+    def _print_offsets(self, group: str) -> None:
+        rows = []
+        for (topic, number), one in sorted(self._offsets(group).items()):
+            cells = {"LEADER-EPOCH": known(one.leader_epoch), "START-OFFSET": one.start_offset, "LAG": known(one.lag)}
+            rows.append({"GROUP": group, "TOPIC": topic, "PARTITION": number, **(cells if one.start_offset >= 0 else dict.fromkeys(cells))})
+        if rows:
+            self.table("GROUP:15+, TOPIC:15+, PARTITION:10, LEADER-EPOCH:13?, START-OFFSET:13, LAG:0", rows)
+        else:
+            self.call.print(f"\nShare group '{group}' has no offset information.")
+
+    def reset_offsets(self) -> None:
+        group, topics = self.call.text("group", ""), self.call.texts("topic")
+        try:
+            if self.active_state(group):
+                raise refusal(Errors.NON_EMPTY_GROUP, f"Share group '{group}' is not empty.", hint=STOP_MEMBERS)
+        except ToolError as e:
+            # Only these failures end Kafka's tool with status 1.
+            raise UsageError(e.message, hint=e.hint, error=e.error) from e
+        offsets = Reset(self).offsets(group, named_partitions(self.client, topics) if topics else self._offsets(group), {})
+        if self.call.has("execute"):
+            starts = ((one, {"partition_index": one.partition, "start_offset": offset}) for one, offset in offsets.items())
+            body = {"group_id": group, "topics": by_topic(starts, "topic_name")}
+            self.ask(group, ApiKey.ALTER_SHARE_GROUP_OFFSETS, body, lambda one: [one, *by_partition(one.responses, "topic_name").values()])
+        print_resets(self, {group: offsets})
+
+    def delete_offsets(self) -> None:
+        group, topics = self.call.text("group", ""), sorted(set(self.call.texts("topic")))
+        try:
+            response = self.ask(
+                group, ApiKey.DELETE_SHARE_GROUP_OFFSETS, {"group_id": group, "topics": [{"topic_name": one} for one in topics]}
+            )
+            failures = {one.topic_name: as_tool_error(error) for one in response.responses if (error := error_of(one))}
+        except ToolError as e:
+            self.fail(e.message if e.error in GROUP_ERRORS else f"Encounter some unknown error: {e.java_text}", e.hint, e.error)
+            failures = dict.fromkeys(topics, e)
+        self.has_failed = bool(failures)
+        rows = [{"TOPIC": one, "STATUS": f"Error: {failures[one].message}" if one in failures else "Successful"} for one in topics]
+        self.table("TOPIC:15+, STATUS:0", rows)
+
+
+def _run(call: Call) -> int:
+    action = call.one_of(*ACTIONS, message=f"Command must include exactly one action: --{', --'.join(ACTIONS)}.")
+    if action == "delete":
+        both = "Option [delete] takes either [group] or [all-groups], not both."
+        call.one_of(*GROUP_SCOPES, message=both if call.has("group") else "Option [delete] takes the options [group] or [all-groups]")
+        if call.has("topic"):
+            raise UsageError("Option [delete] does not take the option: [topic]", hint="Use --delete-offsets.")
+    require_mode(call)
+    if action == "reset-offsets":
+        call.one_of("group", message="Option [reset-offsets] takes the option: [group]")
+        takes_one_of(call, action, "all-topics", "topic")
+        takes_one_of(call, action, *(one.name for one in BASIC_TARGETS))
+    check_topic_options(call)
+    return _ShareGroups(call).run(action)
+
+
+COMMAND: Final = Command(
+    [*GROUP_OPTIONS, *TOPIC_OPTIONS, *BASIC_TARGETS], _run, examples=["--bootstrap-server localhost:9092 --describe --group workers"]
+)

@@ -1,0 +1,225 @@
+"""kafka-streams-groups.sh: Kafka Streams applications with group.protocol=streams (KIP-1071). KafkaLab's own brokers have none."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Sequence
+from typing import Any, Final
+
+from kafkalab.engine.client.groups import fetch_offsets
+from kafkalab.engine.client.offsets import log_ranges
+from kafkalab.engine.client.partition_requests import error_of
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error
+from kafkalab.tools.frame.java import show
+from kafkalab.tools.frame.options import Option
+from kafkalab.tools.group_tools.committed import delete_committed, offset_cells, reset_committed
+from kafkalab.tools.group_tools.newer_types import NewerGroupTool
+from kafkalab.tools.group_tools.options import (
+    ACTIONS,
+    ALL_TARGETS,
+    EXPORT,
+    GROUP_OPTIONS,
+    TOPIC_OPTIONS,
+    bracketed,
+    require_mode,
+    takes_one_of,
+)
+from kafkalab.tools.group_tools.resets import named_partitions, print_resets, require_leaders
+from kafkalab.tools.group_tools.tool import Row, nested, quoted
+from kafkalab.tools.operations.lookups import commas, partition_order, partitions_in_topics
+
+_STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, STATE:25, GROUP-EPOCH:15?, TARGET-ASSIGNMENT-EPOCH:25?, #MEMBERS:0"
+_MEMBER_COLUMNS: Final = (
+    "GROUP:15+, TARGET-ASSIGNMENT-EPOCH:25?, TOPOLOGY-EPOCH:14?, MEMBER:15+, MEMBER-PROTOCOL:15?, MEMBER-EPOCH:15?, "
+    "PROCESS:15+, CLIENT-ID:15+, ASSIGNMENTS:0"
+)
+_OFFSET_COLUMNS: Final = "GROUP:15+, TOPIC:15+, PARTITION:10, CURRENT-OFFSET:15?, LEADER-EPOCH:15?, LOG-END-OFFSET:15?"
+_INTERNAL_ENDING: Final = (
+    r"-(changelog|repartition|subscription-(registration|response)-topic|KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\d+-topic)$"
+)
+"""Of the names that Kafka Streams gives the topics that it creates; they begin with the application's id."""
+_INPUTS: Final = ("all-input-topics", "input-topic")
+
+
+def _subtopologies(group: Any) -> Sequence[Any]:
+    return (group.topology and group.topology.subtopologies) or ()
+
+
+def _input_topics(group: Any) -> set[str]:
+    return {topic for one in _subtopologies(group) for topic in one.source_topics}
+
+
+def _tasks(assignment: Any, prefix: str = "") -> dict[str, dict[str, Sequence[int]]]:
+    roles = ("active", "standby", "warmup")
+    return {prefix + role: {one.subtopology_id: one.partitions for one in getattr(assignment, f"{role}_tasks")} for role in roles}
+
+
+class _StreamsGroups(NewerGroupTool):
+    kind = "streams"
+    states = ("Stable", "Empty", "Dead", "Assigning", "Reconciling", "NotReady")
+    failure_status = 1
+    partial_deletion_end = "."
+    describing_api = ApiKey.STREAMS_GROUP_DESCRIBE
+    not_own = "does not exist or is not a streams group"
+    alternative = " Applications with group.protocol=classic, the default, are shown by kafka-consumer-groups.sh."
+
+    def describe(self) -> None:
+        for group in map(self.description, self.groups()):
+            if self.call.has("state"):
+                if not group.members:
+                    self.call.print(f"\nError: Streams group '{group.group_id}' has no active members.", style="warning")
+                self.table(_STATE_COLUMNS, [self.state_row(group, " ")], gap=False)
+            elif not group.members:
+                way = "--reset-offsets --all-input-topics --to-current --dry-run"
+                self.call.hint(f"Streams group '{group.group_id}' has no members. {way} shows its offsets.")
+            elif self.call.has("members"):
+                self.table(_MEMBER_COLUMNS, [self._member_row(group, one) for one in group.members], gap=False)
+            else:
+                self._print_offsets(group)
+
+    def _member_row(self, group: Any, member: Any) -> Row:
+        tasks = _tasks(member.assignment) | (_tasks(member.target_assignment, "target_") if self.call.has("verbose", "json") else {})
+        text = "".join(
+            f"{role.upper().replace('_', '-')}: " + "".join(f"{name}:[{commas(numbers)}]; " for name, numbers in own.items())
+            for role, own in tasks.items()
+            if own
+        )
+        return {
+            "GROUP": group.group_id,
+            "TARGET-ASSIGNMENT-EPOCH": group.assignment_epoch,
+            "TOPOLOGY-EPOCH": group.topology and group.topology.epoch,
+            "MEMBER": member.member_id,
+            "MEMBER-PROTOCOL": "classic" if member.is_classic else "streams",
+            "MEMBER-EPOCH": member.member_epoch,
+            "PROCESS": member.process_id,
+            "CLIENT-ID": member.client_id,
+            "ASSIGNMENTS": tasks if self.call.is_json else text,
+        }
+
+    def _print_offsets(self, group: Any) -> None:
+        sources = {
+            one.subtopology_id: [*one.source_topics, *(topic.name for topic in one.repartition_source_topics)]
+            for one in _subtopologies(group)
+        }
+        tasks = [task for member in group.members for task in member.assignment.active_tasks]
+        read = [
+            TopicPartition(topic, number) for task in tasks for topic in sources.get(task.subtopology_id, ()) for number in task.partitions
+        ]
+        # A subtopology has as many tasks as the largest of its topics has partitions.
+        existing = partitions_in_topics(self.client, {one.topic for one in read})
+        partitions = partition_order(one for one in read if one in existing)
+        fetched, logs = fetch_offsets(self.client, group.group_id), log_ranges(self.client, partitions)
+        rows = []
+        for partition in partitions:
+            cells = offset_cells(group.group_id, partition, fetched.get(partition), logs[partition].stop)
+            rows.append({**cells, "OFFSET-LAG": cells["LAG"] if partition in fetched else len(logs[partition])})
+        self.table(f"{_OFFSET_COLUMNS}, OFFSET-LAG:{15 if self.call.has('verbose') else 0}", rows, gap=False)
+
+    def _scope(self, group: str, committed: Collection[TopicPartition]) -> Collection[TopicPartition]:
+        if self.call.has("all-input-topics"):
+            try:
+                inputs = _input_topics(self.description(group))
+            except ToolError as e:
+                raise nested(e) from e
+            return [one for one in committed if one.topic in inputs]
+        partitions = named_partitions(self.client, self.call.texts("input-topic"))
+        require_leaders(self.client, partitions)
+        if strange := [one for one in partitions if one not in committed]:
+            self.fail(f"One or more topics are not part of the group '{group}'.", f"It has no offset in {commas(strange, ', ')}.")
+            return []
+        return partitions
+
+    def reset_offsets(self) -> None:
+        resets = reset_committed(self, self._scope)
+        if self.has_failed and self.call.has("delete-all-internal-topics", "delete-internal-topic"):
+            self.call.hint("Groups that were not reset keep their internal topics.")
+        for group in (one for one, offsets in resets.items() if offsets or not self.has_failed):
+            failures = self._delete_topics(self._topics_to_delete(group))
+            if error := next(iter(failures.values()), None):
+                is_unknown = error.error is Errors.UNKNOWN_TOPIC_OR_PARTITION
+                reason = "because the topics do not exist." if is_unknown else f"due to {error.java_text}"
+                self.fail(f"Deleting internal topics for group '{group}' failed {reason}", f"Not deleted: {commas(failures)}.", error.error)
+        print_resets(self, resets, "GROUP:30, TOPIC:30, PARTITION:10, NEW-OFFSET:15")
+
+    def delete_offsets(self) -> None:
+        group, topics = self.call.text("group", ""), self.call.texts("input-topic")
+        if self.call.has("all-input-topics"):
+            topics = [commas(one, ":") for one in self._scope(group, fetch_offsets(self.client, group))]
+        delete_committed(self, group, topics)
+
+    def _topics_to_delete(self, name: str) -> list[str]:
+        if not self.call.has("delete-all-internal-topics"):
+            return self.call.texts("delete-internal-topic")
+        group, topics = self.description(name), []
+        used = {topic.name for one in _subtopologies(group) for topic in (*one.repartition_source_topics, *one.state_changelog_topics)}
+        for topic in sorted(used - _input_topics(group)):
+            if topic.startswith(f"{name}-") and re.search(_INTERNAL_ENDING, topic):
+                topics.append(topic)
+            else:
+                self.fail(f"The internal topic '{topic}' is not inferred as internal and thus will not be deleted with the group '{name}'.")
+        return topics
+
+    def _delete_topics(self, topics: Sequence[str]) -> dict[str, ToolError]:
+        body = {"topics": [{"name": one} for one in topics], "topic_names": topics, "timeout": self.client.broker_timeout_ms}
+        results = self.call.client.ask_controller(ApiKey.DELETE_TOPICS, body, "responses").responses if topics else ()
+        return {one.name: as_tool_error(error) for one in results if (error := error_of(one))}
+
+    def delete(self) -> list[str]:
+        # The topology, which names the topics, goes with the group.
+        topics = {group: self._topics_to_delete(group) for group in self.groups() if not self.obstacle_to_deletion(group)}
+        deleted = super().delete()
+        failures = {group: self._delete_topics(topics[group]) for group in deleted if topics[group]}
+        if any(failures.values()):
+            self.has_failed = True
+            self.call.print("Deletion of some associated internal topics failed:", style="bad")
+        elif failures:
+            self.call.print(f"Deletion of associated internal topics of the streams groups ({quoted(failures)}) was successful.")
+        for group in filter(failures.get, failures):
+            error = next(iter(failures[group].values()))
+            self.call.print(f"* Internal topics of the streams group '{group}' could not be deleted due to: {error.java_text}")
+            for topic in failures[group]:
+                self.call.print(f"Failed to delete internal topic: {topic}")
+        return deleted
+
+
+def _run(call: Call) -> int:
+    action = call.one_of(*ACTIONS, message=f"Command must include exactly one action: --{', --'.join(ACTIONS[:-1])}, or --{ACTIONS[-1]}.")
+    if action == "delete" and call.has(*_INPUTS):
+        raise UsageError(
+            "Kafka Streams does not support topic-specific offset deletion from a streams group.", hint="Use --delete-offsets."
+        )
+    if action == "delete-offsets":
+        if not (call.has("group") and call.has(*_INPUTS)):
+            raise UsageError(f"Option [delete-offsets] takes the [group] and one of these options: {bracketed(_INPUTS)}")
+        if len(groups := call.texts("group")) > 1:
+            raise UsageError(f"Option [delete-offsets] supports only one [group] at a time, but found: {show(groups)}")
+    require_mode(call)
+    takes_one_of(call, "delete-all-internal-topics", "delete", "reset-offsets")
+    if action == "reset-offsets" and call.has("delete-all-internal-topics") and not call.has("execute"):
+        raise UsageError("Option [delete-all-internal-topics] takes [execute] when [reset-offsets] is used.")
+    if call.has("delete-internal-topic") and not (action == "reset-offsets" and call.has("execute")):
+        raise UsageError("Option [delete-internal-topic] takes [reset-offsets] when [execute] is used.")
+    if action != "reset-offsets" and call.has("dry-run", "execute"):
+        raise UsageError("Only Option [reset-offsets] accepts [execute] or [dry-run]")
+    call.forbid("input-topic", "list", "describe")
+    return _StreamsGroups(call).run(action)
+
+
+COMMAND: Final = Command(
+    [
+        *GROUP_OPTIONS,
+        TOPIC_OPTIONS[0]._replace(name="input-topic"),
+        Option("all-input-topics", "All source topics of the topology in which the group has offsets."),
+        *ALL_TARGETS,
+        EXPORT,
+        Option("delete-internal-topic", "After a reset, delete this topic; may be repeated.", "TOPIC"),
+        Option("delete-all-internal-topics", "After a reset or a deletion, delete the application's changelog and repartition topics."),
+    ],
+    _run,
+    examples=["--bootstrap-server localhost:9092 --describe --group word-count --members"],
+)

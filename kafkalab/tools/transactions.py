@@ -1,0 +1,236 @@
+"""kafka-transactions.sh: transactions and producers, and the cure for a transaction that hangs (KIP-664)."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from typing import Any, Final
+
+from kafkalab.engine.client.client import TRANSACTION_KEY
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.engine.client.transactions import (
+    added_partitions,
+    describe_producers,
+    describe_transaction,
+    fence_producer,
+    hanging_among,
+    list_transactions,
+    write_abort_marker,
+)
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, as_tool_error
+from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+from kafkalab.tools.operations.lookups import (
+    brokers_in_service,
+    commas,
+    in_service_hint,
+    known,
+    partition_hint,
+    partition_order,
+    partitions_in_topics,
+    require_topics,
+    require_version,
+)
+
+_MINUTE_MS: Final = 60_000
+_CAUSES: Final[Mapping[Errors | None, str]] = {
+    Errors.TRANSACTIONAL_ID_NOT_FOUND: "list shows the known ids. An unused one is forgotten after transactional.id.expiration.ms.",
+    Errors.INVALID_PRODUCER_EPOCH: "describe-producers shows the present epochs; with --start-offset they are looked up.",
+    Errors.TRANSACTION_COORDINATOR_FENCED: "describe-producers shows the present epochs; with --start-offset they are looked up.",
+    Errors.NOT_LEADER_OR_FOLLOWER: "That broker has no replica of the partition.",
+}
+
+
+@contextmanager
+def _trying_to(call: Call, action: str, partition: TopicPartition | None = None) -> Iterator[None]:
+    try:
+        yield
+    except ClientError as e:
+        error = as_tool_error(e)
+        hint = (partition and partition_hint(call.client, partition)) or _CAUSES.get(error.error) or error.hint
+        raise ToolError(f"Failed to {action}: {error.message}", hint=hint, error=error.error) from e
+
+
+def _table(call: Call, header: str, rows: Iterable[Sequence[object]]) -> None:
+    shown = [row if call.is_json else [commas(one) if isinstance(one, list) else str(one) for one in row] for row in rows]
+    call.table(header.split(), shown, separator="\t", end="\t")
+
+
+def _age_ms(timestamp_ms: int) -> int:
+    return int(time.time() * 1000) - timestamp_ms
+
+
+def _partition(call: Call) -> TopicPartition:
+    return TopicPartition(call.text("topic", ""), call.number("partition", 0))
+
+
+def _broker(call: Call) -> int | None:
+    broker = call.number("broker-id")
+    if broker is not None and broker not in (brokers := brokers_in_service(call.client)):
+        call.hint(in_service_hint(brokers))
+    return broker
+
+
+def _list(call: Call) -> None:
+    duration_ms, pattern = call.number("duration-filter", -1, bits=64), call.text("transactional-id-pattern") or None
+    with _trying_to(call, "list transactions"):
+        if duration_ms >= 0:
+            require_version(call, ApiKey.LIST_TRANSACTIONS, 1, "--duration-filter")
+        if pattern:
+            require_version(call, ApiKey.LIST_TRANSACTIONS, 2, "--transactional-id-pattern")
+        listed = list_transactions(call.client, duration_filter=duration_ms, transactional_id_pattern=pattern)
+    rows = ((one.transactional_id, broker, one.producer_id, one.transaction_state) for broker, one in listed)
+    _table(call, "TransactionalId Coordinator ProducerId TransactionState", rows)
+
+
+def _describe(call: Call) -> None:
+    name = call.text("transactional-id", "")
+    with _trying_to(call, f"describe transaction state of transactional-id `{name}`"):
+        one = describe_transaction(call.client, name)
+    start_ms = known(one.transaction_start_time)
+    row = {
+        "CoordinatorId": call.client.coordinator(name, TRANSACTION_KEY),
+        "TransactionalId": name,
+        "ProducerId": one.producer_id,
+        "ProducerEpoch": one.producer_epoch,
+        "TransactionState": one.transaction_state,
+        "TransactionTimeoutMs": one.transaction_timeout,
+        "CurrentTransactionStartTimeMs": start_ms,
+        "TransactionDurationMs": None if start_ms is None else _age_ms(start_ms),
+        "TopicPartitions": [str(partition) for partition in partition_order(added_partitions(one))],
+    }
+    _table(call, " ".join(row), [list(row.values())])
+
+
+def _identity(producer: Any) -> tuple[int, int, int]:
+    return producer.producer_id, producer.producer_epoch, producer.coordinator_epoch
+
+
+def _describe_producers(call: Call) -> None:
+    partition, broker = _partition(call), _broker(call)
+    with _trying_to(
+        call, f"describe producers for partition {partition} on {'leader' if broker is None else f'broker {broker}'}", partition
+    ):
+        producers = describe_producers(call.client, [partition], broker)
+    rows = ((*_identity(one), one.last_sequence, one.last_timestamp, known(one.current_txn_start_offset)) for _, one in producers)
+    _table(call, "ProducerId ProducerEpoch LatestCoordinatorEpoch LastSequence LastTimestamp CurrentTransactionStartOffset", rows)
+
+
+def _producer_to_abort(call: Call, partition: TopicPartition) -> tuple[int, int, int]:
+    if (offset := call.number("start-offset", bits=64)) is not None:
+        with _trying_to(call, f"validate producer state for partition {partition}", partition):
+            producers = describe_producers(call.client, [partition])
+        by_start = {one.current_txn_start_offset: one for _, one in producers if one.current_txn_start_offset >= 0}
+        if offset in by_start:
+            return _identity(by_start[offset])
+        hint = f"Open transactions start at: {commas(sorted(by_start), ', ')}." if by_start else "No transaction is open there."
+        raise ToolError(f"Could not find any open transactions starting at offset {offset} on partition {partition}", hint=hint)
+    if not call.has("producer-id"):
+        raise ToolError(
+            "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) "
+            "or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)"
+        )
+    for name in ("producer-epoch", "coordinator-epoch"):
+        if not call.has(name):
+            raise ToolError(f"Missing required argument --{name}")
+    return call.number("producer-id", 0, bits=64), call.number("producer-epoch", 0, bits=16), call.number("coordinator-epoch", 0)
+
+
+def _abort(call: Call) -> None:
+    partition = _partition(call)
+    producer_id, epoch, coordinator_epoch = _producer_to_abort(call, partition)
+    with _trying_to(call, f"abort transaction of producer {producer_id} with epoch {epoch} in {partition}", partition):
+        # The coordinator's epoch is -1 until the partition has had a marker for this producer.
+        write_abort_marker(call.client, partition, producer_id, epoch, max(0, coordinator_epoch))
+    call.data({**partition._asdict(), "producer_id": producer_id, "producer_epoch": epoch})
+
+
+def _find_hanging(call: Call) -> None:
+    if not call.has("topic", "broker-id"):
+        raise ToolError("The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search")
+    if call.has("partition") and not call.has("topic"):
+        raise ToolError("The --partition argument requires --topic to be provided")
+    minutes, topic, broker = call.number("max-transaction-timeout", 15), call.text("topic"), _broker(call)
+    only = _partition(call) if call.has("partition") else None
+    with _trying_to(call, "find hanging transactions", only):
+        states = partitions_in_topics(call.client, None) if topic is None else require_topics(call.client, [topic])
+        partitions = [only] if only else [one for one, state in states.items() if broker in (None, *state.replicas)]
+        producers = describe_producers(call.client, partitions, broker) if partitions else []
+        unfinished = [(partition, one) for partition, one in producers if one.current_txn_start_offset >= 0]
+        silent = [(partition, one) for partition, one in unfinished if _age_ms(one.last_timestamp) > minutes * _MINUTE_MS]
+        hanging = hanging_among(call.client, silent)
+    rows = [
+        (*at, *_identity(one), one.current_txn_start_offset, one.last_timestamp, _age_ms(one.last_timestamp) // _MINUTE_MS)
+        for at, one in hanging
+    ]
+    _table(call, "Topic Partition ProducerId ProducerEpoch CoordinatorEpoch StartOffset LastTimestamp Duration(min)", sorted(rows))
+    for partition, one in hanging:
+        call.hint(
+            f"To end it: abort --topic {partition.topic} --partition {partition.partition} --start-offset {one.current_txn_start_offset}"
+        )
+    if unfinished and not hanging:
+        call.hint(f"Transactions are open, but their coordinators know them, or they had a write within {minutes} minutes.")
+
+
+def _terminate(call: Call) -> None:
+    name = call.text("transactionalId", "")
+    with _trying_to(call, f"force terminate transactionalId `{name}`"):
+        fence_producer(call.client, name)
+    call.data({"transactional_id": name})
+
+
+_PARTITION: Final = (
+    Option("topic", "The topic.", "TOPIC", required=True),
+    Option("partition", "The partition's number.", "N", required=True),
+)
+_BROKER: Final = Option("broker-id", "Ask the replicas on this broker, not the leaders.", "ID")
+_ID: Final = Option("transactional-id", "The producer's transactional.id.", "ID", required=True)
+COMMAND: Final = Command(
+    [
+        BOOTSTRAP_SERVER._replace(required=True),
+        COMMAND_CONFIG,
+        Option("version", "Print the version of Apache Kafka that this tool follows.", aliases=("v",)),
+    ],
+    argparse=True,
+    subcommands={
+        "list": Command(
+            [
+                Option("duration-filter", "Only transactions that began longer ago than this.", "MS"),
+                Option("transactional-id-pattern", "Only ids that match this regular expression.", "REGEX"),
+            ],
+            _list,
+            "List the transactional ids and their states.",
+        ),
+        "describe": Command([_ID], _describe, "Show what the coordinator knows of a transactional id."),
+        "describe-producers": Command([*_PARTITION, _BROKER], _describe_producers, "Show the producers that a partition remembers."),
+        "abort": Command(
+            [
+                *_PARTITION,
+                Option("start-offset", "The transaction's first offset, as find-hanging shows it.", "OFFSET"),
+                Option("producer-id", "In place of --start-offset, for brokers before Kafka 3.0.", "ID"),
+                Option("producer-epoch", "With --producer-id.", "N"),
+                Option("coordinator-epoch", "With --producer-id.", "N"),
+            ],
+            _abort,
+            "Write an abort marker for a hanging transaction into one partition.",
+        ),
+        "find-hanging": Command(
+            [
+                *(one._replace(required=False) for one in _PARTITION),
+                _BROKER,
+                Option("max-transaction-timeout", "Only transactions without a write for this long; by default 15.", "MINUTES"),
+            ],
+            _find_hanging,
+            "Find open transactions that no coordinator will end.",
+        ),
+        "forceTerminateTransaction": Command(
+            [_ID._replace(name="transactionalId")], _terminate, "Abort a transaction and fence its producer."
+        ),
+    },
+    examples=["--bootstrap-server localhost:9092 list", "--bootstrap-server localhost:9092 find-hanging --topic orders"],
+)
