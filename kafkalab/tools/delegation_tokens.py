@@ -68,6 +68,7 @@ def _create(call: Call) -> None:
 def _describe(call: Call) -> None:
     client, (names, owners) = call.client, _principals(call, "owner-principal")
     call.layout("Calling describe token operation for " + (f"owners: {java.show(names)}" if names else "current user."), style=None)
+    # Null asks for all tokens. Kafka's tool sends an empty list, and so finds none, against its own help.
     response = client.ask(ApiKey.DESCRIBE_DELEGATION_TOKEN, {"owners": owners or None})
     check(response.error_code)
     call.layout(f"Total number of tokens : {len(response.tokens)}{_HEADER}")

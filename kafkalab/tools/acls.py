@@ -1,0 +1,263 @@
+"""``kafka-acls.sh``: the rules of the authorizer. Kafka prints them in an order that depends on the JVM; here they are sorted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import groupby, product
+from typing import Final, NamedTuple
+
+from kafkalab.engine.client.acls import creation_body, describe_acls, filter_body
+from kafkalab.engine.client.errors import check
+from kafkalab.engine.common.acls import (
+    CLUSTER_NAME,
+    OPERATIONS,
+    WILDCARD,
+    Acl,
+    AclFilter,
+    AclOperation,
+    PatternType,
+    Permission,
+    ResourceType,
+)
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.errors import ToolError, UsageError, did_you_mean
+from kafkalab.tools.frame.java import parse_principal
+from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+
+_RESOURCE_OPTIONS: Final = {
+    "topic": ResourceType.TOPIC,
+    "group": ResourceType.GROUP,
+    "transactional-id": ResourceType.TRANSACTIONAL_ID,
+    "delegation-token": ResourceType.DELEGATION_TOKEN,
+    "user-principal": ResourceType.USER,
+}
+_ROLES: Final[Mapping[str, Mapping[ResourceType, Sequence[AclOperation]]]] = {
+    "producer": {
+        ResourceType.TOPIC: (AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE),
+        ResourceType.TRANSACTIONAL_ID: (AclOperation.WRITE, AclOperation.DESCRIBE),
+    },
+    "idempotent": {ResourceType.CLUSTER: (AclOperation.IDEMPOTENT_WRITE,)},
+    "consumer": {ResourceType.TOPIC: (AclOperation.READ, AclOperation.DESCRIBE), ResourceType.GROUP: (AclOperation.READ,)},
+}
+_OPERATION_WORDS: Final = [one.word for one in AclOperation if one > AclOperation.ANY]
+_OPERATIONS: Final = {one.word.lower(): one for one in AclOperation}
+_PATTERN_TYPES: Final = {one.name.lower(): one for one in PatternType if one}
+
+
+class _Pattern(NamedTuple):
+    kind: ResourceType
+    name: str
+    pattern_type: PatternType
+
+    def __str__(self) -> str:
+        return f"ResourcePattern(resourceType={self.kind.name}, name={self.name}, patternType={self.pattern_type.name})"
+
+
+def _run(call: Call) -> None:
+    how_many = "Only one" if call.has("bootstrap-server") else "One"
+    call.one_of(
+        "bootstrap-server", "bootstrap-controller", message=f"{how_many} of --bootstrap-server or --bootstrap-controller must be specified"
+    )
+    actions = {"list": _list, "add": _add, "remove": _remove}
+    action = call.one_of(*actions, message="Command must include exactly one action: --list, --add, --remove. ")
+    call.forbid("list", "producer", "consumer", "allow-host", "allow-principal", "deny-host", "deny-principal")
+    for role in ("producer", "consumer"):
+        call.forbid(role, "operation", "deny-principal", "deny-host")
+    for option, needed in (("principal", "list"), ("idempotent", "producer")):
+        if call.has(option) and not call.has(needed):
+            raise UsageError(f"The --{option} option is only available if --{needed} is set")
+    if call.has("producer") and not call.has("topic"):
+        raise UsageError("With --producer you must specify a --topic")
+    has_unused = call.has("cluster", "transactional-id") and not call.has("producer")
+    if call.has("consumer") and (has_unused or not (call.has("topic") and call.has("group"))):
+        raise UsageError(
+            "With --consumer you must specify a --topic and a --group and no --cluster or --transactional-id option should be specified."
+        )
+    actions[action](call)
+
+
+# --- what the command line names -----------------------------------------------------------------
+
+
+def _pattern_type(call: Call) -> PatternType:
+    text = call.text("resource-pattern-type", "literal")
+    if text.lower() not in _PATTERN_TYPES:
+        raise ToolError(f"Cannot parse argument '{text}' of option resource-pattern-type", hint=f"One of: {', '.join(_PATTERN_TYPES)}.")
+    return _PATTERN_TYPES[text.lower()]
+
+
+def _patterns(call: Call) -> list[_Pattern]:
+    how = _pattern_type(call)
+    patterns = {
+        _Pattern(kind, name if kind is ResourceType.TRANSACTIONAL_ID else name.strip(), how)
+        for option, kind in _RESOURCE_OPTIONS.items()
+        for name in call.texts(option)
+    }
+    if call.has("idempotent") or (call.has("cluster") and how is PatternType.LITERAL):
+        patterns.add(_Pattern(ResourceType.CLUSTER, CLUSTER_NAME, PatternType.LITERAL))
+    elif call.has("cluster"):
+        call.hint("--cluster is ignored unless --resource-pattern-type is literal.")
+    return sorted(patterns)
+
+
+def _principals(call: Call, option: str) -> list[str]:
+    return sorted({":".join(parse_principal(text)) for text in call.texts(option)})
+
+
+def _operations(call: Call, kind: ResourceType) -> set[AclOperation]:
+    if roles := call.which(*_ROLES):
+        return {operation for role in roles for operation in _ROLES[role].get(kind, ())}
+    given = {text: _OPERATIONS.get(text.strip().lower(), AclOperation.UNKNOWN) for text in call.texts("operation") or ["All"]}
+    valid = (*OPERATIONS[kind], AclOperation.ALL)
+    for text, operation in given.items():
+        if operation not in valid:
+            hint = "Give each operation an --operation of its own." if "," in text else did_you_mean(text, [one.word for one in valid])
+            raise UsageError(f"ResourceType {kind.name} only supports operations [{', '.join(one.name for one in valid)}]", hint=hint)
+    return set(given.values())
+
+
+def _named_acls(call: Call) -> dict[_Pattern, list[Acl]]:
+    """The rules to add or remove. A pattern has none if no principal is named."""
+    clients = [
+        (principal, host.strip(), permission)
+        for word, permission in (("allow", Permission.ALLOW), ("deny", Permission.DENY))
+        for principal, host in product(_principals(call, f"{word}-principal"), call.texts(f"{word}-host") or [WILDCARD])
+    ]
+    if not (patterns := _patterns(call)):
+        resources = "--topic <topic> or --cluster or --group <group> or --delegation-token <Delegation Token ID>"
+        raise UsageError(f"You must provide at least one resource: {resources}")
+    return {
+        pattern: sorted({Acl(*pattern, who, host, one, permission) for who, host, permission in clients for one in operations})
+        for pattern in patterns
+        if (operations := _operations(call, pattern.kind))
+    }
+
+
+# --- actions -------------------------------------------------------------------------------------
+
+
+def _present(call: Call, wanted: AclFilter) -> list[Acl]:
+    return describe_acls(call.client, wanted, node_id=call.client.retry(call.client.controller))
+
+
+def _list(call: Call) -> None:
+    filters = [AclFilter(*pattern) for pattern in _patterns(call)]
+    principals = _principals(call, "principal")
+    acls = sorted({acl for one in filters or [AclFilter()] for acl in _present(call, one)})
+    for principal in principals or [""]:
+        if principal:
+            call.layout(f"ACLs for principal `{principal}`")
+        for pattern, own in groupby((acl for acl in acls if principal in ("", acl.principal)), lambda acl: _Pattern(*acl[:3])):
+            call.layout(f"Current ACLs for resource `{pattern}`:")
+            for acl in own:
+                call.print(f"\t{_entry(acl)}", _data(acl), style="bad" if acl.permission_type is Permission.DENY else None)
+            call.layout()
+    if not acls and any(_present(call, one._replace(pattern_type=PatternType.MATCH)) for one in filters):
+        call.hint("Rules with another pattern apply to this name; --resource-pattern-type match shows them.")
+
+
+def _add(call: Call) -> None:
+    if (how := _pattern_type(call)) not in (PatternType.LITERAL, PatternType.PREFIXED):
+        raise UsageError(f"A '--resource-pattern-type' value of '{how.name}' is not valid when adding acls.")
+    for pattern, acls in _named_acls(call).items():
+        if not acls:
+            raise UsageError("You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.")
+        present = set(_present(call, AclFilter(*pattern)))
+        for acl in filter(present.__contains__, acls):
+            call.layout(f"Acl (pattern={pattern}, entry={_entry(acl)}) already exists.", style=None)
+        if new := [acl for acl in acls if acl not in present]:
+            call.layout(f"Adding ACLs for resource `{pattern}`: \n {_entries(new)}", style=None)
+            body = {"creations": [creation_body(acl) for acl in new]}
+            for result in call.client.ask_controller(ApiKey.CREATE_ACLS, body, "results").results:
+                check(result.error_code, result.error_message)
+        for acl in acls:
+            call.data({**_data(acl), "added": acl not in present})
+            call.hint(_why_without_effect(acl))
+
+
+def _why_without_effect(acl: Acl) -> str | None:
+    if WILDCARD in acl.resource_name and (acl.resource_name != WILDCARD or acl.pattern_type is PatternType.PREFIXED):
+        return "Only a literal * by itself is a wildcard. For a prefix, leave * out and add --resource-pattern-type prefixed."
+    if acl.principal.lower().startswith("user:") and not acl.principal.startswith("User:"):
+        return f"Principals are compared by case: a client is User:{acl.principal[5:]}."
+    if acl.host != WILDCARD and ":" not in acl.host and not acl.host.replace(".", "").isdigit():
+        return f"Kafka 4.3 compares hosts with the client's IP address as text, so {acl.host} matches no client."
+    return None
+
+
+def _remove(call: Call) -> None:
+    for pattern, acls in _named_acls(call).items():
+        what = f"remove ACLs: \n {_entries(acls)} from" if acls else "delete all ACLs for"
+        if not (call.has("force") or _confirms(call, f"Are you sure you want to {what} resource filter `{pattern}`? (y/n)")):
+            continue
+        body = {"filters": [filter_body(one) for one in [AclFilter(*acl) for acl in acls] or [AclFilter(*pattern)]]}
+        results = call.client.ask_controller(ApiKey.DELETE_ACLS, body, "filter_results").filter_results
+        removed = [entry for result in results for entry in result.matching_acls]
+        for part in (*results, *removed):
+            check(part.error_code, part.error_message)
+        for entry in removed:
+            call.data({**_data(Acl.of(entry, entry, entry.pattern_type)), "removed": True})
+        if not removed:
+            call.hint(f"No rule of {pattern.name} matched. Pattern type, principal, host and operation must be as --list shows them.")
+
+
+def _confirms(call: Call, question: str) -> bool:
+    call.print(question)
+    if not (answer := call.terminal.read_line()):
+        raise ToolError("The question got no answer.", hint="In a script, add --force.")
+    return answer.strip().lower() == "y"
+
+
+def _entry(acl: Acl) -> str:
+    return f"(principal={acl.principal}, host={acl.host}, operation={acl.operation.name}, permissionType={acl.permission_type.name})"
+
+
+def _entries(acls: Iterable[Acl]) -> str:
+    return "".join(f"\t{_entry(acl)}\n" for acl in acls)
+
+
+def _data(acl: Acl) -> dict[str, object]:
+    return {key: getattr(value, "name", value) for key, value in acl._asdict().items()}
+
+
+def _report(call: Call, error: ToolError) -> None:
+    call.print(f"Error while executing ACL command: {error.java_text if error.error else error.message}", style="bad")
+
+
+COMMAND: Final = Command(
+    [
+        BOOTSTRAP_SERVER,
+        BOOTSTRAP_CONTROLLER,
+        COMMAND_CONFIG._replace(value="[FILE]"),
+        Option("list", "Print the rules of the named resources, or all."),
+        Option("add", "Add a rule for each combination of resource, principal, host and operation; all four may be repeated."),
+        Option("remove", "Remove such rules; without a principal, all rules of the resources."),
+        Option("force", "Remove without asking."),
+        Option("topic", "A topic as the resource; * is all.", "TOPIC"),
+        Option("group", "A group as the resource; * is all.", "GROUP"),
+        Option("cluster", "The cluster as the resource."),
+        Option("transactional-id", "A transactional id as the resource; * is all.", "ID"),
+        Option("delegation-token", "A token as the resource; * is all.", "ID"),
+        Option("user-principal", "A user as the resource, for CreateTokens and DescribeTokens.", "User:NAME"),
+        Option(
+            "resource-pattern-type",
+            "How names are compared; literal by default. For --list and --remove, match is every rule that applies to the name.",
+            "TYPE",
+            choices=list(_PATTERN_TYPES),
+        ),
+        Option("allow-principal", "The client to allow; User:* is all.", "User:NAME"),
+        Option("allow-host", "The address from which it is allowed; by default all.", "IP"),
+        Option("deny-principal", "The client to deny, whatever other rules allow.", "User:NAME"),
+        Option("deny-host", "The address from which it is denied; by default all.", "IP"),
+        Option("operation", "All by default.", "OPERATION", choices=_OPERATION_WORDS),
+        Option("producer", "The operations that a producer needs on --topic and --transactional-id."),
+        Option("idempotent", "With --producer: also IdempotentWrite on the cluster, which brokers before Kafka 2.8 need."),
+        Option("consumer", "The operations that a consumer needs on --topic and --group."),
+        Option("principal", "List only the rules of this client; may be repeated.", "[User:NAME]"),
+    ],
+    _run,
+    report=_report,
+    examples=["--bootstrap-server localhost:9092 --add --allow-principal User:alice --consumer --topic orders --group billing"],
+)
