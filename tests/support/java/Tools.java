@@ -30,7 +30,15 @@ public class Tools {
     public static void main(String[] words) throws Exception {
         PrintStream answers = System.out;
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        // Some tools catch the exception that stands for their exit, and report it.
+        ByteArrayOutputStream out = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                if (firstCode < 0) {
+                    super.write(bytes, offset, length);
+                }
+            }
+        };
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         // Set once: some of the tools keep the first streams that they see.
         System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
