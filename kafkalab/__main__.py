@@ -24,6 +24,8 @@ def _own_commands() -> Command:
 
 def main() -> None:
     """Run what the program's name, or else its first argument, asks for."""
+    # Where Hypothesis is installed, kio imports it to register test strategies, which more than doubles a tool's time.
+    sys.modules.setdefault("hypothesis", None)  # type: ignore[arg-type]
     program, *words = sys.argv
     # The launchers of a bin folder pass their name as the first argument.
     if words and tool_of_program(words[0]) and not tool_of_program(program):

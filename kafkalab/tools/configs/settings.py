@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from kafkalab.engine.client.errors import BrokerError, Unsupported, check
+from kafkalab.engine.client.errors import BrokerError, Unsupported
+from kafkalab.engine.client.group_descriptions import list_groups
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.topic_names import invalid_topic_name
-from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.config_resources import Resource, alter_configs, configured_names, describe_configs, entries_of, source_name
 from kafkalab.tools.configs.entities import Changes
 from kafkalab.tools.frame import java
@@ -101,14 +101,5 @@ def _names(client: ToolClient, resource: Resource, wanted: str | None = None) ->
         except (Unsupported, BrokerError):
             # An older cluster, or a client without rights on the cluster: the wanted group may have settings.
             configured = [wanted] if wanted else []
-        return sorted({*client.retry(lambda: _groups(client)), *configured})
+        return sorted({*(group.group_id for group in list_groups(client)), *configured})
     return [*map(str, java.hash_order(client.retry(lambda: client.metadata(())).brokers, int)), ""]
-
-
-def _groups(client: ToolClient) -> list[str]:
-    names = []
-    for broker in client.metadata(()).brokers:
-        response = client.send(broker, ApiKey.LIST_GROUPS, {})
-        check(response.error_code)
-        names += [group.group_id for group in response.groups]
-    return names
