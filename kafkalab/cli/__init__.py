@@ -74,6 +74,9 @@ def app(
     given: Given,
     attach: Annotated[str | None, typer.Option("--attach", metavar="HOST:PORT", help="Show this Kafka cluster, and start none.")] = None,
     read_only: Annotated[bool, typer.Option("--read-only", help="With --attach: change nothing in the cluster.")] = False,
+    command_config: Annotated[
+        Path | None, typer.Option("--command-config", metavar="FILE", help="With --attach: client properties for TLS and SASL.")
+    ] = None,
     reset_window: Annotated[bool, typer.Option("--reset-window", help="Forget layout and preferences; clusters are kept.")] = False,
     log_level: LogLevel = "info",
 ) -> None:
@@ -83,7 +86,8 @@ def app(
 
     log_file = log_to_file_if_unheard(default_log_file())
     _set_up_log(log_level)
-    options = read_options("app", given, os.environ) if attach is None and not read_only else read_attachment(attach, read_only, given)
+    attaches = attach is not None or read_only or command_config is not None
+    options = read_attachment(attach, read_only, given, command_config) if attaches else read_options("app", given, os.environ)
     if (why := no_display(os.environ)) is not None:
         typer.echo(f"kafkalab app: {why}", err=True)
         raise typer.Exit(EXIT_FAILED)

@@ -105,7 +105,7 @@ def _tell_security(host: ClusterHost) -> None:
     _print(f"SECURITY protocol={access.protocol} users={','.join(USERS)} folder={access.login.folder}")
     _say(f"\nTo connect as the super user {ADMIN}, add these lines to a client. The other users need ACLs first.\n")
     for language in languages_for(access.protocol):
-        lines = str(CODE_LINES[language](access.login)).replace("\n\n", "\n")
+        lines = str(CODE_LINES[language](access.login))
         _say(f"{language_title(language)}\n{textwrap.indent(lines, '    ')}\n")
 
 

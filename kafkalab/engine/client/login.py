@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import shlex
+import sys
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -60,9 +62,11 @@ class CodeLines(NamedTuple):
     setup: tuple[str, ...] = ()
     """Statements before the client is made."""
     imports: tuple[str, ...] = ()
+    place: str = ""
+    """A comment that says where the settings go."""
 
     def __str__(self) -> str:
-        return "\n\n".join("\n".join(part) for part in (self.imports, self.setup, self.settings) if part)
+        return "\n\n".join("\n".join(part).strip() for part in (self.imports, self.setup, (self.place, *self.settings)) if part)
 
 
 def _literal(path: Path) -> str:
@@ -70,8 +74,13 @@ def _literal(path: Path) -> str:
     return json.dumps(path.as_posix(), ensure_ascii=False)
 
 
+def _argument(path: Path) -> str:
+    return f'"{path}"' if sys.platform == "win32" else shlex.quote(str(path))
+
+
 def _python(login: Login) -> CodeLines:
     return CodeLines(
+        place="# In Producer({...}) or Consumer({...}):",
         imports=("from pathlib import Path",),
         setup=(f"keys = Path({_literal(login.folder)})",),
         settings=(
@@ -86,6 +95,7 @@ def _python(login: Login) -> CodeLines:
 
 def _java(login: Login) -> CodeLines:
     return CodeLines(
+        place="// In the Map.of(...) of the client's settings:",
         imports=("import java.nio.file.Files;", "import java.nio.file.Path;"),
         setup=(
             f"var keys = Path.of({_literal(login.folder)});",
@@ -104,6 +114,7 @@ def _java(login: Login) -> CodeLines:
 def _go(login: Login) -> CodeLines:
     check = ("if err != nil {", "\tlog.Fatal(err)", "}")
     return CodeLines(
+        place="// In kgo.NewClient(...):",
         imports=('"crypto/tls"', '"crypto/x509"', '"log"', '"os"', '"github.com/twmb/franz-go/pkg/sasl/scram"'),
         setup=(
             f"keys := {_literal(login.folder)}",
@@ -123,6 +134,7 @@ def _go(login: Login) -> CodeLines:
 
 def _javascript(login: Login) -> CodeLines:
     return CodeLines(
+        place="// In new Kafka({...}):",
         imports=('import { readFileSync } from "node:fs";',),
         setup=(f"const keys = {_literal(login.folder)};", 'const read = (name) => readFileSync(`${keys}/${name}`, "utf8");'),
         settings=(
@@ -137,8 +149,8 @@ CODE_LINES: Final[Mapping[str, Callable[[Login], CodeLines]]] = {
     "Java": _java,
     "Go": _go,
     "JavaScript": _javascript,
-    "kcat": lambda login: CodeLines((f"-F {_literal(login.librdkafka_file)}",)),
-    "Kafka CLI": lambda login: CodeLines((f"--command-config {_literal(login.properties_file)}",)),
+    "kcat": lambda login: CodeLines((f"-F {_argument(login.librdkafka_file)}",)),
+    "Kafka CLI": lambda login: CodeLines((f"--command-config {_argument(login.properties_file)}",)),
 }
 LIBRARIES: Final = {"Python": "confluent-kafka", "Java": "kafka-clients", "Go": "franz-go", "JavaScript": "KafkaJS"}
 

@@ -103,7 +103,11 @@ def write_client_files(login: Login, protocol: str, password: str = "") -> None:
     # Java reads properties as ISO-8859-1, and other characters as escapes of UTF-16.
     java = re.sub(r"[^\n -~]|\\", _escaped, _lines(java_settings(login, protocol, password)))
     write_file(login.properties_file, java.encode())
-    write_file(login.librdkafka_file, _lines(librdkafka_settings(login, protocol, password)).encode(errors="surrogateescape"))
+    settings = librdkafka_settings(login, protocol, password)
+    if protocol == "SASL_SSL":
+        # kcat often comes with an old librdkafka, such as Debian's 2.0.2, whose SCRAM nonce Kafka 4 refuses.
+        settings["sasl.mechanism"] = "PLAIN"
+    write_file(login.librdkafka_file, _lines(settings).encode(errors="surrogateescape"))
 
 
 def _lines(settings: Mapping[str, str]) -> str:

@@ -5,10 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+import typer
 from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
 
 from kafkalab import Lab
+from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_attachment
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import AuthenticationFailed
 from kafkalab.engine.client.security import ClientSecurity
@@ -94,6 +96,16 @@ def test_the_copied_python_program_logs_in(tmp_path: Path, capsys: pytest.Captur
         exec(LANGUAGES["Python"](Sample(lab.bootstrap_servers, "orders", access=lab.access)), names)
         names.clear()
     assert "at offset 0" in capsys.readouterr().out
+
+
+def test_the_command_line_checks_the_properties(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    path = tmp_path / "client.properties"
+    path.write_text("security.protocol=SASL_PLAINTEXT\n")
+    with pytest.raises(typer.Exit):
+        read_attachment("127.0.0.1:1", False, NOTHING_GIVEN, path)
+    assert "needs sasl.mechanism" in capsys.readouterr().err
+    path.write_text("security.protocol=SASL_PLAINTEXT\nsasl.mechanisms=PLAIN\nsasl.username=a\nsasl.password=b\n")
+    assert read_attachment("SASL_PLAINTEXT://127.0.0.1:1", False, NOTHING_GIVEN, path).properties_file == str(path)
 
 
 def test_each_failure_has_words() -> None:
