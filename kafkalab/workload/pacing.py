@@ -2,17 +2,30 @@
 
 from __future__ import annotations
 
+from math import ceil
 from typing import Final
 
 BACKLOG_MAX_S: Final = 0.25
 """The longest pause that is made up for."""
 EPSILON: Final = 1e-6
+BURST_RECORDS_MAX: Final = 50
+BURST_INTERVAL_MAX_S: Final = 0.25
+"""The window samples its rates this often, at the ticks of the wall clock. Each sample gets the same number of bursts."""
+BURST_INTERVAL_MIN_S: Final = 0.005
+
+
+def until_burst_s(rate_per_s: float, wall_s: float) -> float:
+    """The time until the next records are sent together. A cluster's work depends on the number of requests, hardly on their size."""
+    bursts = max(1, ceil(rate_per_s * BURST_INTERVAL_MAX_S / BURST_RECORDS_MAX))
+    interval_s = max(BURST_INTERVAL_MAX_S / bursts, BURST_INTERVAL_MIN_S)
+    return interval_s - wall_s % interval_s
 
 
 class Pace:
     """Converts elapsed time into a number of records. A new rate applies from the moment it is set."""
 
-    def __init__(self, rate_per_s: float, now_s: float) -> None:
+    def __init__(self, rate_per_s: float, now_s: float, backlog_max_s: float = BACKLOG_MAX_S) -> None:
+        self._backlog_max_s = backlog_max_s
         self._rate_per_s = rate_per_s
         self._at_s = now_s
         self._owed = 0.0
@@ -36,5 +49,5 @@ class Pace:
         return min(max(wait_s, at_least_s), at_most_s)
 
     def _accrue(self, now_s: float) -> None:
-        self._owed += min(now_s - self._at_s, BACKLOG_MAX_S) * self._rate_per_s
+        self._owed += min(now_s - self._at_s, self._backlog_max_s) * self._rate_per_s
         self._at_s = now_s

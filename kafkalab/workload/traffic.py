@@ -20,7 +20,7 @@ from confluent_kafka.admin import AdminClient
 from confluent_kafka.cimpl import NewTopic
 
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
-from kafkalab.workload.pacing import Pace
+from kafkalab.workload.pacing import BACKLOG_MAX_S, BURST_INTERVAL_MAX_S, Pace, until_burst_s
 from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)
@@ -38,13 +38,11 @@ MEMBERS: Final = 3
 RATE_PER_S: Final = 200.0
 RATE_MAX_PER_S: Final = 50_000.0
 CUSTOMERS: Final = 97
-TICK_MIN_S: Final = 0.005
-TICK_MAX_S: Final = 0.1
 RETRY_WAIT_S: Final = 0.25
 ADMIN_TIMEOUT_S: Final = 5.0
 FLUSH_TIMEOUT_S: Final = 2.0
 RECORDS_PER_POLL_MAX: Final = 1_000
-POLL_TIMEOUT_S: Final = 0.2
+POLL_TIMEOUT_S: Final = 0.25
 HEARTBEAT_INTERVAL_MS: Final = 2_500
 SESSION_TIMEOUT_MS: Final = 20_000
 """Longer than a killed broker's session plus a heartbeat interval: until then commits wait for the ISR, and heartbeats
@@ -161,7 +159,7 @@ class Workload:
             return
         acks = self._acks
         producer = self._new_producer(run, acks)
-        pace = Pace(self._rate_per_s, time.monotonic())
+        pace = Pace(self._rate_per_s, time.monotonic(), BURST_INTERVAL_MAX_S + BACKLOG_MAX_S)
         number = 0
         while not run.stopping.is_set():
             if self._acks != acks or self._has_failed(run, producer):
@@ -174,7 +172,7 @@ class Workload:
                 number += 1
                 if not self._send(run, producer, number):
                     break
-            run.stopping.wait(pace.next_in_s(TICK_MIN_S, TICK_MAX_S))
+            run.stopping.wait(until_burst_s(self._rate_per_s, time.time()))
         self._let_go(producer)
 
     def _has_failed(self, run: _Run, producer: Producer) -> bool:

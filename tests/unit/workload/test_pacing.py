@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalab.workload.pacing import Pace
+from kafkalab.workload.pacing import Pace, until_burst_s
 
 
 def test_records_are_due_as_time_passes() -> None:
@@ -38,3 +38,8 @@ def test_the_wait_is_until_the_next_record() -> None:
     pace = Pace(20, 0.0)
     assert pace.next_in_s(0.005, 0.1) == pytest.approx(0.05)
     assert Pace(50_000, 0.0).next_in_s(0.005, 0.1) == 0.005
+
+
+@pytest.mark.parametrize(("rate_per_s", "wait_s"), [(0, 0.249), (200, 0.249), (201, 0.124), (1_000, 0.049), (50_000, 0.004)])
+def test_bursts_keep_to_the_ticks_of_the_clock_and_come_more_often_at_high_rates(rate_per_s: float, wait_s: float) -> None:
+    assert until_burst_s(rate_per_s, 100.001) == pytest.approx(wait_s)
