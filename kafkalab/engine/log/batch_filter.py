@@ -6,14 +6,14 @@ key. Tombstones and markers also stay until their delete horizon.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.log.cleaned_batch import KeptRecords, empty_batch, rebuild_with, with_horizon
 from kafkalab.engine.log.cleaned_transactions import CleanedTransactions
 from kafkalab.engine.log.cleaning_stats import CleaningStats
-from kafkalab.engine.log.offset_map import LatestOffsets, OffsetMap, short_keys
+from kafkalab.engine.log.offset_map import LatestOffsets, OffsetMap, RecordStarts, short_keys
 from kafkalab.engine.log.producer_state import ProducerState
 from kafkalab.engine.record.batch import (
     DELETE_HORIZON_BIT,
@@ -28,7 +28,7 @@ from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.record.control import ControlType, decode_key
 from kafkalab.engine.record.keys import Stretch, add_starts, iter_stretches
 
-STEP_RECORDS_MAX: Final = 2048
+STEP_RECORDS_MAX: Final = 1024
 """The number of records between two pauses."""
 
 
@@ -50,6 +50,7 @@ class BatchFilter:
         self,
         offset_map: OffsetMap,
         latest_offsets: LatestOffsets,
+        record_starts: RecordStarts,
         stats: CleaningStats,
         *,
         first_dirty_offset: int,
@@ -59,6 +60,7 @@ class BatchFilter:
     ) -> None:
         self._map = offset_map
         self._latest_offsets = latest_offsets
+        self._record_starts = record_starts
         self._stats = stats
         self._first_dirty_offset = first_dirty_offset
         self._first_uncleanable_offset = first_uncleanable_offset
@@ -112,13 +114,15 @@ class BatchFilter:
         else:
             data, start, stop = records_data(chunk, at, header)
             looked_at = 0
+            starts: list[int] = []
             for stretch in iter_stretches(data, header.record_count, start, stop):
-                self._select_by_key(header, stretch, keeps_tombstones, selection)
+                self._select_by_key(header, stretch, len(starts), keeps_tombstones, selection)
+                starts += stretch.starts
                 looked_at += len(stretch.keys)
                 if looked_at >= STEP_RECORDS_MAX:
                     yield None
                     looked_at = 0
-            selection.starts.append(stop)
+            selection.starts = [*starts, stop]
         count = len(selection.chosen)
         self._stats.records_kept += count
         self._stats.records_dropped += header.record_count - count
@@ -132,15 +136,9 @@ class BatchFilter:
             validate(chunk, at, header)
             if is_in_map:
                 data, start, stop = records_data(chunk, at, header)
-                starts, left = selection.starts, header.record_count
-                while left:
-                    start = add_starts(starts, data, start, min(left, STEP_RECORDS_MAX))
-                    left = header.record_count - len(starts)
-                    if left:
-                        yield None
-                if start != stop:
-                    raise ApiError(Errors.CORRUPT_MESSAGE, f"Record is corrupt: the records of {header.base_offset} end early or late")
-                starts.append(stop)
+                selection.starts = self._record_starts.take(header.base_offset, start) or (
+                    yield from _find_starts(header, data, start, stop)
+                )
             if needs_horizon:
                 horizon = self._now_ms + self._delete_retention_ms
             yield rebuild_with(header, data, selection, horizon)
@@ -154,10 +152,8 @@ class BatchFilter:
         selection.chosen = [(tagged >> 1) - base for tagged in tagged_offsets]
         selection.has_tombstones = any(tagged & 1 for tagged in tagged_offsets)
 
-    def _select_by_key(self, header: BatchHeader, stretch: Stretch, keeps_tombstones: bool, selection: KeptRecords) -> None:
+    def _select_by_key(self, header: BatchHeader, stretch: Stretch, first: int, keeps_tombstones: bool, selection: KeptRecords) -> None:
         keys, has_value = stretch.keys, stretch.has_value
-        first = len(selection.starts)
-        selection.starts.extend(stretch.starts)
         numbers = range(first, first + len(keys))
         latest = self._map.latest_offset
         if header.base_offset + stretch.offset_deltas[0] > latest:
@@ -202,6 +198,18 @@ class BatchFilter:
         if last.last_data_offset is not None:
             return header.last_offset == last.last_data_offset
         return header.is_control and header.producer_epoch == last.producer_epoch
+
+
+def _find_starts(header: BatchHeader, data: bytes, start: int, stop: int) -> Generator[None, None, list[int]]:
+    """The positions of a batch's records and the end of the last one, with pauses."""
+    starts: list[int] = []
+    while left := header.record_count - len(starts):
+        if starts:
+            yield None
+        start = add_starts(starts, data, start, min(left, STEP_RECORDS_MAX))
+    if start != stop:
+        raise ApiError(Errors.CORRUPT_MESSAGE, f"Record is corrupt: the records of {header.base_offset} end early or late")
+    return [*starts, stop]
 
 
 def records_data(chunk: bytes, at: int, header: BatchHeader) -> tuple[bytes, int, int]:

@@ -6,6 +6,7 @@ to another base timestamp.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache
 from typing import Final
 
@@ -34,7 +35,7 @@ class KeptRecords:
     __slots__ = ("chosen", "has_tombstones", "starts")
 
     def __init__(self) -> None:
-        self.starts: list[int] = []
+        self.starts: Sequence[int] = ()
         """The positions of all records, and the end of the last one."""
         self.chosen: list[int] = []
         """The numbers of the records that are kept."""
@@ -59,7 +60,9 @@ def with_horizon(chunk: bytes, at: int, header: BatchHeader, horizon: int) -> by
     validate(chunk, at, header)
     payload = bytes(records_payload(chunk, at, header))
     selection = KeptRecords()
-    selection.starts.append(add_starts(selection.starts, payload, 0, header.record_count))
+    starts: list[int] = []
+    starts.append(add_starts(starts, payload, 0, header.record_count))
+    selection.starts = starts
     selection.chosen.extend(range(header.record_count))
     return rebuild_with(header, payload, selection, horizon)
 

@@ -8,8 +8,8 @@ SLICE_MS: Final = 1.0
 SLICE_MS_MAX: Final = 4.0
 """The longest slice, after a pause that took longer than planned because the loop was busy."""
 SLICE_BYTES_MAX: Final = 4 * 1024 * 1024
-BUSY_SHARE: Final = 0.25
-"""The cleaner's share of the loop's time while clients are served."""
+BUSY_SHARE: Final = 0.5
+"""The cleaner's share of the loop's time while clients are served: what a thread of its own would get of a shared core."""
 IDLE_SHARE: Final = 0.9
 """Its share without requests."""
 

@@ -23,7 +23,7 @@ from kafkalab.engine.log.batch_filter import STEP_RECORDS_MAX, BatchFilter, cont
 from kafkalab.engine.log.cleaned_transactions import CleanedTransactions
 from kafkalab.engine.log.cleaning_stats import CleaningStats
 from kafkalab.engine.log.log import Log
-from kafkalab.engine.log.offset_map import LatestOffsets, OffsetMap, short_keys, tagged_offset
+from kafkalab.engine.log.offset_map import LatestOffsets, OffsetMap, RecordStarts, short_keys, tagged_offset
 from kafkalab.engine.log.segment import (
     CLEANED_SUFFIX,
     INDEX_SUFFIX,
@@ -81,11 +81,13 @@ class Cleaning:
         self._first_uncleanable_offset = first_uncleanable_offset
         self._map = offset_map
         self._latest_offsets = LatestOffsets()
+        self._record_starts = RecordStarts(offset_map.entries_max)
         self._read_bytes = max(read_bytes, HEADER_BYTES)
         self._cleaned: Segment | None = None
         self._filter = BatchFilter(
             offset_map,
             self._latest_offsets,
+            self._record_starts,
             self.stats,
             first_dirty_offset=first_dirty_offset,
             first_uncleanable_offset=first_uncleanable_offset,
@@ -133,32 +135,36 @@ class Cleaning:
         transactions.add_aborted(self.log.aborted_between(start, end))
         for number, segment in enumerate(dirty):
             position = segment.index.lookup(start - segment.base_offset) if start > segment.base_offset else 0
-            for chunk in self._chunks(segment, position):
+            for chunk, batches, size_bytes in self._chunks(segment, position):
                 records = 0
-                for at, header in iter_headers(chunk):
+                for at, header in batches:
                     if header.is_control:
                         transactions.on_marker(header, control_type_of(chunk, at, header))
                     elif not transactions.on_records(header) and header.last_offset >= start:
                         # With a flipped bit in a key the latest record of another key would be removed.
                         validate(chunk, at, header)
                         data, first, stop = records_data(chunk, at, header)
+                        starts: list[int] = []
                         for stretch in iter_stretches(data, header.record_count, first, stop):
                             if not self._note_keys(header, stretch):
                                 return
+                            starts += stretch.starts
                             records += len(stretch.keys)
                             if records >= STEP_RECORDS_MAX:
                                 yield 0
                                 records = 0
+                        starts.append(stop)
+                        self._record_starts.put(header.base_offset, starts)
                     self._map.latest_offset = max(self._map.latest_offset, header.last_offset)
-                self.stats.map_bytes_read += len(chunk)
-                yield len(chunk)
+                self.stats.map_bytes_read += size_bytes
+                yield size_bytes
             next_offset = dirty[number + 1].base_offset if number + 1 < len(dirty) else end
             self._map.latest_offset = max(self._map.latest_offset, next_offset - 1)
 
     def _note_keys(self, header: BatchHeader, stretch: Stretch) -> bool:
         keys, deltas, has_value = stretch.keys, stretch.offset_deltas, stretch.has_value
         base = header.base_offset
-        if None not in keys and base + deltas[0] >= self._first_dirty_offset:
+        if (all(keys) or None not in keys) and base + deltas[0] >= self._first_dirty_offset:
             if isinstance(deltas, range) and isinstance(has_value, bool):
                 tagged_offsets = range(tagged_offset(base + deltas.start, has_value), tagged_offset(base + deltas.stop, has_value), 2)
                 return self._map.put(short_keys(keys), tagged_offsets)  # type: ignore[arg-type]
@@ -186,10 +192,10 @@ class Cleaning:
         for number, segment in enumerate(group):
             end = group[number + 1].base_offset if number + 1 < len(group) else segment.last_offset() + 1
             transactions.add_aborted(self.log.aborted_between(segment.base_offset, end))
-            for chunk in self._chunks(segment, 0):
+            for chunk, batches, size_bytes in self._chunks(segment, 0):
                 out = _Output(chunk)
                 records = 0
-                for at, header in iter_headers(chunk):
+                for at, header in batches:
                     for kept in self._filter.filter(chunk, at, header, transactions):
                         if kept is None:
                             # A large batch takes several steps.
@@ -203,7 +209,7 @@ class Cleaning:
                 self._check(segment)
                 written = out.write_to(cleaned, self._config.index_interval_bytes)
                 is_changed = is_changed or out.is_changed
-                yield len(chunk) + written
+                yield size_bytes + written
         before = sum(segment.size for segment in group)
         self.stats.bytes_before += before
         self.stats.bytes_after += cleaned.size
@@ -233,26 +239,23 @@ class Cleaning:
 
     # --- reading ------------------------------------------------------------------------------------
 
-    def _chunks(self, segment: Segment, position: int) -> Iterator[bytes]:
-        """The segment in pieces of whole batches."""
+    def _chunks(self, segment: Segment, position: int) -> Iterator[tuple[bytes, list[tuple[int, BatchHeader]], int]]:
+        """The segment in pieces, each with the positions and headers of its whole batches, and their size."""
         size = segment.size
+        next_bytes = 0  # the size of the batch at the position, if the last piece had its header
         while position < size:
             self._check(segment)
-            chunk = segment.file.read(position, min(self._read_bytes, size - position))
-            if len(chunk) < HEADER_BYTES:
+            chunk = segment.file.read(position, min(max(self._read_bytes, next_bytes + HEADER_BYTES), size - position))
+            if len(chunk) < max(HEADER_BYTES, next_bytes) or read_header(chunk).size_bytes < HEADER_BYTES:
                 raise _no_batch(segment, position)
-            first_size = read_header(chunk).size_bytes
-            if first_size < HEADER_BYTES or position + first_size > size:
-                raise _no_batch(segment, position)
-            if first_size > len(chunk):
-                chunk = segment.file.read(position, first_size)
-                if len(chunk) < first_size:
-                    raise _no_batch(segment, position)
             used = 0
-            for at, header in iter_headers(chunk):
-                used = at + header.size_bytes
-            yield chunk if used == len(chunk) else chunk[:used]
+            if batches := list(iter_headers(chunk)):
+                used = batches[-1][0] + batches[-1][1].size_bytes
+                yield chunk, batches, used
             position += used
+            next_bytes = read_header(chunk, used).size_bytes if len(chunk) - used >= HEADER_BYTES else 0
+            if position + next_bytes > size:
+                raise _no_batch(segment, position)
 
     def _check(self, segment: Segment | None = None) -> None:
         if self.log.truncations != self._truncations:

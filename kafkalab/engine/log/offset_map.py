@@ -10,6 +10,7 @@ offsets have the order of their offsets.
 from __future__ import annotations
 
 import hashlib
+import struct
 from array import array
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
@@ -22,6 +23,7 @@ _DIGEST_BYTES: Final = KEY_BYTES_MAX + 1  # Longer than every short key, so that
 NO_OFFSET: Final = -1
 _BUCKET_SHIFT: Final = 11
 _STEP_ENTRIES: Final = 4096
+_STARTS_MIN: Final = 8
 
 
 def tagged_offset(offset: int, has_value: bool) -> int:
@@ -98,6 +100,35 @@ class LatestOffsets:
                 self._sorted_number = number
             found += self._sorted[bisect_left(self._sorted, first) : bisect_left(self._sorted, end)]
         return found
+
+
+class RecordStarts:
+    """Where the records of the dirty part's batches begin, so that the copy does not walk through them again.
+
+    It takes up to a tenth of the memory of a map with ``entries_max`` keys. Batches beyond that, and small ones, are not remembered.
+    """
+
+    __slots__ = ("_by_offset", "_free_bytes")
+
+    def __init__(self, entries_max: int) -> None:
+        self._free_bytes = entries_max * ENTRY_BYTES // 10
+        self._by_offset: dict[int, bytes] = {}
+
+    def put(self, base_offset: int, starts: list[int]) -> None:
+        """Remember the positions of a batch's records, and the end of the last one."""
+        size_bytes = ENTRY_BYTES + 4 * len(starts)
+        if len(starts) > _STARTS_MIN and size_bytes <= self._free_bytes:
+            self._free_bytes -= size_bytes
+            self._by_offset[base_offset] = struct.pack(f"{len(starts)}I", *starts)
+
+    def take(self, base_offset: int, first: int) -> Sequence[int] | None:
+        """The positions, now that the batch's first record is at ``first``; None if they are not known."""
+        packed = self._by_offset.pop(base_offset, None)
+        if packed is None:
+            return None
+        starts = memoryview(packed).cast("I")
+        shift = first - starts[0]
+        return [start + shift for start in starts] if shift else starts
 
 
 def short_keys(keys: Sequence[bytes]) -> Sequence[bytes]:

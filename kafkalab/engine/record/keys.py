@@ -1,18 +1,15 @@
 """Finds the keys of a batch's records for compaction, without creating record objects.
 
 Records that one producer writes usually look alike. A run of records with equal lengths is recognised column by column
-and cut into keys with a single call. Where keys and values differ in length but the numbers before the key have the
-same width in all records, each record costs one look at its length and one slice. Only records that differ more are
-parsed byte by byte. Batches come from the log, so they were validated at append; malformed ones raise an error all the
-same.
+and cut into keys with a single call. Of other records only the length and the key are read; the numbers between them
+are skipped. Batches come from the log, so they were validated at append; malformed ones raise an error all the same.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import chain
-from operator import add, ge
+from itertools import chain, repeat
 from struct import Struct
 from typing import Final, NamedTuple
 
@@ -22,16 +19,18 @@ from kafkalab.engine.record.batch import VARLONG_BYTES_MAX, read_varint
 STRETCH_RECORDS_MAX: Final = 1024
 """The limit lets the caller do other work between two stretches."""
 
-_RUN_RECORDS_MIN: Final = 8
-_WALK_RECORDS_MIN: Final = 32
+_RUN_RECORDS_MIN: Final = 32
+"""A shorter run is read faster record by record."""
+_WALK_RECORDS_MIN: Final = 128
 _LAST_BYTES: Final = bytes(range(0x80))
 _MORE_BYTES: Final = bytes(range(0x80, 0x100))
-_HALVES: Final = bytes(byte >> 1 for byte in range(0x100))
-_ODD: Final = bytes(byte & 1 for byte in range(0x100))
-_KEY_SIZES: Final = bytes([*range(0, 0x80, 2), 1])
-"""The encoded sizes of one byte: those of 0 and more, and the -1 of a null key."""
-_ONE_BYTE_NUMBERS: Final = 64
-"""Encoded numbers from 0 up to but not including this have one byte."""
+_HEAD_BYTES_MAX: Final = 22
+"""Length, attributes, timestamp delta, offset delta, and the first byte of the key's size."""
+_LOW_LENGTHS: Final = tuple(-(1 << 20) if byte & 1 else 1 + ((byte & 0x7F) >> 1) for byte in range(0x100))
+_HIGH_LENGTHS: Final = tuple(1 + (byte << 6) for byte in range(0x80))
+"""What the first and the second byte of a record's length add to its size, themselves included. A negative length stays negative."""
+_KEY_SIZES: Final = tuple(-1 if byte & 0x81 else byte >> 1 for byte in range(0x100))
+"""By the first byte of a key's size; -1 for a null key or a longer varint."""
 
 
 class Stretch(NamedTuple):
@@ -58,7 +57,7 @@ def iter_stretches(data: bytes, record_count: int, at: int = 0, end: int | None 
     walk = _WALK_RECORDS_MIN
     while left:
         if left >= _RUN_RECORDS_MIN:
-            run = _find_run(data, at, end, min(left, STRETCH_RECORDS_MAX)) or _find_like(data, at, min(left, STRETCH_RECORDS_MAX))
+            run = _find_run(data, at, end, min(left, STRETCH_RECORDS_MAX))
             if run is not None:
                 yield run
                 left -= len(run.keys)
@@ -70,7 +69,7 @@ def iter_stretches(data: bytes, record_count: int, at: int = 0, end: int | None 
         yield stretch
         left -= len(stretch.keys)
         at = stretch.end
-        walk = min(walk * 2, STRETCH_RECORDS_MAX)
+        walk = min(walk * 4, STRETCH_RECORDS_MAX)
     if at != end:
         raise _malformed("the records do not end where their batch does")
 
@@ -155,61 +154,6 @@ def _find_run(data: bytes, start: int, data_end: int, limit: int) -> Stretch | N
     return Stretch(keys, deltas, range(start, stop, step), stop, value_size >= 0)
 
 
-def _find_like(data: bytes, start: int, limit: int) -> Stretch | None:
-    """The records from ``start`` on whose varints before the key are as wide as those of the first; None when there are
-    too few."""
-    try:
-        _, body = read_varint(data, start)
-        _, offset_at = read_varint(data, body + 1, VARLONG_BYTES_MAX)
-        first_delta, key_size_at = read_varint(data, offset_at)
-    except IndexError:
-        raise _malformed("the records end early") from None
-    if 0 <= first_delta < _ONE_BYTE_NUMBERS:
-        # Stop before the offset delta that needs a second byte.
-        limit = min(limit, _ONE_BYTE_NUMBERS - first_delta)
-        if limit < _RUN_RECORDS_MIN:
-            return None
-    starts: list[int] = []
-    after = add_starts(starts, data, start, limit)
-    width = key_size_at - start + 1
-    # The key size is the last varint of the head, and must have one byte.
-    heads = b"".join([data[at : at + width] for at in starts])
-    count = len(heads) // width
-    last_bytes = (body - start - 1, offset_at - start - 1, key_size_at - start - 1, width - 1)
-    for column in range(width):
-        if column == body - start:
-            continue  # attributes may have any value
-        values = heads[column : width * count : width]
-        count = len(values) - len(values.lstrip(_LAST_BYTES if column in last_bytes else _MORE_BYTES))
-        if count < _RUN_RECORDS_MIN:
-            return None
-    if count < limit:
-        after = starts[count]
-        del starts[count:]
-    key_sizes = heads[width - 1 : width * count : width]
-    key_starts = [at + width for at in starts]
-    key_ends = list(map(add, key_starts, key_sizes.translate(_HALVES)))
-    keys: list[bytes | None] = [data[at:end] for at, end in zip(key_starts, key_ends, strict=True)]
-    is_null = key_sizes.translate(_ODD)
-    if any(is_null):
-        if key_sizes.translate(None, _KEY_SIZES):
-            raise _malformed("a size is negative")
-        keys = [None if missing else key for missing, key in zip(is_null, keys, strict=True)]
-    if any(map(ge, key_ends, [*starts[1:], after])) or after > len(data):
-        raise _malformed("a field is longer than its record")
-    # An odd number encodes a negative one, and -1 is the only valid negative size.
-    no_value = bytes(map(data.__getitem__, key_ends)).translate(_ODD)
-    nulls = no_value.count(1)
-    has_value: Sequence[bool] | bool = nulls == 0 if nulls in (0, count) else [not missing for missing in no_value]
-    last_delta, _ = read_varint(data, starts[-1] + offset_at - start)
-    deltas: Sequence[int]
-    if last_delta - first_delta == count - 1:
-        deltas = range(first_delta, last_delta + 1)
-    else:
-        deltas = [read_varint(data, at + offset_at - start)[0] for at in starts]
-    return Stretch(keys, deltas, starts, after, has_value)
-
-
 @lru_cache(maxsize=1024)
 def _cutter(before: int, size: int, step: int) -> Struct:
     return Struct(f"{before}x{size}s{step - before - size}x")
@@ -217,64 +161,59 @@ def _cutter(before: int, size: int, step: int) -> Struct:
 
 def _walk(data: bytes, at: int, count: int) -> Stretch:
     keys: list[bytes | None] = []
-    deltas: list[int] = []
     starts: list[int] = []
-    has_value: list[bool] = []
+    tombstones: set[int] = set()
+    low, high, sizes = _LOW_LENGTHS, _HIGH_LENGTHS, _KEY_SIZES
     try:
-        for _ in range(count):
+        for _ in repeat(None, count):
             starts.append(at)
-            # Most varints have one or two bytes; the general reader handles the others.
-            byte = data[at]
-            if byte < 0x80:
-                at += 1
-                length = (byte >> 1) ^ -(byte & 1)
-            elif (second := data[at + 1]) < 0x80:
-                at += 2
-                number = byte & 0x7F | second << 7
-                length = (number >> 1) ^ -(number & 1)
+            # Tables and small numbers, because each sum above 256 makes an object, and shifts are slow in CPython.
+            head = data[at : at + _HEAD_BYTES_MAX]
+            if head[0] < 0x80:
+                end, place = at + low[head[0]], 2
+            elif head[1] < 0x80:
+                end, place = at + low[head[0]] + high[head[1]], 3
             else:
-                length, at = read_varint(data, at)
-            end = at + length
-            at += 1
-            if data[at] < 0x80:
-                at += 1
-            elif data[at + 1] < 0x80:
-                at += 2
-            else:
-                _, at = read_varint(data, at, VARLONG_BYTES_MAX)
-            byte = data[at]
-            if byte < 0x80:
-                at += 1
-                deltas.append((byte >> 1) ^ -(byte & 1))
-            elif (second := data[at + 1]) < 0x80:
-                at += 2
-                number = byte & 0x7F | second << 7
-                deltas.append((number >> 1) ^ -(number & 1))
-            else:
-                delta, at = read_varint(data, at)
-                deltas.append(delta)
-            byte = data[at]
-            if byte < 0x80:
-                at += 1
-                size = (byte >> 1) ^ -(byte & 1)
-            else:
-                size, at = read_varint(data, at)
+                length, place = read_varint(head, 0)
+                end, place = at + place + length, place + 1
+            while head[place] >= 0x80:  # the timestamp delta
+                place += 1
+            place += 1
+            while head[place] >= 0x80:  # the offset delta
+                place += 1
+            size = sizes[head[place + 1]]
             if size >= 0:
+                at += place + 2
                 stop = at + size
                 keys.append(data[at:stop])
-                at = stop
             else:
-                keys.append(None)
-            # An odd number encodes a negative one, and -1 is the only valid negative size.
-            has_value.append(not data[at] & 1)
-            if at >= end:
+                size, at = read_varint(data, at + place + 1)
+                stop = at + max(size, 0)
+                keys.append(data[at:stop] if size >= 0 else None)
+            if data[stop] & 1:
+                # An odd number encodes a negative one, and -1 is the only valid negative size.
+                tombstones.add(starts[-1])
+            if stop >= end:
                 raise _malformed("a field is longer than its record")
             at = end
     except IndexError:
         raise _malformed("the records end early") from None
     if at > len(data):
         raise _malformed("the records end early")
-    return Stretch(keys, deltas, starts, at, has_value)
+    has_value = [start not in tombstones for start in starts] if tombstones else True
+    return Stretch(keys, _offset_deltas(data, starts), starts, at, has_value)
+
+
+def _offset_deltas(data: bytes, starts: Sequence[int]) -> Sequence[int]:
+    first, last = _offset_delta(data, starts[0]), _offset_delta(data, starts[-1])
+    if last - first == len(starts) - 1:
+        # Offsets are strictly increasing, so there is no gap.
+        return range(first, last + 1)
+    return [_offset_delta(data, start) for start in starts]
+
+
+def _offset_delta(data: bytes, start: int) -> int:
+    return read_varint(data, timestamp_delta(data, start)[2])[0]
 
 
 def _malformed(what: str) -> ApiError:

@@ -23,7 +23,7 @@ def test_a_late_slice_is_longer_up_to_a_bound() -> None:
     pace.begin(0.0)
     pause_ms = pace.next_pause_ms(1.0, worked_ms=1.0, moved_bytes=0, bytes_per_second=NO_LIMIT, is_busy=True)
     assert pace.next_slice_ms(1.0 + pause_ms) == SLICE_MS
-    assert SLICE_MS < pace.next_slice_ms(1.0 + pause_ms + 3.0) < SLICE_MS_MAX
+    assert SLICE_MS < pace.next_slice_ms(1.0 + pause_ms + 1.0) < SLICE_MS_MAX
     assert pace.next_slice_ms(1_000.0) == SLICE_MS_MAX
 
 
