@@ -40,8 +40,8 @@ SETTLE_S = 4.0
 BEAT_MS = 16
 RUNS = 3
 
-Steps = Iterator[None]
-"""A measurement in the Qt thread, which yields until the next beat."""
+Steps = Iterator[float | None]
+"""A measurement in the Qt thread, which yields until the next beat, or the seconds for which it sleeps."""
 
 
 @contextmanager
@@ -70,7 +70,9 @@ def run_program(course: Callable[[DesktopApp], Steps]) -> None:
     def begin(program: DesktopApp) -> None:
         def beat() -> None:
             try:
-                next(steps)
+                interval_ms = int(sleep_s * 1000) if (sleep_s := next(steps)) else BEAT_MS
+                if interval_ms != timer.interval():
+                    timer.setInterval(interval_ms)
             except StopIteration:
                 timer.stop()
             except Exception:

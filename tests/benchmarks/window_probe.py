@@ -35,7 +35,6 @@ from kafkalab.engine.cluster.options import ClusterOptions  # noqa: E402
 from kafkalab.ui.bridge.calls import call  # noqa: E402
 from kafkalab.ui.bridge.command_gateway import CommandResult  # noqa: E402
 from kafkalab.ui.panels.layouts import HEIGHT, WIDTH  # noqa: E402
-from kafkalab.ui.scene.cluster_view import ANIMATION_INTERVAL_MS  # noqa: E402
 
 LOAD = Path(__file__).with_name("load.py")
 TOPIC = "probe"
@@ -87,7 +86,7 @@ class Frames:
         self._view.painted.connect(self._painted)
 
     def start(self) -> None:
-        self._due = time.perf_counter() + ANIMATION_INTERVAL_MS / 1000
+        self._due = time.perf_counter() + self._view.interval_ms / 1000
         self._waiting_since = 0.0
         self._watching = True
 
@@ -98,7 +97,7 @@ class Frames:
         if self._watching:
             now = time.perf_counter()
             self._waiting_since = self._waiting_since or min(self._due, now)
-            self._due = next_due(self._due, now, ANIMATION_INTERVAL_MS / 1000)
+            self._due = next_due(self._due, now, self._view.interval_ms / 1000)
 
     def _painted(self, work_ms: float) -> None:
         if self._watching:

@@ -138,8 +138,9 @@ class ParentLink:
     def _report(self, reader: Reader, interval_s: float) -> None:
         while not self._closing.is_set():
             if reader.wait_changed(STATUS_INTERVAL_S):
-                self.send_telemetry()
+                # All nodes sample at the same ticks, so the levels of the others are about to follow.
                 self._closing.wait(interval_s)
+                self.send_telemetry()
             self.send_status()
 
     def _write(self, frame: bytes) -> None:

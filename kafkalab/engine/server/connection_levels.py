@@ -21,6 +21,7 @@ from kafkalab.engine.telemetry.levels import (
     ConnectionLevel,
     NodeKey,
     NodeLevel,
+    until_sample_ms,
 )
 
 CONNECTION_INTERVAL_MS: Final = 2 * LEVEL_INTERVAL_MS
@@ -114,7 +115,7 @@ class LevelSampler:
     def _arm(self) -> None:
         if not self._armed and not self._closed:
             self._armed = True
-            self._clock.call_later(CONNECTION_INTERVAL_MS, self._sample)
+            self._clock.call_later(until_sample_ms(self._clock.now_ms(), CONNECTION_INTERVAL_MS), self._sample)
 
     def _sample(self) -> None:
         self._armed = False

@@ -1,24 +1,28 @@
-"""Brings the engine's telemetry into the window's model. The Qt thread polls; the engine never calls into Qt."""
+"""Brings the engine's telemetry into the window's model. The engine never calls into Qt: a thread waits for its news."""
 
 from __future__ import annotations
 
+import threading
 import time
 from collections.abc import Callable, Mapping
 from typing import Final, Protocol
 
-from PySide6.QtCore import QObject, Qt, QTimer, Signal
+from PySide6.QtCore import QObject, Qt, QTimer, Signal, SignalInstance
 
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS
 
 EVENTS_PER_FRAME_MAX: Final = 500
 PUMP_INTERVAL_MS: Final = 33
-"""Thirty polls per second. The screen may be 100 ms behind; this leaves room for a slow frame."""
-IDLE_INTERVAL_MS: Final = 80
-IDLE_AFTER: Final = 30
-"""Polls without news until the pump slows down."""
+"""At most thirty polls per second. The screen may be 100 ms behind; this leaves room for a slow frame."""
+IDLE_INTERVAL_MS: Final = int(SAMPLE_INTERVAL_MS)
+"""Without news, only the rates need a poll."""
+IDLE_AFTER: Final = 60
+"""Polls without events until the timer slows down. Votes are animated by the model's time, which each poll advances."""
+NEWS_WAIT_S: Final = 1.0
 
 
 class HubReader(Protocol):
@@ -26,6 +30,9 @@ class HubReader(Protocol):
 
     def drain(self, events_max: int = ..., /) -> tuple[list[Event], Mapping[LevelKey, Level | None], int]:
         """New events, changed levels, and the number of dropped events."""
+
+    def wait_changed(self, timeout_s: float, /) -> bool:
+        """Wait until there is something to drain; False after the timeout."""
 
 
 def wall_ms() -> float:
@@ -37,6 +44,7 @@ class EventPump(QObject):
     """Runs in the Qt thread. Each poll applies new telemetry to the model and emits what changed."""
 
     changed = Signal(object)  # ChangeSet
+    _news_came = Signal()
 
     def __init__(
         self,
@@ -57,14 +65,24 @@ class EventPump(QObject):
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
         self._timer.setInterval(PUMP_INTERVAL_MS)
         self._timer.timeout.connect(self.pump_once)
+        self._news_came.connect(self._take_news, Qt.ConnectionType.QueuedConnection)
+        self._stopped = threading.Event()
+        self._signalling = threading.Lock()
 
     def start(self) -> None:
         """Start polling."""
+        self.stop()
         self._timer.start()
+        self._stopped = threading.Event()
+        threading.Thread(
+            target=_signal_news, args=(self._reader, self._news_came, self._stopped, self._signalling), name="kafkalab-news", daemon=True
+        ).start()
 
     def stop(self) -> None:
         """Stop polling. Telemetry waits in the hub meanwhile."""
         self._timer.stop()
+        with self._signalling:
+            self._stopped.set()
 
     @property
     def is_running(self) -> bool:
@@ -79,14 +97,22 @@ class EventPump(QObject):
             change = self.model.apply(events, levels, dropped, self._now_ms())
             if change:
                 self.changed.emit(change)
-        self._pace(bool(events or levels))
+        self._quiet = 0 if events else self._quiet + 1
+        if self._quiet >= IDLE_AFTER:
+            # A millisecond after the tick at which the next sample is due.
+            self._timer.setInterval(IDLE_INTERVAL_MS - int(self._now_ms()) % IDLE_INTERVAL_MS + 1)
+        elif self._timer.interval() != PUMP_INTERVAL_MS:
+            self._timer.setInterval(PUMP_INTERVAL_MS)
 
-    def _pace(self, news: bool) -> None:
-        if news:
-            self._quiet = 0
-            if self._timer.interval() != PUMP_INTERVAL_MS:
-                self._timer.setInterval(PUMP_INTERVAL_MS)
-            return
-        self._quiet += 1
-        if self._quiet == IDLE_AFTER:
-            self._timer.setInterval(IDLE_INTERVAL_MS)
+    def _take_news(self) -> None:
+        if self.is_running and self._quiet >= IDLE_AFTER:
+            self.pump_once()
+
+
+def _signal_news(reader: HubReader, news_came: SignalInstance, stopped: threading.Event, signalling: threading.Lock) -> None:
+    """The thread holds no reference to the pump, which must be deleted in the Qt thread, and may be as soon as it has stopped."""
+    while not stopped.wait(PUMP_INTERVAL_MS / 1000):
+        if reader.wait_changed(NEWS_WAIT_S):
+            with signalling:
+                if not stopped.is_set():
+                    news_came.emit()

@@ -12,7 +12,7 @@ FRAMES_KEPT: Final = 600
 
 
 class FrameMeter:
-    """Sums the time that pump and views take between two ticks, for about the last ten seconds.
+    """Sums the time that pump and views take between two ticks or paints, for about the last ten seconds.
 
     This is wall time: waiting for the GIL delays a frame too.
     """
@@ -32,9 +32,10 @@ class FrameMeter:
             self._busy_ms += (perf_counter() - start) * 1000
 
     def add_paint(self, took_ms: float) -> None:
-        """Add the time that a view took to paint to the current frame."""
+        """Add the time that a view took to paint to the current frame, which ends with that."""
         self._busy_ms += took_ms
         self._paint_times.append(perf_counter())
+        self.end_frame()
 
     def end_frame(self) -> None:
         """End the current frame. A tick without work does not count as one."""

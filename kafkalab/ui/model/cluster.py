@@ -29,7 +29,7 @@ from kafkalab.ui.model.notice import Notice, compose_notice
 from kafkalab.ui.model.outages import Outages
 from kafkalab.ui.model.partitions import OWN_PREFIX, Partitions
 from kafkalab.ui.model.quorum import QuorumTracker
-from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS, TimeSeries
+from kafkalab.ui.model.rates import TimeSeries, is_sample_due
 from kafkalab.ui.model.replicas import ReplicaReports
 from kafkalab.ui.model.states import DOWN_STATES, NO_LEADER, NO_LEADER_YET, HealthLevel, NodeState, ReplicaRole, Sign
 from kafkalab.ui.model.timeline.faults import FaultNarrator
@@ -289,7 +289,7 @@ class ClusterModel:
             change.parts.add(Part.DROPPED)
         if self._sampled_at_ms < 0:
             self._sampled_at_ms = now_ms
-        elif now_ms - self._sampled_at_ms >= SAMPLE_INTERVAL_MS:
+        elif is_sample_due(self._sampled_at_ms, now_ms):
             self._sample(now_ms - self._sampled_at_ms, change)
             self._sampled_at_ms = now_ms
         self._clients.settle(self.groups, now_ms, change)

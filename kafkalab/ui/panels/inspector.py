@@ -223,6 +223,11 @@ class InspectorPanel(QWidget):
             self._empty.set_sentence(tr(NOTHING_SELECTED) if link is None else tr("{thing} no longer exists.").format(thing=thing))
             self._show_nothing()
             return
+        if found != self._shown:
+            self._show(found)
+        self._show_actions([*(self._added_buttons.get(link.kind, ()) if link is not None else ()), *found.actions])
+
+    def _show(self, found: Inspection) -> None:
         self._shown = found
         self._scroll.show()
         self._empty.hide()
@@ -234,7 +239,6 @@ class InspectorPanel(QWidget):
             self._writes.show_answers(outlook.answers, outlook.note)
         self._more.show_facts(found.more_title, found.more)
         self._metrics.show_facts(found.metrics_title, found.metrics)
-        self._show_actions([*(self._added_buttons.get(link.kind, ()) if link is not None else ()), *found.actions])
 
     def add_button(self, kind: LinkKind, action: str, text: str) -> None:
         """Offer an action for all things of a kind."""

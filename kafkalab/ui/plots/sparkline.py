@@ -32,8 +32,10 @@ class Sparkline(QWidget):
 
     def set_values(self, values: Sequence[float]) -> None:
         """Show the latest of these values."""
-        self._values = list(values)[-POINTS_MAX:]
-        self.update()
+        latest = list(values)[-POINTS_MAX:]
+        if latest != self._values:
+            self._values = latest
+            self.update()
 
     def sizeHint(self) -> QSize:
         return QSize(WIDTH, HEIGHT)

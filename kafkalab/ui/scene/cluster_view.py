@@ -21,7 +21,13 @@ from kafkalab.ui.scene.broker_cards import draw_card
 from kafkalab.ui.scene.client_cards import draw_client, draw_more_clients, draw_no_clients
 from kafkalab.ui.scene.cluster_facts import cluster_facts, cluster_summary
 from kafkalab.ui.scene.cluster_regions import card_regions, client_region, fault_region, hexagon_region
-from kafkalab.ui.scene.controller_hexagons import draw_hexagon, draw_quorum_lines
+from kafkalab.ui.scene.controller_hexagons import (
+    draw_hexagon,
+    draw_quorum_lines,
+    hexagon_figures,
+    high_watermark_area,
+    redraw_high_watermark,
+)
 from kafkalab.ui.scene.fault_lines import FaultLine, draw_fault_lines, lay_fault_lines
 from kafkalab.ui.scene.layout import StageLayout, lay_out
 from kafkalab.ui.scene.notice_card import draw_notice
@@ -29,14 +35,17 @@ from kafkalab.ui.scene.painted_view import PaintedView
 from kafkalab.ui.scene.painting import CENTRE, ChipPainter, colour, draw_text, pen, ring
 from kafkalab.ui.scene.regions import Shape
 from kafkalab.ui.scene.selection_ring import draw_selection_ring
-from kafkalab.ui.scene.traffic_wires import TrafficWires, dot_areas, redraw_wires
+from kafkalab.ui.scene.traffic_wires import TrafficWires, redraw_wires
 from kafkalab.ui.scene.votes import draw_votes, has_fresh_votes
-from kafkalab.ui.scene.wires import draw_arrows, draw_dots, draw_wire
+from kafkalab.ui.scene.wires import DOT_PX, draw_arrows, draw_dots, draw_wire
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import Theme
 
 ANIMATION_INTERVAL_MS: Final = 25
+CALM_INTERVAL_MS: Final = 40
+CALM_STEP_PX: Final = DOT_PX / 2
+"""Dots that move at most this far from frame to frame look smooth at the longer interval."""
 SLOW_REFRESH_MS: Final = 250
 """Figures that change all the time, such as lag and high watermarks, are redrawn this often."""
 _REBUILD: Final = (Part.NODES, Part.TOPICS, Part.PARTITIONS, Part.NOTICE, Part.QUORUM, Part.FAULTS)
@@ -49,11 +58,12 @@ class _Stale:
     clients: set[str] = field(default_factory=set)
     rates: bool = False  # wires must be laid again; only then is it known whether they look different
     wires: bool = False
-    offsets: bool = False
+    offsets: bool = False  # of the quorum
+    lags: bool = False  # of replicas
 
     @property
     def needs_paint(self) -> bool:
-        return bool(self.clients) or self.wires or self.offsets
+        return bool(self.clients) or self.wires or self.offsets or self.lags
 
 
 class ClusterView(PaintedView):
@@ -71,10 +81,11 @@ class ClusterView(PaintedView):
         self._fault_lines: list[FaultLine] = []
         self._chips: ChipPainter | None = None
         self._stale = _Stale()
+        self._figures: dict[int, tuple[int, str]] = {}  # of each hexagon in the picture
         self._moved_at = 0.0
+        self.interval_ms = 0  # of the animation; 0 while nothing moves
         self._timer = QTimer(self)
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
-        self._timer.setInterval(ANIMATION_INTERVAL_MS)
         self._timer.timeout.connect(self._move)
         self._slow = QTimer(self)
         self._slow.setSingleShot(True)
@@ -101,20 +112,23 @@ class ClusterView(PaintedView):
             self.invalidate()
         else:
             stale = self._stale
-            stale.rates |= Part.RATES in change
+            stale.rates |= Part.RATES in change and bool(self.traffic.wires)
             stale.clients |= change.clients
-            stale.offsets |= change.touches(Part.QUORUM_OFFSETS) or (Part.REPLICAS in change and bool(self.model.under_replicated))
-            if (stale.rates or stale.clients or stale.offsets) and not self._slow.isActive() and self.isVisible():
+            stale.offsets |= Part.QUORUM_OFFSETS in change
+            stale.lags |= Part.REPLICAS in change and bool(self.model.under_replicated)
+            if Part.RATES in change and self.isVisible():
+                # Samples come as often as the timer would, so the thread need not wake again.
+                self._slow.stop()
+                self._refresh_slowly()
+            elif stale.needs_paint and not self._slow.isActive() and self.isVisible():
                 self._slow.start()
         self._animate_if_needed()
 
     def _refresh_slowly(self) -> None:
-        if self._picture is None:
-            return
-        if self._stale.rates:
+        if self._picture is not None and self._stale.rates:
             self._take_rates()
-        if self._stale.needs_paint:
-            self.update()
+        if self._picture is not None and self._stale.needs_paint:
+            self._refresh_picture(self._picture)
 
     def _take_rates(self) -> None:
         """Dots take their new speed at once; wires are redrawn only if one of them looks different."""
@@ -132,13 +146,24 @@ class ClusterView(PaintedView):
     # --- motion --------------------------------------------------------------------------------
 
     def _animate_if_needed(self) -> None:
-        moves = self.isVisible() and not self.reduce_motion and (self.traffic.moves or self._has_votes())
-        if moves and not self._timer.isActive():
+        interval_ms = self._wanted_interval_ms()
+        if interval_ms == self.interval_ms:
+            return
+        if not self.interval_ms:
             self._moved_at = perf_counter()
-            self._timer.start()
-        elif not moves and self._timer.isActive():
+        self.interval_ms = interval_ms
+        if interval_ms:
+            self._timer.start(interval_ms)
+        else:
             self._timer.stop()
-            self.update()
+        self.update()
+
+    def _wanted_interval_ms(self) -> int:
+        if self.reduce_motion or not self.isVisible() or self.window().isMinimized():
+            return 0
+        if self._has_votes() or self.traffic.top_speed * CALM_INTERVAL_MS / 1000 > CALM_STEP_PX:
+            return ANIMATION_INTERVAL_MS
+        return CALM_INTERVAL_MS if self.traffic.moves else 0
 
     def _has_votes(self) -> bool:
         return has_fresh_votes(self.model.quorum, self.model.now_ms)
@@ -151,16 +176,17 @@ class ClusterView(PaintedView):
         if self._has_votes():
             self.update()
         else:
-            for area in dot_areas(self.places, has_peers=bool(self.model.peer_links)):
-                self.update(area)
+            self.update(self.traffic.dot_region)
 
     def showEvent(self, event: QShowEvent) -> None:
         """Resume the animation."""
         super().showEvent(event)
+        self._refresh_slowly()
         self._animate_if_needed()
 
     def hideEvent(self, event: QHideEvent) -> None:
         """Stop the animation."""
+        self.interval_ms = 0
         self._timer.stop()
         self._slow.stop()
         super().hideEvent(event)
@@ -175,8 +201,10 @@ class ClusterView(PaintedView):
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint, and tell how long it took."""
         begun = perf_counter()
+        is_new = self._picture is None
         super().paintEvent(event)
-        self._animate_if_needed()
+        if is_new:
+            self._animate_if_needed()
         self.painted.emit((perf_counter() - begun) * 1000)
 
     def draw_picture(self, painter: QPainter, ratio: float) -> None:
@@ -188,6 +216,7 @@ class ClusterView(PaintedView):
         self.places = places = lay_out(model, self.width(), self.height())
         self.regions.clear()
         self._stale = _Stale()
+        self._figures = {hexagon.node.node_id: hexagon_figures(hexagon, model) for hexagon in places.hexes}
         self.traffic.lay(places, model)
         if not model.nodes:
             self._draw_empty(painter)
@@ -230,12 +259,11 @@ class ClusterView(PaintedView):
                 words = tr("Brokers do not tell a client about other clients.")
                 draw_text(painter, places.client_zone, words, ui_font(), self.theme.muted, CENTRE)
 
-    def refresh_picture(self, picture: QPixmap) -> None:
+    def _refresh_picture(self, picture: QPixmap) -> None:
         """Redraw the parts that are out of date: wires, client cards, high watermarks, lags of replicas."""
-        stale = self._stale
-        if not stale.needs_paint:
-            return
-        self._stale = _Stale(rates=stale.rates)
+        stale, self._stale = self._stale, _Stale()
+        if stale.wires or stale.lags:
+            self.update()
         model, theme, places = self.model, self.theme, self.places
         with QPainter(picture) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -244,12 +272,24 @@ class ClusterView(PaintedView):
             for place in places.clients:
                 if place.client.key in stale.clients:
                     draw_client(painter, place, theme)
+                    self.update(place.rect.toAlignedRect())
             if stale.offsets:
-                for hexagon in places.hexes:
-                    draw_hexagon(painter, hexagon, model, theme, places.size[0])
+                self._redraw_hexagons(painter)
+            if stale.lags:
                 self._redraw_lagging_brokers(painter)
             # They run across what was just redrawn.
             draw_fault_lines(painter, self._fault_lines, theme)
+
+    def _redraw_hexagons(self, painter: QPainter) -> None:
+        for hexagon in self.places.hexes:
+            shown, figures = self._figures[hexagon.node.node_id], hexagon_figures(hexagon, self.model)
+            self._figures[hexagon.node.node_id] = figures
+            if figures[1] != shown[1]:
+                draw_hexagon(painter, hexagon, self.model, self.theme, self.places.size[0])
+                self.update()
+            elif figures != shown:
+                redraw_high_watermark(painter, hexagon, self.model, self.theme)
+                self.update(high_watermark_area(hexagon))
 
     def _redraw_lagging_brokers(self, painter: QPainter) -> None:
         lagging = {

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 from typing import Final
 
-from PySide6.QtCore import QPointF, QRectF
+from PySide6.QtCore import QPointF, QRect, QRectF
 from PySide6.QtGui import QPainter
 
 from kafkalab.ui.language import tr
@@ -51,17 +51,7 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
     node, centre, radius = place.node, place.centre, place.radius
     member = model.quorum.members.get(node.node_id)
     is_leader = node.node_id == model.quorum.leader_id
-    painter.setBrush(colour(theme.bg if node.is_down else theme.raised))
-    if is_leader:
-        stroke = pen(theme.accent, tokens.STROKE_RING)
-    elif node.is_down:
-        stroke = pen(theme.error, tokens.STROKE_CARD, (4.0, 3.0))
-    elif node.state is NodeState.PAUSED:
-        stroke = pen(theme.warn, tokens.STROKE_CARD)
-    else:
-        stroke = pen(theme.line, tokens.STROKE_CARD)
-    painter.setPen(stroke)
-    painter.drawPolygon(hexagon(centre, radius))
+    _draw_body(painter, place, model, theme)
     id_font = ui_font(tokens.FONT_NAME_PX, semibold=True)
     id_rect = line_rect(centre.x() - 30, centre.y() + (0.0 if member is None else -4.5), 60)
     draw_text(painter, id_rect, str(node.node_id), id_font, theme.muted if node.is_down else theme.text, CENTRE)
@@ -82,6 +72,42 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
     half = text_width(words, small) / 2 + 4
     below.moveCenter(QPointF(min(max(centre.x(), half), max(stage_width - half, half)), below.center().y()))
     draw_text(painter, below, words, small, theme.tone(tone), CENTRE)
+
+
+def hexagon_figures(place: HexPlace, model: ClusterModel) -> tuple[int, str]:
+    """What a hexagon shows of the quorum's offsets: its high watermark, and the role with its lag."""
+    member = model.quorum.members.get(place.node.node_id)
+    return (-1, "") if member is None else (member.high_watermark, _role_words(model, member)[0])
+
+
+def high_watermark_area(place: HexPlace) -> QRect:
+    """The line below the id."""
+    return line_rect(place.centre.x() - 32, place.centre.y() + 11, 64, 10).toAlignedRect()
+
+
+def redraw_high_watermark(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme) -> None:
+    """Draw only that line again."""
+    area = high_watermark_area(place)
+    painter.setClipRect(area)
+    painter.fillRect(area, colour(theme.bg))
+    _draw_body(painter, place, model, theme)
+    _draw_high_watermark(painter, place, model.quorum.members[place.node.node_id], theme)
+    painter.setClipping(False)
+
+
+def _draw_body(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme) -> None:
+    node = place.node
+    painter.setBrush(colour(theme.bg if node.is_down else theme.raised))
+    if node.node_id == model.quorum.leader_id:
+        stroke = pen(theme.accent, tokens.STROKE_RING)
+    elif node.is_down:
+        stroke = pen(theme.error, tokens.STROKE_CARD, (4.0, 3.0))
+    elif node.state is NodeState.PAUSED:
+        stroke = pen(theme.warn, tokens.STROKE_CARD)
+    else:
+        stroke = pen(theme.line, tokens.STROKE_CARD)
+    painter.setPen(stroke)
+    painter.drawPolygon(hexagon(place.centre, place.radius))
 
 
 def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMember, theme: Theme) -> None:

@@ -102,6 +102,8 @@ class PaintedView(QWidget):
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         self.draw_picture(painter, self.ratio)
         self.draw_overlay(painter)
+        # A subclass notes in draw_picture what its picture shows, and the prepared one may show less.
+        self.invalidate()
 
     def invalidate(self) -> None:
         """Redraw the whole picture for the next frame."""
@@ -122,9 +124,6 @@ class PaintedView(QWidget):
     def draw_picture(self, painter: QPainter, ratio: float) -> None:
         """Draw all that does not move, and add its hit regions."""
         raise NotImplementedError
-
-    def refresh_picture(self, picture: QPixmap) -> None:
-        """Redraw the parts of the prepared picture that are out of date."""
 
     def draw_overlay(self, painter: QPainter) -> None:
         """Draw what moves, and rings."""
@@ -147,8 +146,6 @@ class PaintedView(QWidget):
                 painter.setRenderHint(QPainter.RenderHint.Antialiasing)
                 self.draw_picture(painter, ratio)
             self._find_again()
-        else:
-            self.refresh_picture(picture)
         with QPainter(self) as painter:
             rect: QRect = event.rect()
             source = QRectF(rect.x() * ratio, rect.y() * ratio, rect.width() * ratio, rect.height() * ratio)

@@ -8,7 +8,7 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QPainter
 
-from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.scene.layout import HexPlace
 from kafkalab.ui.scene.painting import hexagon, pen, ring
 from kafkalab.ui.scene.regions import HitRegions, Shape
@@ -25,6 +25,8 @@ _RADII: Final[Mapping[Shape, float]] = {
 
 def draw_selection_ring(painter: QPainter, link: Link, regions: HitRegions, hexes: Sequence[HexPlace], theme: Theme) -> None:
     """Ring a thing in its own shape; a partition or replica with all replicas of its partition."""
+    if link.kind is LinkKind.CLUSTER:
+        return
     if link.topic_partition is not None:
         for replica in regions.replicas_of(link.topic_partition):
             ring(painter, replica.rect, _RADII[replica.shape], theme)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from PySide6.QtCore import QRect
+from PySide6.QtCore import QRectF
 from PySide6.QtGui import QPainter, QRegion
 
 from kafkalab.ui.model.cluster import ClusterModel
@@ -13,7 +14,7 @@ from kafkalab.ui.model.entities import Client, ClientLink
 from kafkalab.ui.model.faults import CLIENTS
 from kafkalab.ui.scene.layout import ClientPlace, StageLayout
 from kafkalab.ui.scene.painting import colour
-from kafkalab.ui.scene.wires import DOT_SPACING_PX, Wire, curve, draw_wire, straight, wire_width
+from kafkalab.ui.scene.wires import DOT_PX, DOT_SPACING_PX, Course, Wire, curve, draw_wire, straight, wire_width
 from kafkalab.ui.theme.tokens import Theme
 
 EMPTY_FETCHES_MAX: Final = 100.0
@@ -39,6 +40,10 @@ class TrafficWires:
 
     def __init__(self) -> None:
         self.wires: list[Wire] = []
+        self.top_speed = 0.0
+        """Of the fastest dots, in pixels per second."""
+        self.dot_region = QRegion()
+        """Where dots run: a frame copies and draws only this."""
         self._covers: list[tuple[float, float, float, float]] = []
 
     def lay(self, layout: StageLayout, model: ClusterModel) -> None:
@@ -55,6 +60,8 @@ class TrafficWires:
                 wire.phase = (at * 29.0) % DOT_SPACING_PX
                 wire.sample(covers)
         self._covers = covers
+        self.top_speed = max((wire.speed for wire in self.wires), default=0.0)
+        self.dot_region = _dot_region(tuple(wire.course for wire in self.wires if wire.moves), tuple(covers))
 
     def looks(self) -> list[tuple[object, ...]]:
         """All that the picture of the wires, without dots, depends on."""
@@ -63,13 +70,12 @@ class TrafficWires:
     @property
     def moves(self) -> bool:
         """Whether there are dots."""
-        return any(wire.moves for wire in self.wires)
+        return self.top_speed > 0
 
     def advance(self, span_s: float) -> None:
         """Move the dots."""
         for wire in self.wires:
-            if wire.moves:
-                wire.advance(span_s)
+            wire.advance(span_s)
 
 
 # --- courses -----------------------------------------------------------------------------------------
@@ -149,16 +155,15 @@ def _gaps(layout: StageLayout) -> list[tuple[float, float]]:
     return [(one[1], other[0]) for one, other in pairwise(cards) if other[0] > one[1]]
 
 
-def dot_areas(layout: StageLayout, *, has_peers: bool) -> list[QRect]:
-    """Where dots run: a frame copies and draws only these."""
-    if not layout.cards:
-        return []
-    band = layout.links
-    areas = [QRect(0, int(band.top()) - 4, int(layout.size[0]), int(_bottom(layout) - band.top()) + 8)]
-    top = min(card.rect.top() for card in layout.cards)
-    if has_peers and top < band.top():
-        areas += [QRect(int(left), int(top), int(right - left) + 1, int(band.top() - top)) for left, right in _gaps(layout)]
-    return areas
+@lru_cache(maxsize=16)
+def _dot_region(courses: tuple[Course, ...], covers: tuple[tuple[float, float, float, float], ...]) -> QRegion:
+    """The boxes around the courses, without the insides of the cards. A dot at a card's edge reaches into the card."""
+    region = QRegion()
+    for course in courses:
+        region += course.path().controlPointRect().adjusted(-DOT_PX, -DOT_PX, DOT_PX, DOT_PX).toAlignedRect()
+    for left, top, right, bottom in covers:
+        region -= QRegion(QRectF(left, top, right - left, bottom - top).adjusted(DOT_PX, DOT_PX, -DOT_PX, -DOT_PX).toRect())
+    return region
 
 
 def redraw_wires(painter: QPainter, layout: StageLayout, wires: list[Wire], theme: Theme, *, has_peers: bool) -> None:

@@ -115,6 +115,10 @@ class Wire:
     rate: float = 0.0  # bytes per second
     phase: float = 0.0
     points: list[QPointF] = field(default_factory=list)
+    speed: float = field(init=False)  # of the dots, in pixels per second
+
+    def __post_init__(self) -> None:
+        self.speed = dot_speed(self.rate) if self.kind in MOVING_KINDS else 0.0
 
     def sample(self, covers: Sequence[tuple[float, float, float, float]]) -> None:
         """Compute the points for the dots, except where cards (left, top, right, bottom) cover the wire."""
@@ -129,7 +133,7 @@ class Wire:
     @property
     def moves(self) -> bool:
         """Whether dots run on the wire."""
-        return self.rate > 0 and self.kind in MOVING_KINDS
+        return self.speed > 0
 
     def dots(self) -> list[QPointF]:
         """The present places of the dots."""
@@ -138,7 +142,7 @@ class Wire:
 
     def advance(self, span_s: float) -> None:
         """Move the dots by this much time."""
-        self.phase = (self.phase + dot_speed(self.rate) * span_s) % DOT_SPACING_PX
+        self.phase = (self.phase + self.speed * span_s) % DOT_SPACING_PX
 
 
 def wire_colour(kind: str, theme: Theme) -> str:
@@ -170,7 +174,7 @@ def draw_dots(painter: QPainter, wires: list[Wire], theme: Theme) -> None:
     """Draw the dots of all wires, with one call per colour."""
     by_kind: dict[str, list[QPointF]] = {}
     for wire in wires:
-        if wire.moves:
+        if wire.speed:
             by_kind.setdefault(wire.kind, []).extend(wire.dots())
     for kind, points in by_kind.items():
         if points:

@@ -64,6 +64,18 @@ def test_the_pump_slows_down_while_nothing_happens(qtbot: QtBot) -> None:
     assert not pump.is_running
 
 
+def test_news_wake_an_idle_pump(qtbot: QtBot) -> None:
+    hub, model = TelemetryHub(), ClusterModel()
+    pump = EventPump(hub.open_reader(), model, now_ms=lambda: 1.0)
+    for _ in range(IDLE_AFTER):
+        pump.pump_once()
+    pump._timer.timeout.disconnect()
+    pump.start()
+    hub.emit(NodePaused(at_ms=1.0, node_id=1, cause="you"))
+    qtbot.waitUntil(lambda: len(model.timeline) == 1, timeout=30_000)
+    pump.stop()
+
+
 def test_a_burst_is_applied_in_parts_and_drops_are_counted(qtbot: QtBot) -> None:
     hub, model = TelemetryHub(), ClusterModel()
     pump = EventPump(hub.open_reader(events_kept_max=600), model, now_ms=lambda: 1.0)

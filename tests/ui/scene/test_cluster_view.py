@@ -401,6 +401,34 @@ def test_wires_redrawn_alone_look_like_those_of_a_whole_picture(qtbot: QtBot) ->
     assert differing < 40, "a hair at the edge of a card may differ"
 
 
+@pytest.mark.parametrize("size", SIZES)
+def test_frames_cover_all_dots(qtbot: QtBot, size: tuple[int, int]) -> None:
+    model = ClusterModel()
+    samples.running(model)
+    view = shown(qtbot, ClusterView(model))
+    view.resize(*size)
+    view.grab()
+    points = [point.toPoint() for wire in view.traffic.wires if wire.moves for point in wire.points]
+    assert points and all(view.traffic.dot_region.contains(point + QPoint(edge, edge)) for point in points for edge in (-4, 4))
+
+
+@pytest.mark.parametrize("size", SIZES)
+def test_high_watermarks_redrawn_alone_look_like_those_of_a_whole_picture(qtbot: QtBot, size: tuple[int, int]) -> None:
+    model = ClusterModel()
+    samples.running(model)
+    view = shown(qtbot, ClusterView(model))
+    view.set_reduce_motion(True)
+    view.resize(*size)
+    for high_watermark in (99, 99_999, 123_456_789, 7):
+        before = view.grab().toImage()
+        for member in model.quorum.members.values():
+            member.high_watermark = high_watermark
+        view.apply_change(ChangeSet({Part.QUORUM_OFFSETS, Part.RATES}))
+        alone = view.grab().toImage()
+        view.invalidate()
+        assert before != alone == view.grab().toImage()
+
+
 def test_each_frame_is_announced_and_reported(qtbot: QtBot) -> None:
     model = ClusterModel()
     samples.running(model)
