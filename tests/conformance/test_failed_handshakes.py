@@ -187,6 +187,22 @@ def test_half_a_handshake_is_ended_and_silence_is_no_failure(lab: Lab) -> None:
     assert wait_for(lambda: reasons_after(b"\x16\x03\x01\x02\x00\x01") or None, "the failure") == ["timed_out"]
 
 
+def test_only_recurring_hang_ups_are_a_failure(lab: Lab) -> None:
+    failures = Failures(lab)
+
+    def hang_up_is_reported() -> bool:
+        with socket.create_connection(address(lab, "TLS"), WAIT_S) as sock:
+            sock.sendall(b"\x16\x03\x01\x02\x00\x01")
+            sock.shutdown(socket.SHUT_WR)
+            read_to_end(sock)
+        return any("hanging up" in event.detail for event in failures.seen)
+
+    for _ in range(2 * accepted.HANG_UPS_MIN):
+        connect(lab, "TLS", tls()).close()
+        assert not hang_up_is_reported()
+    wait_for(hang_up_is_reported, "the failure")
+
+
 def test_unfinished_handshakes_make_room_for_new_clients(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(accepted, "UNFINISHED_MAX", 1)
     failures = Failures(lab)
@@ -207,6 +223,14 @@ def test_unfinished_handshakes_make_room_for_new_clients(lab: Lab, monkeypatch: 
         ({"ssl.keystore.key": EARLY.key_pem()}, "key"),
         ({"inter.broker.listener.name": "ONE"}, "sasl.mechanism.inter.broker.protocol, which is GSSAPI"),
         ({"inter.broker.listener.name": "ONE", "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512"}, "lacks username and password"),
+        (
+            {
+                "inter.broker.listener.name": "ONE",
+                "sasl.mechanism.inter.broker.protocol": "PLAIN",
+                "listener.name.one.plain.sasl.jaas.config": jaas("PLAIN", username="a", password=SECRET, user_b=SECRET),
+            },
+            "needs user_a",
+        ),
         ({"inter.broker.listener.name": "ONE", **STRANGER.trust_settings()}, "nodes could not connect"),
     ],
 )

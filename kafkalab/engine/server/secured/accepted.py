@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import ssl
 import time
+from collections import deque
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Final, cast
@@ -27,6 +28,9 @@ from kafkalab.engine.tls.certificates import subject_of
 
 UNFINISHED_MAX: Final = 1_000
 """With more unfinished handshakes on a listener, the oldest is dropped."""
+HANG_UPS_MIN: Final = 4
+HANG_UPS_WITHIN_MS: Final = 10_000.0
+"""Healthy clients drop spare connections in the middle of a handshake. One that distrusts the certificate does so each time."""
 _LOGIN_BYTES: Final = "sasl.server.max.receive.size"
 
 
@@ -44,6 +48,13 @@ class ListenerSecurity:
         self.timeout_ms = config.get_int("socket.connection.setup.timeout.max.ms")
         self.unfinished: dict[SecuredConnection, Timer] = {}
         """Connections in their handshake with the timers that end them, the oldest first."""
+        self.hang_ups_ms: deque[float] = deque(maxlen=HANG_UPS_MIN)
+        """When clients hung up for no visible reason, since the last complete TLS handshake."""
+
+    def hang_up_recurs(self, now_ms: float) -> bool:
+        """Note a hang-up; returns whether there are enough of them to mean something."""
+        self.hang_ups_ms.append(now_ms)
+        return len(self.hang_ups_ms) == HANG_UPS_MIN and now_ms - self.hang_ups_ms[0] <= HANG_UPS_WITHIN_MS
 
     def accept(self, listener: Listener, connection_id: int) -> asyncio.Protocol:
         """The protocol for a new socket."""
@@ -99,6 +110,7 @@ class SecuredConnection(Connection):
 
     def _tls_established(self) -> None:
         assert self.tls is not None
+        self._security.hang_ups_ms.clear()
         if self._security.protocol.has_sasl:
             return
         try:
@@ -130,7 +142,9 @@ class SecuredConnection(Connection):
         elif error is None or refuses_certificate(error):
             alert, asked_host = "" if error is None else error.reason, keys.asked_hosts.get(tls.session)
             # The machine's time, by which clients judge, and not the node's clock with its offset.
-            self.refuse(keys.certificate.explain_refusal(alert, asked_host, self._own_address, time.time()))
+            refusal = keys.certificate.explain_refusal(alert, asked_host, self._own_address, time.time())
+            if alert or refusal.reason is not Reason.TLS_FAILED or self._security.hang_up_recurs(self._owner.clock.now_ms()):
+                self.refuse(refusal)
         else:
             self.refuse(explain_error(error, "client"))
 

@@ -81,6 +81,8 @@ class NodeSecurity:
             if not any(option.startswith("user_") for option in options):
                 example = LoginModule(module_of(PLAIN), {"user_NAME": "PASSWORD"}).text()
                 raise ConfigError(source, None, f"PLAIN has no users. Name them in {source}, as in {example}")
+            if is_of_nodes and options.get(own := f"user_{options['username']}") != options["password"]:
+                raise ConfigError(source, None, f"nodes could not log in at it. {source} needs {own} with the same value as password")
             return partial(PlainServer, options, source)
         if mechanism == OAUTHBEARER:
             # Imported here, as JOSE and HTTP take long to import and most listeners need neither.
@@ -113,6 +115,8 @@ class NodeSecurity:
     # --- new certificates ----------------------------------------------------------------------
 
     def _check_change(self, candidate: BrokerConfig) -> None:
+        for name in self.listeners:
+            ListenerSettings(candidate, name).check_change_from(self._context.config)
         for name, keys in self._keys.items():
             if (settings := ListenerSettings(candidate, name).tls()) != ListenerSettings(self._context.config, name).tls():
                 ListenerKeys(settings, keys.endpoint, dials=keys.dials)

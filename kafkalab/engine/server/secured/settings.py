@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.common.config import BROKER_CONFIGS, BrokerConfig, ConfigError
+from kafkalab.engine.common.config import BROKER_CONFIGS, BrokerConfig, ConfigError, find_definition
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.security.jaas import JAAS_CONFIG, module_of, parse_jaas, parse_jaas_file
 from kafkalab.engine.security.mechanism import MECHANISMS
@@ -17,6 +17,7 @@ from kafkalab.engine.security.protocols import protocol_of
 SERVER_HANDLER: Final = "sasl.server.callback.handler.class"
 _ENABLED: Final = "sasl.enabled.mechanisms"
 _CLIENT_AUTH: Final = "ssl.client.auth"
+_OF_STORES: Final = ("ssl.keystore.", "ssl.key.", "ssl.truststore.")
 _PLUGINS: Final = (SERVER_HANDLER, "principal.builder.class", "ssl.engine.factory.class", "sasl.oauthbearer.jwt.validator.class")
 """Settings that name a Java class which decides who is let in, and as whom."""
 _KAFKAS_CLASSES: Final = "org.apache.kafka.common.security."
@@ -49,7 +50,15 @@ class ListenerSettings:
             # On SASL_SSL it applies only with the listener's prefix (KIP-684).
             settings.pop(_CLIENT_AUTH, None)
         dynamic = _below(self._config.dynamic, self._prefix)
-        return settings | {key: value for key, value in dynamic.items() if key.startswith(("ssl.keystore.", "ssl.key.", "ssl.truststore."))}
+        return settings | {key: value for key, value in dynamic.items() if key.startswith(_OF_STORES)}
+
+    def check_change_from(self, old: BrokerConfig) -> None:
+        """Refuse a dynamic security setting other than a store: a password must not seem changed while the old one is valid."""
+        for key, value in self._config.dynamic.items():
+            definition = find_definition(key) if key.startswith(self._prefix) else BROKER_CONFIGS.get(key)
+            name = "" if definition is None else definition.name
+            if name.startswith(("ssl.", "sasl.")) and not name.startswith(_OF_STORES) and value != old.dynamic.get(key):
+                raise ConfigError(key, None, f"{key} cannot change while listener {self.name} runs. Set it at the start of the cluster.")
 
     def mechanisms(self) -> tuple[str, ...]:
         """The mechanisms that the listener offers. GSSAPI beside others is left out."""

@@ -86,7 +86,7 @@ class OwnCertificate:
                 "Use such a name in bootstrap.servers and advertised.listeners, or issue a certificate that has this one."
             )
             return HandshakeError(Reason.WRONG_HOST_NAME, detail)
-        what = "refuses the listener's certificate" if alert else "hung up during the TLS handshake"
+        what = "refuses the listener's certificate" if alert else "keeps hanging up in the TLS handshake"
         detail = (
             f"The client {what} without saying why. Most likely it does not trust {issuer}. {_TRUST_IT} The certificate is for {names}."
         )
