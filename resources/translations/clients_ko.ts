@@ -344,10 +344,6 @@
       <translation>프로그램으로 복사</translation>
     </message>
     <message>
-      <source>Code</source>
-      <translation>코드</translation>
-    </message>
-    <message>
       <source>Where the program runs</source>
       <translation>프로그램 실행 위치</translation>
     </message>
@@ -422,6 +418,10 @@
       <translation>소프트웨어</translation>
     </message>
     <message>
+      <source>principal</source>
+      <translation>주체</translation>
+    </message>
+    <message>
       <source>address</source>
       <translation>주소</translation>
     </message>
@@ -462,8 +462,8 @@
       <translation>속도 제한</translation>
     </message>
     <message>
-      <source>none: only connection quotas are enforced</source>
-      <translation>없음: 연결 쿼터만 적용됨</translation>
+      <source>never throttled</source>
+      <translation>제한된 적 없음</translation>
     </message>
     <message>
       <source>Summary</source>
@@ -1357,6 +1357,18 @@
     <message>
       <source>an open transaction has committed an offset for this partition</source>
       <translation>진행 중인 트랜잭션이 이 파티션의 오프셋을 커밋함</translation>
+    </message>
+    <message>
+      <source>the ACLs do not allow it</source>
+      <translation>ACL이 허용하지 않음</translation>
+    </message>
+    <message>
+      <source>The Access view shows the rule, and the command that would allow it.</source>
+      <translation>접근 보기에서 해당 규칙과 이를 허용하는 명령을 확인할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>the client has created or deleted more partitions than controller_mutation_rate allows</source>
+      <translation>클라이언트가 controller_mutation_rate 한도보다 많은 파티션을 생성하거나 삭제함</translation>
     </message>
     <message>
       <source>The broker sent no response, so the client saw only a lost connection.</source>

@@ -754,6 +754,10 @@
       <source>✕ not connected</source>
       <translation>✕ 연결 안 됨</translation>
     </message>
+    <message>
+      <source>▲ throttled</source>
+      <translation>▲ 속도 제한 중</translation>
+    </message>
     <message numerus="yes">
       <source>and {n} more clients</source>
       <translation>
@@ -1237,6 +1241,10 @@
     <message>
       <source>lag {count}</source>
       <translation>랙 {count}</translation>
+    </message>
+    <message>
+      <source>throttling</source>
+      <translation>속도 제한</translation>
     </message>
     <message numerus="yes">
       <source>{n} connections · client id {ids}</source>

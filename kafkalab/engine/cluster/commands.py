@@ -13,6 +13,7 @@ from collections.abc import Callable, Mapping
 from functools import wraps
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.cluster.acl_commands import AclCommands
 from kafkalab.engine.cluster.command import (
     BY_YOU,
     STOP_TIMEOUT_S,
@@ -98,7 +99,7 @@ def _says_reassign(call: Spoken) -> str:
     return f"Move {name} to {', '.join(map(str, call['replicas']))}"
 
 
-class ClientCommands(WireCommands):
+class ClientCommands(WireCommands, AclCommands):
     """The commands that need nothing but Kafka's protocol, so an attached cluster has them too."""
 
     def describe(self) -> ClusterSnapshot:

@@ -6,7 +6,7 @@ import logging
 from collections import Counter
 from typing import Final
 
-from kafkalab.engine.common.acls import AclOperation, Action
+from kafkalab.engine.common.acls import Action
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.security.authorizer import Denial
 from kafkalab.engine.telemetry.hub import TelemetrySink
@@ -18,7 +18,7 @@ log = logging.getLogger(__name__)
 REFUSALS_KEPT_MAX: Final = 200
 REPORT_INTERVAL_MS: Final = 250.0
 LINES_PER_REPORT_MAX: Final = 5
-STUCK_AFTER_MS: Final = 3_000.0
+STUCK_AFTER_MS: Final = 10_000.0
 """After this time, refusals of requests between nodes are no longer part of a normal start."""
 _CAUSES: Final = {
     "not_allowed": "no ACL of the resource allows it",
@@ -55,7 +55,7 @@ class Audit:
             self._log(refusal)
             if len(self._refusals) > REFUSALS_KEPT_MAX:
                 self._drop_one()
-        elif not self._has_warned and now_ms - first_ms >= STUCK_AFTER_MS and action.operation is AclOperation.CLUSTER_ACTION:
+        elif not self._has_warned and now_ms - first_ms >= STUCK_AFTER_MS and client_id.startswith("raft-client"):
             self._has_warned = True
             message = "node %d keeps refusing %s of %r: if that is the principal of the cluster's nodes, add it to super.users"
             log.warning(message, self._key.node_id, api, action.principal)

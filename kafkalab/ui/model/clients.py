@@ -15,6 +15,7 @@ from typing import Final
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ConnectionKey, ConnectionLevel
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.client_access import exceeded_quota, principal_words
 from kafkalab.ui.model.closed_connections import ClosedConnections
 from kafkalab.ui.model.entities import Client, ClientLink, Connection, Group, PeerLink
 from kafkalab.ui.model.feed import LevelsByKind
@@ -274,6 +275,7 @@ class Clients:
         latest = max(own, key=lambda one: one.reported_at_ms)
         before = (client.kind, client.title)
         client.client_ids = {one.level.client_id for one in own}
+        client.principal = principal_words(one.level for one in own)
         client.software = next((one.level.software for one in own if one.level.software), client.software)
         client.last_error = latest.level.last_error or next((one.level.last_error for one in own if one.level.last_error), "")
         writing = [one for one in own if one.level.acks is not None]
@@ -362,10 +364,18 @@ class Clients:
                 client.produce_rate += produced
                 client.fetch_rate += fetched
         self._wrote_at_ms = {name: at_ms for name, at_ms in self._wrote_at_ms.items() if at_ms >= now_ms - BROKEN_KEPT_MS}
+        self._show_throttling(now_ms, change)
         self._drop_lost(now_ms, change)
         self.closed.expire(now_ms)
         self._unsettled |= self._undecided
         self._undecided.clear()
+
+    def _show_throttling(self, now_ms: float, change: ChangeSet) -> None:
+        exceeded = {one.client_key: quota for one in self.connections.values() if (quota := exceeded_quota(one.level, now_ms))}
+        for key, client in self.clients.items():
+            if client.exceeded_quota != exceeded.get(key, ""):
+                client.exceeded_quota = exceeded.get(key, "")
+                change.touch_client(key)
 
     def _drop_lost(self, now_ms: float, change: ChangeSet) -> None:
         for key, client in list(self.clients.items()):
@@ -411,6 +421,7 @@ def _identity(level: ConnectionLevel) -> tuple[object, ...]:
     return (
         level.client_id,
         level.software,
+        level.principal,
         level.member_id,
         level.reads,
         level.writes,

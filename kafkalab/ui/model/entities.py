@@ -380,6 +380,8 @@ class Client:
     produce_rate: float = 0.0
     fetch_rate: float = 0.0
     subtitle: str = ""  # the second line of its card
+    principal: str = ""  # empty without a login
+    exceeded_quota: str = ""  # the quota for which it is being throttled
     since_ms: float = 0.0  # when its first connection was reported
 
     @property

@@ -134,6 +134,16 @@ RULES: Final = {
     "INVALID_TXN_STATE": Rule(translatable("the transaction is in state {transaction_state}")),
     "CONCURRENT_TRANSACTIONS": Rule(translatable("the previous change of the transaction is still being written")),
     "UNSTABLE_OFFSET_COMMIT": Rule(translatable("an open transaction has committed an offset for this partition")),
+    **dict.fromkeys(
+        (f"{resource}_AUTHORIZATION_FAILED" for resource in ("TOPIC", "GROUP", "CLUSTER", "TRANSACTIONAL_ID")),
+        Rule(
+            translatable("the ACLs do not allow it"),
+            advice=translatable("The Access view shows the rule, and the command that would allow it."),
+        ),
+    ),
+    "THROTTLING_QUOTA_EXCEEDED": Rule(
+        translatable("the client has created or deleted more partitions than controller_mutation_rate allows")
+    ),
     CONNECTION_CLOSED: Rule(advice=translatable("The broker sent no response, so the client saw only a lost connection.")),
 }
 _NO_RULE: Final = Rule()

@@ -41,7 +41,7 @@ OFFERED: Final = frozenset(
         *("isolate", "cut", "delay", "lose", "slow", "heal"),
         *("add_partitions", "delete_records", "empty_topic", "move_replicas", "propose_plan", "throttle_moves", "cancel_moves"),
         *("reset_offsets", "set_offsets", "remove_members", "delete_group"),
-        *("add_broker", "remove_broker"),
+        *("add_broker", "remove_broker", "add_acl", "remove_acl"),
         *("add_controller", "remove_controller", "create_topic", "delete_topic", "elect_leaders", "reassign"),
     }
 )

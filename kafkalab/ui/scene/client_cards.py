@@ -31,11 +31,21 @@ def draw_client(painter: QPainter, place: ClientPlace, theme: Theme) -> None:
     if rect.height() < CLIENT[1]:
         return
     facts = (client.subtitle or client.software or tr("connected")) if client.connections else tr("✕ not connected")
+    if client.connections:
+        facts = FACT_SEPARATOR.join(
+            filter(None, (client.exceeded_quota and tr("▲ throttled"), client.principal, client.exceeded_quota, facts))
+        )
     font = ui_font(tokens.FONT_SECONDARY_PX)
     # A fact is shown whole or not at all; the tooltip has them all.
     while text_width(facts, font) > inner and FACT_SEPARATOR in facts:
         facts = facts.rpartition(FACT_SEPARATOR)[0]
-    draw_text(painter, line_rect(rect.left() + CARD_PADDING, rect.top() + 38, inner), facts, font, theme.muted)
+    draw_text(
+        painter,
+        line_rect(rect.left() + CARD_PADDING, rect.top() + 38, inner),
+        facts,
+        font,
+        theme.warn if client.exceeded_quota else theme.muted,
+    )
 
 
 def draw_more_clients(painter: QPainter, layout: StageLayout, theme: Theme) -> HitRegion:

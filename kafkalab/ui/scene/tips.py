@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.model.client_access import quota_facts, throttling_words
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.elections import raft_state
 from kafkalab.ui.model.entities import Partition, Topic
@@ -129,10 +130,15 @@ def client_tip(model: ClusterModel, key: str) -> str:
     if client is None:
         return ""
     ids = sorted(client.client_ids)
+    levels = [model.connections[one].level for one in client.connections]
+    throttling = throttling_words(levels)
     lines = [
         client.title,
         client.subtitle,
         client.software,
+        client.principal,
+        *(": ".join(fact) for fact in quota_facts(levels)),
+        throttling and f"{tr('throttling')}: {throttling}",
         trn("{n} connection · client id {ids}", "{n} connections · client id {ids}", len(client.connections), ids=", ".join(ids[:4]))
         + (" …" if len(ids) > 4 else ""),
         tr("produces {produce_rate} · fetches {fetch_rate}").format(

@@ -40,5 +40,6 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
 
 
 def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
-    """The response with an error."""
-    return {"throttle_time": 0, "error_code": int(error), "error_message": message, "results": ()}
+    """The error is returned at the top level and, as in Kafka without their names, for each user."""
+    rows = [{"error_code": int(error), "error_message": message} for _ in request.users or ()]
+    return {"throttle_time": 0, "error_code": int(error), "error_message": message, "results": rows}

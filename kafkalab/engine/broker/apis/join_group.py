@@ -48,4 +48,5 @@ def _for_version(body: Mapping[str, Any], version: int) -> Mapping[str, Any]:
 
 def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
     """The response with an error."""
-    return _for_version({"error_code": error, "member_id": request.member_id, "protocol_name": None}, version)
+    member_id = "" if error is Errors.GROUP_AUTHORIZATION_FAILED else request.member_id
+    return _for_version({"error_code": error, "member_id": member_id, "protocol_name": None}, version)

@@ -10,6 +10,7 @@ from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.ui.features.clients.roster import Roster, RosterPage
 from kafkalab.ui.itemmodels.tables import Column, TableModel
 from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.client_access import ANONYMOUS, principal_words, quota_facts, throttling_words
 from kafkalab.ui.model.client_entries import ClientEntry
 from kafkalab.ui.model.clients import acks_words
 from kafkalab.ui.model.cluster import ClusterModel
@@ -43,6 +44,10 @@ def facts_of(entry: ClientEntry, cluster: ClusterModel) -> list[tuple[str, str]]
     facts = [
         ("client.id", entry.key.client_id),
         (tr("software"), entry.software or UNKNOWN),
+        (
+            tr("principal"),
+            " · ".join(filter(None, (principal_words(entry.levels) or ANONYMOUS, max(level.security for level in entry.levels)))),
+        ),
         (tr("address"), ", ".join(sorted({level.address.rpartition(":")[0] for level in entry.levels}))),
     ]
     if (written := entry.written) is not None:
@@ -56,7 +61,8 @@ def facts_of(entry: ClientEntry, cluster: ClusterModel) -> list[tuple[str, str]]
         (tr("reads"), join_names([f"{topic}-{partition}" for topic, partition in entry.reads], NAMES_SHOWN_MAX)),
         (tr("group"), entry.group_id),
         (tr("in flight"), format_count(entry.in_flight)),
-        (tr("throttling"), held if held_ms >= 1 else tr("none: only connection quotas are enforced")),
+        (tr("throttling"), throttling_words(entry.levels) or (held if held_ms >= 1 else tr("never throttled"))),
+        *quota_facts(entry.levels),
     ]
     return [(name, value) for name, value in facts if value]
 
@@ -72,7 +78,7 @@ class SummaryPage(RosterPage):
         row = QHBoxLayout(self._tables)
         row.setContentsMargins(0, 0, 0, 0)
         for table, stretch in (
-            (RowTable(self.facts, tr("Summary"), widths=(120, 100), edge=DOCK_PADDING), 5),
+            (RowTable(self.facts, tr("Summary"), widths=(150, 100), edge=DOCK_PADDING), 5),
             (RowTable(self.versions, tr("APIs used"), widths=(205, 70, 70), edge=DOCK_PADDING), 4),
         ):
             table.horizontalHeader().setStretchLastSection(True)

@@ -1,0 +1,76 @@
+"""The commands about ACLs. Like those in :mod:`~kafkalab.engine.cluster.wire_commands`, they work on any cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.cluster.command import command
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.wire_commands import TIMEOUT_S
+from kafkalab.engine.common.acl_input import checked, parse_acl
+from kafkalab.engine.common.acls import WILDCARD, AclFilter
+from kafkalab.engine.common.texts import translatable
+
+if TYPE_CHECKING:
+    from kafkalab.engine.client.client import KafkaClient
+    from kafkalab.engine.cluster.admin import AdminClient
+
+
+class AclCommands:
+    """Both return when the brokers that can be reached apply the change."""
+
+    _admin: AdminClient
+
+    @command("Add an ACL for {principal}", tip="Allows or denies a principal an operation on a resource.")
+    def add_acl(
+        self,
+        principal: str,
+        operation: str,
+        resource_type: str,
+        resource: str = "",
+        *,
+        prefixed: bool = False,
+        deny: bool = False,
+        host: str = WILDCARD,
+        timeout: float = TIMEOUT_S,
+    ) -> None:
+        """Add an ACL: ``add_acl("User:alice", "Read", "Topic", "orders")``. The cluster must have an authorizer."""
+        from kafkalab.engine.client.acls import await_acl, create_acls
+
+        with _session(self._admin, "Adding an ACL", timeout) as client:
+            acl = checked(parse_acl(principal, operation, resource_type, resource, prefixed=prefixed, deny=deny, host=host))
+            create_acls(client, [acl])
+            await_acl(client, acl, exists=True)
+
+    @command("Remove an ACL of {principal}", tip="Removes one ACL. Connected clients are affected at once.")
+    def remove_acl(
+        self,
+        principal: str,
+        operation: str,
+        resource_type: str,
+        resource: str = "",
+        *,
+        prefixed: bool = False,
+        deny: bool = False,
+        host: str = WILDCARD,
+        timeout: float = TIMEOUT_S,
+    ) -> None:
+        """Remove the ACL that :meth:`add_acl` adds with the same arguments."""
+        from kafkalab.engine.client.acls import await_acl, delete_acls
+
+        with _session(self._admin, "Removing an ACL", timeout) as client:
+            acl = parse_acl(principal, operation, resource_type, resource, prefixed=prefixed, deny=deny, host=host)
+            if not delete_acls(client, [AclFilter(*acl)]):
+                raise HostError(translatable("There is no such ACL. All of its parts must match, also the host and the pattern."))
+            await_acl(client, acl, exists=False)
+
+
+@contextmanager
+def _session(admin: AdminClient, what: str, timeout_s: float) -> Iterator[KafkaClient]:
+    try:
+        with admin.session(what, timeout_s) as client:
+            yield client
+    except ValueError as e:
+        raise HostError(str(e)) from e

@@ -1,0 +1,73 @@
+"""Reads an access control entry from words, and finds the mistakes with which Kafka would store it although it never matches."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from ipaddress import ip_address
+from typing import Final, TypeVar
+
+from kafkalab.engine.common.acls import (
+    CLUSTER_NAME,
+    OPERATIONS,
+    WILDCARD,
+    Acl,
+    AclOperation,
+    PatternType,
+    Permission,
+    ResourceType,
+    acl_host,
+)
+from kafkalab.engine.common.texts import translatable
+
+Code = TypeVar("Code", AclOperation, ResourceType)
+TEXT_BYTES_MAX: Final = 32_767
+
+
+def parse_acl(principal: str, operation: str, resource_type: str, name: str, *, prefixed: bool, deny: bool, host: str) -> Acl:
+    """``DescribeConfigs``, ``DESCRIBE_CONFIGS`` and ``describe-configs`` are the same word. The cluster needs no name.
+
+    :raises ValueError: for an unknown word.
+    """
+    kind = _one_of(OPERATIONS, resource_type)
+    return Acl(
+        kind,
+        name or (CLUSTER_NAME if kind is ResourceType.CLUSTER else ""),
+        PatternType.PREFIXED if prefixed else PatternType.LITERAL,
+        principal,
+        host,
+        _one_of((one for one in AclOperation if one >= AclOperation.ALL), operation),
+        Permission.DENY if deny else Permission.ALLOW,
+    )
+
+
+def checked(acl: Acl) -> Acl:
+    """The entry, if a request can ever match it.
+
+    :raises ValueError: with what to write instead.
+    """
+    if any(len(text.encode()) > TEXT_BYTES_MAX for text in (acl.principal, acl.resource_name)):
+        raise ValueError(translatable("A name in an ACL can have at most 32,767 bytes."))
+    kind, _, user = acl.principal.partition(":")
+    if not kind or not user or (kind != "User" and kind.lower() == "user"):
+        raise ValueError(translatable("Write the principal like User:alice, or User:* for everyone."))
+    is_literal_star = acl.resource_name == WILDCARD and acl.pattern_type is PatternType.LITERAL
+    if acl.resource_type is ResourceType.TOPIC and WILDCARD in acl.resource_name and not is_literal_star:
+        raise ValueError(
+            translatable("A star matches all topics only as the whole name. For a prefix, leave it out and make the ACL prefixed.")
+        )
+    if acl.host != WILDCARD:
+        try:
+            host = acl_host(str(ip_address(acl.host)))
+        except ValueError:
+            raise ValueError(translatable("The host must be one IP address, or * for all: Kafka compares no names or ranges.")) from None
+        if host != acl.host:
+            raise ValueError(translatable("Kafka compares hosts as text. Write this one as {host}.").format(host=host))
+    return acl
+
+
+def _one_of(codes: Iterable[Code], word: str) -> Code:
+    known = {code.word.lower(): code for code in codes}
+    try:
+        return known[word.lower().replace("_", "").replace("-", "")]
+    except KeyError:
+        raise ValueError(f"{word!r} is none of {', '.join(code.word for code in known.values())}.") from None

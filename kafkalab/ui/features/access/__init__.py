@@ -1,0 +1,1 @@
+"""The Access view: what the authorizer has refused, and the ACLs."""

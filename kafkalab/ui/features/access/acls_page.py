@@ -1,0 +1,85 @@
+"""The table of all ACLs."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtWidgets import QPushButton
+
+from kafkalab.engine.common.acls import Acl, Permission
+from kafkalab.ui.features.access.dialogs import ask_to_remove
+from kafkalab.ui.features.access.listing import AclListing, no_authorizer_words
+from kafkalab.ui.features.administration.parts import stage_column
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.attachment import why_read_only
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import EmptyState
+
+COLUMNS: Final[tuple[Column[Acl], ...]] = (
+    Column(translatable("Principal"), lambda acl: acl.principal, name=True),
+    Column(
+        translatable("Permission"),
+        lambda acl: acl.permission_type.name,
+        tone=lambda acl: Tone.OK if acl.permission_type is Permission.ALLOW else Tone.WARN,
+    ),
+    Column(translatable("Operation"), lambda acl: acl.operation.word),
+    Column(translatable("Resource"), lambda acl: acl.resource_type.word),
+    Column(translatable("Name"), lambda acl: acl.resource_name, name=True),
+    Column(translatable("Pattern"), lambda acl: acl.pattern_type.name),
+    Column(translatable("Host"), lambda acl: acl.host),
+)
+WIDTHS: Final = (140, 90, 124, 120, 140, 90, 70)
+
+
+class AclsPage(StageView):
+    """Lists, adds and removes them."""
+
+    PARTS = (Part.RATES,)
+
+    def __init__(self, context: WindowContext, listing: AclListing) -> None:
+        super().__init__()
+        self._context = context
+        self._listing = listing
+        self._shown: tuple[list[Acl], str] | None = None
+        self.empty = EmptyState(tr("Reading the ACLs…"))
+        self.panel = TablePanel(context, "acls", tr("ACLs"), COLUMNS, lambda acl: acl, widths=WIDTHS, empty=self.empty)
+        self.panel.table.horizontalHeader().setStretchLastSection(True)
+        self.panel.current_changed.connect(self._follow_choice)
+        self.add = ActionButton(context.registry["access.add"])
+        self.remove = QPushButton(tr("Remove ACL…"))
+        self.remove.clicked.connect(self._remove)
+        self.panel.head.addWidget(self.add)
+        self.panel.head.addWidget(self.remove)
+        stage_column(self).addWidget(self.panel)
+        listing.changed.connect(self._refresh_when_seen)
+
+    def refresh(self) -> None:
+        super().refresh()
+        listing = self._listing
+        listing.ask_if_due()
+        if listing.problem or listing.is_disabled:
+            self.empty.set_sentence(listing.problem or no_authorizer_words())
+        elif listing.index is not None:
+            self.empty.set_sentence(tr("No ACLs. Only super.users have access, unless allow.everyone.if.no.acl.found is set."))
+        shown = listing.acls, listing.problem or trn("{n} ACL", "{n} ACLs", len(listing.acls))
+        if shown != self._shown:
+            self._shown = shown
+            self.panel.set_rows(*shown)
+        for button in (self.add, self.remove):
+            button.setVisible(not listing.is_disabled)
+        self._follow_choice()
+
+    def _follow_choice(self) -> None:
+        why_not = why_read_only(self._context.cluster.attachment) or ("" if self.panel.current else tr("Select an ACL first."))
+        self.remove.setEnabled(not why_not)
+        self.remove.setToolTip(why_not)
+
+    def _remove(self) -> None:
+        if (acl := self.panel.current) is not None:
+            ask_to_remove(self._context, acl)

@@ -1,0 +1,55 @@
+"""Adding and removing an ACL as a command of the cluster, and as a command line of Kafka's tool."""
+
+from __future__ import annotations
+
+import sys
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.acls import WILDCARD, Acl, PatternType, Permission, ResourceType
+from kafkalab.ui.bridge.calls import Call, call
+
+_OPTIONS: Final = {ResourceType.USER: "--user-principal"}
+"""Where the tool's option is not named after the type."""
+
+
+class AclChange(NamedTuple):
+    """An ACL to add or to remove."""
+
+    acl: Acl
+    adds: bool
+
+    @property
+    def reverse(self) -> AclChange:
+        """The change that takes this one back."""
+        return AclChange(self.acl, not self.adds)
+
+    @property
+    def call(self) -> Call:
+        """The command, without arguments that have their defaults."""
+        acl = self.acl
+        options = {
+            "prefixed": acl.pattern_type is PatternType.PREFIXED,
+            "deny": acl.permission_type is Permission.DENY,
+            "host": acl.host != WILDCARD and acl.host,
+        }
+        words = (acl.principal, acl.operation.word, acl.resource_type.word, acl.resource_name)
+        return call(
+            "add_acl" if self.adds else "remove_acl", *words, **{name: value for name, value in options.items() if value is not False}
+        )
+
+    @property
+    def tool(self) -> list[str]:
+        """The tool with its arguments."""
+        acl, side = self.acl, self.acl.permission_type.name.lower()
+        words = ["kafka-acls.bat" if sys.platform == "win32" else "kafka-acls.sh", "--add" if self.adds else "--remove"]
+        words += [f"--{side}-principal", acl.principal, "--operation", acl.operation.word]
+        option = _OPTIONS.get(acl.resource_type, "--" + acl.resource_type.name.lower().replace("_", "-"))
+        if acl.resource_type is ResourceType.CLUSTER:
+            words.append(option)
+        else:
+            words += [f"{option}={acl.resource_name}"] if acl.resource_name.startswith("-") else [option, acl.resource_name]
+        if acl.pattern_type is PatternType.PREFIXED:
+            words += ["--resource-pattern-type", "prefixed"]
+        if acl.host != WILDCARD:
+            words += [f"--{side}-host", acl.host]
+        return words

@@ -1,0 +1,111 @@
+"""The dialogs that add and remove an ACL."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Final
+
+from PySide6.QtWidgets import QCheckBox, QCompleter, QLineEdit
+
+from kafkalab.engine.common.acl_input import checked, parse_acl
+from kafkalab.engine.common.acls import CLUSTER_NAME, EVERY_USER, OPERATIONS, WILDCARD, Acl, AclOperation, Permission, ResourceType
+from kafkalab.ui.bridge.calls import Call
+from kafkalab.ui.features.access.changes import AclChange
+from kafkalab.ui.features.access.listing import AclListing
+from kafkalab.ui.features.access.verdicts import acl_words
+from kafkalab.ui.features.administration.change_dialog import ChangeDialog, ConfirmDialog
+from kafkalab.ui.features.administration.parts import text_field
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.widgets.basic import Chooser
+
+FIELD_WIDTH: Final = 320
+
+
+class AddAclDialog(ChangeDialog):
+    """Asks for one ACL, starting from a proposed one if there is any."""
+
+    def __init__(self, context: WindowContext, listing: AclListing, proposed: Acl | None = None) -> None:
+        note = tr("DENY wins over ALLOW. With allow.everyone.if.no.acl.found, the first ACL of a resource closes it to everyone else.")
+        super().__init__(context, tr("Add an ACL"), tr("Add ACL"), note)
+        self._listing = listing
+        self.principal = text_field(tr("Principal"), "User:alice", FIELD_WIDTH)
+        self.permission = Chooser(tr("Permission"))
+        self.permission.addItems([Permission.ALLOW.name, Permission.DENY.name])
+        self.resource_type = Chooser(tr("Resource"))
+        self.resource_type.addItems([one.word for one in OPERATIONS])
+        self.name = text_field(tr("Name"), tr("a name, or * for all"), FIELD_WIDTH)
+        self.prefixed = QCheckBox(tr("All names that begin with it"))
+        self.operation = Chooser(tr("Operation"))
+        self.host = text_field(tr("Host"), tr("an IP address; empty for all"), FIELD_WIDTH)
+        for field in (self.principal, self.permission, self.resource_type, self.name, self.prefixed, self.operation, self.host):
+            field.setFixedWidth(FIELD_WIDTH)
+            self.form.addRow(field.accessibleName(), field)
+        connected = (one.level.principal for one in context.cluster.connections.values())
+        _complete(self.principal, {EVERY_USER, *connected, *(acl.principal for acl in listing.acls)})
+        self.resource_type.currentIndexChanged.connect(self._follow_type)
+        self._follow_type()
+        if proposed is not None:
+            self.principal.setText(proposed.principal)
+            self.resource_type.setCurrentText(proposed.resource_type.word)
+            self.name.setText(proposed.resource_name)
+            self.operation.setCurrentText(proposed.operation.word)
+        for line in (self.principal, self.name, self.host):
+            line.textChanged.connect(self.check)
+        for chooser in (self.permission, self.resource_type, self.operation):
+            chooser.currentIndexChanged.connect(self.check)
+        self.prefixed.toggled.connect(self.check)
+
+    def _follow_type(self) -> None:
+        kind, cluster = list(OPERATIONS)[self.resource_type.currentIndex()], self._context.cluster
+        self.name.setEnabled(kind is not ResourceType.CLUSTER)
+        self.prefixed.setEnabled(kind is not ResourceType.CLUSTER)
+        known: dict[ResourceType, Iterable[str]] = {
+            ResourceType.TOPIC: cluster.topics,
+            ResourceType.GROUP: cluster.groups,
+            ResourceType.TRANSACTIONAL_ID: cluster.transactions,
+        }
+        _complete(self.name, known.get(kind, ()))
+        chosen = self.operation.currentText()
+        self.operation.clear()
+        self.operation.addItems([one.word for one in (*OPERATIONS[kind], AclOperation.ALL)])
+        self.operation.setCurrentText(chosen)
+
+    def _asked_change(self) -> AclChange:
+        is_cluster = self.resource_type.currentText() == ResourceType.CLUSTER.word
+        principal, name = self.principal.text().strip(), CLUSTER_NAME if is_cluster else self.name.text().strip()
+        if not principal or not name:
+            raise ValueError
+        acl = parse_acl(
+            principal,
+            self.operation.currentText(),
+            self.resource_type.currentText(),
+            name,
+            prefixed=self.prefixed.isChecked() and not is_cluster,
+            deny=self.permission.currentText() == Permission.DENY.name,
+            host=self.host.text().strip() or WILDCARD,
+        )
+        return AclChange(checked(acl), adds=True)
+
+    def change(self) -> Call:
+        return self._asked_change().call
+
+    def tool(self) -> Sequence[str]:
+        return self._asked_change().tool
+
+    def undo(self) -> Call | None:
+        change = self._asked_change()
+        return None if change.acl in self._listing.acls else change.reverse.call
+
+
+def _complete(field: QLineEdit, words: Iterable[str]) -> None:
+    field.setCompleter(QCompleter(sorted(filter(None, words)), field))
+
+
+def ask_to_remove(context: WindowContext, acl: Acl) -> None:
+    """Open the dialog that removes an ACL."""
+    change = AclChange(acl, adds=False)
+    note = tr("This applies at once to all clients and resources that the ACL matches. Undo restores it.")
+    dialog = ConfirmDialog(context, change.call, tr("Remove ACL"), note, tool=change.tool, undo=change.reverse.call)
+    dialog.effect.setText(acl_words(acl))
+    dialog.open()

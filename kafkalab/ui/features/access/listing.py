@@ -1,0 +1,73 @@
+"""The cluster's ACLs, asked for while a page shows them."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QObject, Signal
+
+from kafkalab.engine.client.acls import describe_acls
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError
+from kafkalab.engine.common.acl_index import AclIndex
+from kafkalab.engine.common.acls import Acl
+from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
+from kafkalab.engine.common.errors import Errors
+from kafkalab.ui.features.administration.query import Query
+from kafkalab.ui.language import tr
+from kafkalab.ui.panels.context import WindowContext
+
+ASK_INTERVAL_S: Final = 2.0
+
+
+class AclListing(QObject):
+    """The last answer. It stays while the cluster cannot be asked."""
+
+    changed = Signal()
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        self.acls: list[Acl] = []
+        self.index: AclIndex[int] | None = None
+        """None before the first answer, and without an authorizer."""
+        self.is_disabled = False
+        self.problem = ""
+        self._query = Query(context, self, self._failed)
+        context.undo.changed.connect(self._query.cancel)
+
+    def ask_if_due(self) -> None:
+        """Ask again after the interval, or after a change that was made in the window."""
+        if self._query.is_due(ASK_INTERVAL_S):
+            self._query.ask(_read, self._answered)
+
+    def _answered(self, index: AclIndex[int] | None) -> None:
+        self.index, self.is_disabled, self.problem = index, index is None, ""
+        if (acls := [] if index is None else list(index.acls.values())) != self.acls:
+            self.acls = acls
+        self.changed.emit()
+
+    def _failed(self, reason: str) -> None:
+        self.problem = tr("The ACLs cannot be read: {reason}").format(reason=reason)
+        self.changed.emit()
+
+
+def _read(client: KafkaClient) -> AclIndex[int] | None:
+    try:
+        acls = describe_acls(client)
+    except BrokerError as error:
+        if error.error is Errors.SECURITY_DISABLED:
+            return None
+        raise
+    index: AclIndex[int] = AclIndex()
+    for number, acl in enumerate(sorted(acls)):
+        index.put(number, acl)
+    return index
+
+
+def no_authorizer_words() -> str:
+    """What both pages say of a cluster without an authorizer."""
+    text = tr(
+        "This cluster has no authorizer, so every client may do everything. To use ACLs, start a secure cluster, "
+        "or set authorizer.class.name to {name} (F1 shows how)."
+    )
+    return text.format(name=STANDARD_AUTHORIZER)

@@ -1,0 +1,141 @@
+"""Which principal was refused what, by which rule, and the change that would allow it."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtWidgets import QHBoxLayout, QPushButton, QVBoxLayout, QWidget
+
+from kafkalab.ui.features.access.changes import AclChange
+from kafkalab.ui.features.access.dialogs import AddAclDialog, ask_to_remove
+from kafkalab.ui.features.access.listing import AclListing, no_authorizer_words
+from kafkalab.ui.features.access.verdicts import Verdict, resource_words, verdicts_of
+from kafkalab.ui.features.administration.parts import ToolLine, stage_column
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label
+
+COLUMNS: Final[tuple[Column[Verdict], ...]] = (
+    Column(translatable("Time"), lambda row: format_clock_second(row.refusal.last_ms), mono=True),
+    Column(translatable("Principal"), lambda row: row.refusal.action.principal, name=True),
+    Column(translatable("Operation"), lambda row: row.refusal.action.operation.word),
+    Column(translatable("Resource"), lambda row: resource_words(*row.refusal.action[3:]), name=True),
+    Column(translatable("Times"), lambda row: format_count(row.refusal.times), lambda row: row.refusal.times, mono=True),
+    Column(
+        translatable("Rule"),
+        lambda row: tr("✓ allowed now") if row.is_allowed_now else row.rule,
+        tone=lambda row: Tone.OK if row.is_allowed_now else Tone.WARN,
+    ),
+)
+WIDTHS: Final = (88, 110, 124, 160, 56, 200)
+
+
+class RefusalsPage(StageView):
+    """The buttons act only on the selected row, so that a refusal that arrives just before a click is never the one allowed."""
+
+    PARTS = (Part.RATES,)
+
+    def __init__(self, context: WindowContext, listing: AclListing) -> None:
+        super().__init__()
+        self._context = context
+        self._listing = listing
+        self._made_of: object = None
+        self._remedy: AclChange | None = None
+        self.empty = EmptyState(self._empty_words())
+        self.panel = TablePanel(
+            context, "refusals", tr("Refusals"), COLUMNS, lambda row: row.refusal.action, widths=WIDTHS, empty=self.empty
+        )
+        self.panel.table.horizontalHeader().setStretchLastSection(True)
+        self.panel.current_changed.connect(self._explain)
+        self.reason = label("", "strong", selectable=True, wrap=True)
+        self.advice = label("", selectable=True, wrap=True)
+        self.origin = ElidedLabel("", "muted")
+        self.tool_line = ToolLine(context)
+        self.allow = QPushButton(tr("Allow"))
+        self.allow.setProperty("role", "primary")
+        self.allow.clicked.connect(self._apply)
+        self.adjust = QPushButton(tr("Adjust…"))
+        self.adjust.setToolTip(tr("Add an ACL with another operation, a prefix or a host"))
+        self.adjust.clicked.connect(self._adjust)
+        self._explanation = self._make_explanation()
+        column = stage_column(self)
+        column.addWidget(self.panel, 1)
+        column.addWidget(self._explanation)
+        listing.changed.connect(self._refresh_when_seen)
+
+    def _make_explanation(self) -> QWidget:
+        box = QWidget()
+        box.setProperty("role", "status")
+        lines, buttons = QVBoxLayout(box), QHBoxLayout()
+        lines.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
+        for line in (self.reason, self.advice, self.origin):
+            line.setMinimumWidth(1)
+            lines.addWidget(line)
+        for widget in (self.tool_line, self.adjust, self.allow):
+            buttons.addWidget(widget)
+        lines.addLayout(buttons)
+        return box
+
+    def _empty_words(self) -> str:
+        if self._listing.is_disabled:
+            return no_authorizer_words()
+        if self._context.cluster.attachment is not None:
+            return tr("Brokers do not tell a client what they refuse others: see their kafka-authorizer.log. The ACLs are on the next tab.")
+        return tr("Nothing was refused. Refused requests appear here with the rule, and with the command that would allow them.")
+
+    def refresh(self) -> None:
+        super().refresh()
+        self._listing.ask_if_due()
+        self.empty.set_sentence(self._empty_words())
+        levels = list(self._context.cluster.refusals.values())
+        if self._made_of == (made_of := (levels, self._listing.index)):
+            return
+        self._made_of = made_of
+        was_empty = not self.panel.source.rows
+        rows, omitted = verdicts_of(*made_of), sum(level.omitted for level in levels)
+        summary = trn("{n} refusal", "{n} refusals", omitted + sum(row.refusal.times for row in rows))
+        if omitted:
+            summary += " · " + trn("{n} older one is not listed", "{n} older ones are not listed", omitted)
+        self.panel.set_rows(rows, summary)
+        if was_empty and rows:
+            self.panel.select_key(rows[0].refusal.action)
+        self._explain()
+
+    def _explain(self) -> None:
+        row = self.panel.current
+        self._explanation.setVisible(row is not None)
+        remedy = self._remedy = None if row is None else row.remedy
+        if row is None:
+            return
+        refusal, action = row.refusal, row.refusal.action
+        text = tr("{principal} was refused {operation} on {resource}: {rule}")
+        self.reason.setText(
+            text.format(principal=action.principal, operation=action.operation.word, resource=resource_words(*action[3:]), rule=row.rule)
+        )
+        self.advice.setText(row.advice)
+        self.advice.setVisible(bool(row.advice))
+        span = " – ".join(map(format_clock, sorted({refusal.first_ms, refusal.last_ms})))
+        self.origin.set_text(" · ".join(filter(None, (refusal.client_id, action.host, refusal.api, span))))
+        self.tool_line.show_tool(() if remedy is None else remedy.tool)
+        self.tool_line.setVisible(remedy is not None)
+        self.allow.setVisible(remedy is not None)
+        self.allow.setText(tr("Allow") if remedy is None or remedy.adds else tr("Remove ACL…"))
+        self.adjust.setVisible(remedy is not None and remedy.adds)
+
+    def _apply(self) -> None:
+        if (remedy := self._remedy) is None:
+            return
+        if remedy.adds:
+            self._context.undo.do(remedy.call, remedy.reverse.call)
+        else:
+            ask_to_remove(self._context, remedy.acl)
+
+    def _adjust(self) -> None:
+        if self._remedy is not None:
+            AddAclDialog(self._context, self._listing, self._remedy.acl).open()

@@ -1,0 +1,97 @@
+"""Refusals in words, and the change that would allow each."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.acl_index import AclIndex
+from kafkalab.engine.common.acls import EVERY_USER, WILDCARD, Acl, AclOperation, Action, PatternType, Permission, ResourceType
+from kafkalab.engine.telemetry.levels import RefusalsLevel
+from kafkalab.engine.telemetry.refusals import NAME_KEPT_MAX, Refusal
+from kafkalab.ui.features.access.changes import AclChange
+from kafkalab.ui.language import tr, translatable
+
+_CAUSES: Final = {
+    "not_allowed": translatable("none of the resource's ACLs allows it"),
+    "no_acl": translatable("the resource has no ACL"),
+    "not_loaded": translatable("the node had not loaded the ACLs yet"),
+}
+_HINTS: Final = {
+    AclOperation.DESCRIBE: translatable("Clients ask for this first. Read or Write, which they probably need next, include Describe."),
+    AclOperation.IDEMPOTENT_WRITE: translatable("Write on any topic allows this too, and the producer needs that anyway."),
+    AclOperation.CLUSTER_ACTION: translatable("Only brokers and controllers need this. Their principal belongs in super.users."),
+}
+
+
+class Verdict(NamedTuple):
+    """The refusals of one action by all nodes, and what the present ACLs say of it."""
+
+    refusal: Refusal
+    deciding: Acl | None
+
+    @property
+    def is_allowed_now(self) -> bool:
+        """Whether an ACL allows it and none denies it."""
+        return self.deciding is not None and self.deciding.permission_type is Permission.ALLOW
+
+    @property
+    def remedy(self) -> AclChange | None:
+        """The smallest change toward allowing it. An ACL that denies must go first, because it wins."""
+        if self.deciding is not None:
+            return None if self.is_allowed_now else AclChange(self.deciding, adds=False)
+        principal, _, operation, resource_type, name = self.refusal.action
+        # Clients choose these names. In an ACL a star would grant far more than was refused, and a cut name nothing.
+        if name in ("", WILDCARD) or principal == EVERY_USER or len(name) >= NAME_KEPT_MAX or not (name + principal).isprintable():
+            return None
+        if self.refusal.cause == "not_loaded":
+            return None
+        return AclChange(Acl(resource_type, name, PatternType.LITERAL, principal, WILDCARD, operation, Permission.ALLOW), adds=True)
+
+    @property
+    def rule(self) -> str:
+        """Why it was refused."""
+        acl = self.refusal.acl
+        return tr(_CAUSES[self.refusal.cause]) if acl is None else acl_words(acl)
+
+    @property
+    def advice(self) -> str:
+        """What to do, or what has changed since."""
+        if self.deciding is not None:
+            text = tr("✓ Allowed now by: {acl}") if self.is_allowed_now else tr("No ACL can allow it while this one exists: {acl}")
+            return text.format(acl=acl_words(self.deciding))
+        if self.refusal.cause == "not_loaded":
+            return tr("A starting controller serves only super.users. The principal of brokers and controllers belongs there.")
+        if self.remedy is None:
+            return tr("No ACL is proposed, because the name is empty, a wildcard, unprintable or very long.")
+        if self.refusal.acl is not None:
+            return tr("The ACL that denied it has been removed. No ACL allows it yet.")
+        action = self.refusal.action
+        if action.operation is AclOperation.DESCRIBE and self.refusal.api not in ("Metadata", "FindCoordinator"):
+            return ""
+        return tr(_HINTS[action.operation]) if action.operation in _HINTS else ""
+
+
+def verdicts_of(levels: Iterable[RefusalsLevel], acls: AclIndex[int] | None) -> list[Verdict]:
+    """One verdict for each action. The newest action is first, so that rows keep their places while clients retry."""
+    merged: dict[Action, Refusal] = {}
+    for refusal in sorted((one for level in levels for one in level.refusals), key=lambda one: one.last_ms):
+        if (older := merged.get(refusal.action)) is not None:
+            refusal = refusal._replace(times=refusal.times + older.times, first_ms=min(refusal.first_ms, older.first_ms))
+        merged[refusal.action] = refusal
+    ordered = sorted(merged.values(), key=lambda one: (-one.first_ms, one.action))
+    return [Verdict(one, one.acl if acls is None else acls.deciding(one.action)) for one in ordered]
+
+
+def resource_words(resource_type: ResourceType, name: str) -> str:
+    """``Topic orders``. Types and operations stay English, as Kafka's tools spell them."""
+    if resource_type is ResourceType.CLUSTER:
+        return resource_type.word
+    return f"{resource_type.word} {name if name.isprintable() else ascii(name)}"
+
+
+def acl_words(acl: Acl) -> str:
+    """``DENY · User:bob · Read · Topic pay-*``."""
+    name = acl.resource_name + (WILDCARD if acl.pattern_type is PatternType.PREFIXED else "")
+    who = acl.principal if acl.host == WILDCARD else f"{acl.principal} @ {acl.host}"
+    return " · ".join((acl.permission_type.name, who, acl.operation.word, resource_words(acl.resource_type, name)))

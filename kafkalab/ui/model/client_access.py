@@ -1,0 +1,49 @@
+"""A client's principal, quotas and throttling in words."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Final
+
+from kafkalab.engine.telemetry.levels import AppliedQuota, ConnectionLevel
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.theme.formats import format_byte_rate, format_ms, join_names
+
+ANONYMOUS: Final = "User:ANONYMOUS"
+THROTTLED_SHOWN_MS: Final = 2_000.0
+"""A client at its quota is throttled again and again. The word stays this long after each time, so that it does not flicker."""
+
+
+def principal_words(levels: Iterable[ConnectionLevel]) -> str:
+    """The principals of a client's connections; empty if none has logged in."""
+    return join_names(sorted({level.principal for level in levels} - {ANONYMOUS, ""}), 2)
+
+
+def exceeded_quota(level: ConnectionLevel, now_ms: float) -> str:
+    """The quota for which a connection is being throttled, if any."""
+    throttled = level.throttled
+    return throttled.quota if now_ms < throttled.at_ms + throttled.last_ms + THROTTLED_SHOWN_MS else ""
+
+
+def throttling_words(levels: Sequence[ConnectionLevel]) -> str:
+    """How often and how long a client's connections were throttled; empty if never."""
+    times = sum(level.throttled.times for level in levels)
+    if not times:
+        return ""
+    last = max((level.throttled for level in levels), key=lambda one: one.at_ms)
+    total = format_ms(sum(level.throttled.total_ms for level in levels))
+    return trn(
+        "{n} time, {total} in all, last by {quota}", "{n} times, {total} in all, last by {quota}", times, total=total, quota=last.quota
+    )
+
+
+def quota_facts(levels: Iterable[ConnectionLevel]) -> list[tuple[str, str]]:
+    """The name of each quota, and its limit with the entity for which it was set."""
+    return sorted({quota.name: _limit_words(quota) for level in levels for quota in level.quotas}.items())
+
+
+def _limit_words(quota: AppliedQuota) -> str:
+    unit = " %" if quota.name.endswith("percentage") else "/s"
+    limit = format_byte_rate(quota.limit) if quota.name.endswith("byte_rate") else f"{quota.limit:g}{unit}"
+    entity = ", ".join(f"{kind}={'<default>' if name is None else name}" for kind, name in reversed(quota.entity))
+    return tr("{limit} per node, set for {entity}").format(limit=limit, entity=entity)

@@ -1,0 +1,339 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/engine/cluster/acl_commands.py</name>
+    <message>
+      <source>Add an ACL for {principal}</source>
+      <translation>{principal}의 ACL 추가</translation>
+    </message>
+    <message>
+      <source>Allows or denies a principal an operation on a resource.</source>
+      <translation>주체가 리소스에 수행하는 작업을 허용하거나 거부합니다.</translation>
+    </message>
+    <message>
+      <source>There is no such ACL. All of its parts must match, also the host and the pattern.</source>
+      <translation>해당 ACL이 없습니다. 호스트와 패턴을 포함한 모든 항목이 일치해야 합니다.</translation>
+    </message>
+    <message>
+      <source>Remove an ACL of {principal}</source>
+      <translation>{principal}의 ACL 제거</translation>
+    </message>
+    <message>
+      <source>Removes one ACL. Connected clients are affected at once.</source>
+      <translation>ACL 하나를 제거합니다. 연결된 클라이언트에 즉시 적용됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/common/acl_input.py</name>
+    <message>
+      <source>A name in an ACL can have at most 32,767 bytes.</source>
+      <translation>ACL의 이름은 최대 32,767바이트입니다.</translation>
+    </message>
+    <message>
+      <source>Write the principal like User:alice, or User:* for everyone.</source>
+      <translation>주체는 User:alice처럼 입력하세요. 모든 사용자는 User:*입니다.</translation>
+    </message>
+    <message>
+      <source>A star matches all topics only as the whole name. For a prefix, leave it out and make the ACL prefixed.</source>
+      <translation>별표는 이름 전체일 때만 모든 토픽과 일치합니다. 접두사를 쓰려면 별표를 빼고 접두사 ACL로 만드세요.</translation>
+    </message>
+    <message>
+      <source>The host must be one IP address, or * for all: Kafka compares no names or ranges.</source>
+      <translation>호스트는 IP 주소 하나이거나 전체를 뜻하는 *여야 합니다. Kafka는 이름이나 범위를 비교하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Kafka compares hosts as text. Write this one as {host}.</source>
+      <translation>Kafka는 호스트를 문자열로 비교합니다. {host} 형식으로 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/access/acls_page.py</name>
+    <message>
+      <source>Principal</source>
+      <translation>주체</translation>
+    </message>
+    <message>
+      <source>Permission</source>
+      <translation>권한</translation>
+    </message>
+    <message>
+      <source>Operation</source>
+      <translation>작업</translation>
+    </message>
+    <message>
+      <source>Resource</source>
+      <translation>리소스</translation>
+    </message>
+    <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>Pattern</source>
+      <translation>패턴</translation>
+    </message>
+    <message>
+      <source>Host</source>
+      <translation>호스트</translation>
+    </message>
+    <message>
+      <source>Reading the ACLs…</source>
+      <translation>ACL을 읽는 중…</translation>
+    </message>
+    <message>
+      <source>ACLs</source>
+      <translation>ACL 목록</translation>
+    </message>
+    <message>
+      <source>Remove ACL…</source>
+      <translation>ACL 제거…</translation>
+    </message>
+    <message>
+      <source>No ACLs. Only super.users have access, unless allow.everyone.if.no.acl.found is set.</source>
+      <translation>ACL이 없습니다. allow.everyone.if.no.acl.found를 설정하지 않았다면 super.users만 접근할 수 있습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} ACLs</source>
+      <translation>
+        <numerusform>ACL {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Select an ACL first.</source>
+      <translation>먼저 ACL을 선택하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/access/dialogs.py</name>
+    <message>
+      <source>DENY wins over ALLOW. With allow.everyone.if.no.acl.found, the first ACL of a resource closes it to everyone else.</source>
+      <translation>DENY가 ALLOW보다 우선합니다. allow.everyone.if.no.acl.found를 쓰는 경우, 리소스에 첫 ACL이 생기면 다른 사용자는 접근할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Add an ACL</source>
+      <translation>ACL 추가</translation>
+    </message>
+    <message>
+      <source>Add ACL</source>
+      <translation>ACL 추가</translation>
+    </message>
+    <message>
+      <source>Principal</source>
+      <translation>주체</translation>
+    </message>
+    <message>
+      <source>Permission</source>
+      <translation>권한</translation>
+    </message>
+    <message>
+      <source>Resource</source>
+      <translation>리소스</translation>
+    </message>
+    <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>a name, or * for all</source>
+      <translation>이름 (전체는 *)</translation>
+    </message>
+    <message>
+      <source>All names that begin with it</source>
+      <translation>이 문자열로 시작하는 모든 이름</translation>
+    </message>
+    <message>
+      <source>Operation</source>
+      <translation>작업</translation>
+    </message>
+    <message>
+      <source>Host</source>
+      <translation>호스트</translation>
+    </message>
+    <message>
+      <source>an IP address; empty for all</source>
+      <translation>IP 주소 (비워 두면 전체)</translation>
+    </message>
+    <message>
+      <source>This applies at once to all clients and resources that the ACL matches. Undo restores it.</source>
+      <translation>이 ACL과 일치하는 모든 클라이언트와 리소스에 즉시 적용됩니다. 실행 취소로 복원할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Remove ACL</source>
+      <translation>ACL 제거</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/access/feature.py</name>
+    <message>
+      <source>The cluster is not running.</source>
+      <translation>클러스터가 실행 중이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>Access</source>
+      <translation>접근</translation>
+    </message>
+    <message>
+      <source>Refusals</source>
+      <translation>거부 내역</translation>
+    </message>
+    <message>
+      <source>ACLs</source>
+      <translation>ACL 목록</translation>
+    </message>
+    <message>
+      <source>Add an ACL…</source>
+      <translation>ACL 추가…</translation>
+    </message>
+    <message>
+      <source>Remove an ACL…</source>
+      <translation>ACL 제거…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/access/listing.py</name>
+    <message>
+      <source>The ACLs cannot be read: {reason}</source>
+      <translation>ACL을 읽을 수 없습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>This cluster has no authorizer, so every client may do everything. To use ACLs, start a secure cluster, or set authorizer.class.name to {name} (F1 shows how).</source>
+      <translation>이 클러스터에는 권한 검사기가 없어 모든 클라이언트가 모든 작업을 할 수 있습니다. ACL을 쓰려면 보안 클러스터를 시작하거나 authorizer.class.name을 {name} 값으로 설정하세요(F1 참고).</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/access/refusals_page.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Principal</source>
+      <translation>주체</translation>
+    </message>
+    <message>
+      <source>Operation</source>
+      <translation>작업</translation>
+    </message>
+    <message>
+      <source>Resource</source>
+      <translation>리소스</translation>
+    </message>
+    <message>
+      <source>Times</source>
+      <translation>횟수</translation>
+    </message>
+    <message>
+      <source>Rule</source>
+      <translation>규칙</translation>
+    </message>
+    <message>
+      <source>✓ allowed now</source>
+      <translation>✓ 현재 허용됨</translation>
+    </message>
+    <message>
+      <source>Refusals</source>
+      <translation>거부 내역</translation>
+    </message>
+    <message>
+      <source>Allow</source>
+      <translation>허용</translation>
+    </message>
+    <message>
+      <source>Adjust…</source>
+      <translation>조정…</translation>
+    </message>
+    <message>
+      <source>Add an ACL with another operation, a prefix or a host</source>
+      <translation>다른 작업, 접두사 또는 호스트로 ACL 추가</translation>
+    </message>
+    <message>
+      <source>Brokers do not tell a client what they refuse others: see their kafka-authorizer.log. The ACLs are on the next tab.</source>
+      <translation>브로커는 다른 클라이언트의 거부 내역을 알려 주지 않습니다. 브로커의 kafka-authorizer.log를 확인하세요. ACL은 다음 탭에 있습니다.</translation>
+    </message>
+    <message>
+      <source>Nothing was refused. Refused requests appear here with the rule, and with the command that would allow them.</source>
+      <translation>거부된 요청이 없습니다. 요청이 거부되면 해당 규칙과 이를 허용하는 명령이 여기에 표시됩니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} refusals</source>
+      <translation>
+        <numerusform>거부 {n}건</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} older ones are not listed</source>
+      <translation>
+        <numerusform>이전 {n}건은 표시되지 않음</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{principal} was refused {operation} on {resource}: {rule}</source>
+      <translation>{principal}의 {resource} {operation} 작업이 거부됨: {rule}</translation>
+    </message>
+    <message>
+      <source>Remove ACL…</source>
+      <translation>ACL 제거…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/access/verdicts.py</name>
+    <message>
+      <source>none of the resource's ACLs allows it</source>
+      <translation>리소스에 이를 허용하는 ACL이 없음</translation>
+    </message>
+    <message>
+      <source>the resource has no ACL</source>
+      <translation>리소스에 ACL이 없음</translation>
+    </message>
+    <message>
+      <source>the node had not loaded the ACLs yet</source>
+      <translation>노드가 ACL을 아직 불러오지 않음</translation>
+    </message>
+    <message>
+      <source>Clients ask for this first. Read or Write, which they probably need next, include Describe.</source>
+      <translation>클라이언트가 가장 먼저 요청하는 권한입니다. 이어서 필요할 Read나 Write에는 Describe가 포함됩니다.</translation>
+    </message>
+    <message>
+      <source>Write on any topic allows this too, and the producer needs that anyway.</source>
+      <translation>토픽 하나에라도 Write 권한이 있으면 허용되며, 프로듀서에는 어차피 그 권한이 필요합니다.</translation>
+    </message>
+    <message>
+      <source>Only brokers and controllers need this. Their principal belongs in super.users.</source>
+      <translation>브로커와 컨트롤러에만 필요한 권한입니다. 해당 주체를 super.users에 넣으세요.</translation>
+    </message>
+    <message>
+      <source>✓ Allowed now by: {acl}</source>
+      <translation>✓ 현재 허용하는 ACL: {acl}</translation>
+    </message>
+    <message>
+      <source>No ACL can allow it while this one exists: {acl}</source>
+      <translation>이 ACL이 있는 동안에는 허용할 수 없습니다: {acl}</translation>
+    </message>
+    <message>
+      <source>A starting controller serves only super.users. The principal of brokers and controllers belongs there.</source>
+      <translation>시작 중인 컨트롤러는 super.users의 요청만 처리합니다. 브로커와 컨트롤러의 주체를 여기에 넣으세요.</translation>
+    </message>
+    <message>
+      <source>No ACL is proposed, because the name is empty, a wildcard, unprintable or very long.</source>
+      <translation>이름이 비어 있거나, 와일드카드이거나, 표시할 수 없거나, 너무 길어서 ACL을 제안하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The ACL that denied it has been removed. No ACL allows it yet.</source>
+      <translation>이를 거부하던 ACL이 제거되었습니다. 허용하는 ACL은 아직 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/client_access.py</name>
+    <message numerus="yes">
+      <source>{n} times, {total} in all, last by {quota}</source>
+      <translation>
+        <numerusform>{n}회, 총 {total}, 마지막 원인 {quota}</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{limit} per node, set for {entity}</source>
+      <translation>노드당 {limit}, 설정 대상 {entity}</translation>
+    </message>
+  </context>
+</TS>
