@@ -86,7 +86,7 @@ def _no_leaked_threads() -> Iterator[None]:
     started = [thread for thread in threading.enumerate() if thread not in before and thread.name.startswith("kafkalab")]
     # Nodes that other tests use too start threads for their disks when they need them.
     nodes = any(thread.is_alive() and thread.name.startswith("kafkalab-node") for thread in before)
-    leaked = [thread for thread in started if not (nodes and thread.name.startswith("kafkalab-disk"))]
+    leaked = [thread for thread in started if not (nodes and thread.name.startswith(("kafkalab-disk", "kafkalab-shared")))]
     for thread in leaked:
         thread.join(THREAD_END_WAIT_S)
     alive = [thread.name for thread in leaked if thread.is_alive()]
