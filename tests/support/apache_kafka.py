@@ -53,7 +53,7 @@ def classpath(version: str = VERSION, profile: str = "") -> str:
     return os.pathsep.join(jar for jar in jars if "log4j-slf4j" not in jar)
 
 
-def java(main: str, *arguments: str, heap: str = "256m", version: str = VERSION) -> list[str]:
+def java(main: str, *arguments: str, heap: str = "512m", version: str = VERSION) -> list[str]:
     """The command line of one of its programs."""
     return ["java", f"-Xmx{heap}", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp", classpath(version), main, *arguments]
 
