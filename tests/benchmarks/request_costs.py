@@ -1,0 +1,111 @@
+"""What a request costs a cluster of 3 + 3 nodes: processor time and context switches, beside the rate that the client sees.
+
+python request_costs.py [--only WORD ...] [--runs N] [--scale X] [COMMAND ...]
+
+Each command starts a cluster, for example "/path/to/.venv/bin/python -m kafkalab serve --isolation process". The clusters take
+the loads in turn, so that they meet the same noise. The figures are medians. Linux only: the counters are those in /proc.
+"""
+
+from __future__ import annotations
+
+import argparse
+import io
+import json
+import re
+import shlex
+import statistics
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, redirect_stdout
+from pathlib import Path
+from typing import NamedTuple
+
+import psutil
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
+
+from tests.benchmarks import load
+
+
+class Load(NamedTuple):
+    """``run`` gets the bootstrap servers and a number of units, and prints ``figure`` among others."""
+
+    name: str
+    units: int
+    unit: str
+    figure: str
+    run: Callable[[str, int], None]
+
+
+TOPICS = {"plain": ("1", "1"), "large": ("1", "1"), "replicated": ("3", "3")}
+"""Partitions and replication factor."""
+LOADS = (
+    Load("single-rf1", 3_000, "request", "requests_per_second", lambda at, n: load.single(at, "plain", str(n), "1")),
+    Load("pipelined-rf1", 6_000, "request", "requests_per_second", lambda at, n: load.pipelined(at, "plain", str(n), "1")),
+    Load("single-rf3", 800, "request", "requests_per_second", lambda at, n: load.single(at, "replicated", str(n), "all")),
+    Load("1kb-rf1", 100, "MB", "mb_per_second", lambda at, n: load.batch(at, "large", str(n * 1_000), "1000", "1")),
+    Load("1kb-rf3", 60, "MB", "mb_per_second", lambda at, n: load.batch(at, "replicated", str(n * 1_000), "1000", "all")),
+    Load("100b-rf1", 40, "MB", "mb_per_second", lambda at, n: load.batch(at, "plain", str(n * 10_000), "100", "1")),
+    Load("commits", 3_000, "commit", "p99_ms", lambda at, n: load.commits(at, "plain", str(n / 1_000), "1000", "100")),
+)
+
+
+@contextmanager
+def serving(command: str) -> Iterator[tuple[int, str]]:
+    """The process id and the bootstrap servers of a cluster that has the topics."""
+    words = [*shlex.split(command), "--port", "0", "--brokers", "3", "--controllers", "3"]
+    # Elsewhere, so that "python -m" does not find the package of the current directory.
+    with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, cwd=tempfile.gettempdir()) as process:
+        try:
+            assert process.stdout is not None
+            bootstrap = next(found[1] for line in process.stdout if (found := re.match(r"READY bootstrap=(\S+)", line)))
+            with redirect_stdout(io.StringIO()):
+                for topic, shape in TOPICS.items():
+                    load.create(bootstrap, topic, *shape)
+            yield process.pid, bootstrap
+        finally:
+            process.terminate()
+            process.communicate()
+
+
+def used(pid: int) -> tuple[float, int]:
+    """Microseconds on a processor and context switches, of all threads of a process and of its children."""
+    pids = [pid, *(child.pid for child in psutil.Process(pid).children(recursive=True))]
+    rows = [path.read_text().split() for one in pids for path in Path(f"/proc/{one}/task").glob("*/schedstat")]
+    return sum(int(row[0]) for row in rows) / 1_000, sum(int(row[2]) for row in rows)
+
+
+def measure(one: Load, units: int, pid: int, bootstrap: str) -> tuple[float, float, float]:
+    """Microseconds and context switches for each unit, and the client's figure."""
+    time_before, switches_before = used(pid)
+    with redirect_stdout(io.StringIO()) as printed:
+        one.run(bootstrap, units)
+    time_after, switches_after = used(pid)
+    result = json.loads(printed.getvalue())
+    assert not result["failed"], result
+    return (time_after - time_before) / units, (switches_after - switches_before) / units, result[one.figure]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("commands", nargs="*", default=[shlex.join([sys.executable, "-m", "kafkalab", "serve"])])
+    parser.add_argument("--only", action="append", help="the loads with this word in their names")
+    parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--scale", type=float, default=1.0)
+    options = parser.parse_args()
+    with ExitStack() as stack:
+        clusters = [stack.enter_context(serving(command)) for command in options.commands]
+        for one in LOADS:
+            if options.only and not any(word in one.name for word in options.only):
+                continue
+            runs = [[measure(one, int(one.units * options.scale), *cluster) for cluster in clusters] for _ in range(options.runs)]
+            for number, results in enumerate(zip(*runs, strict=True), 1):
+                micros, switches, figure = map(statistics.median, zip(*results, strict=True))
+                costs = f"{micros:7.0f} µs and {switches:5.1f} switches a {one.unit:8}"
+                print(f"{one.name:14} cluster {number}: {costs}{figure:9.1f} {one.figure}", flush=True)
+
+
+if __name__ == "__main__":
+    main()
