@@ -64,7 +64,7 @@ def _runs(declared: Sequence[FieldLayout]) -> Iterator[tuple[str, list[FieldLayo
 def _read_length(source: _Source, depth: int, one: FieldLayout, *, flexible: bool, array: bool, nullable: bool) -> None:
     """Generate the reading of a length into ``n`` (-1 for null), with a check against the remaining bytes."""
     if flexible:
-        source.add(depth, "n = data[pos]", "pos += 1", "if n >= 128: n, pos = read_uvarint(data, pos - 1)", "n -= 1")
+        source.add(depth, "n = data[pos] - 1", "pos += 1", "if n >= 127: n, pos = read_uvarint(data, pos - 1); n -= 1")
     elif array or one.kafka_type in ("bytes", "records"):
         source.add(depth, "n, = INT32(data, pos)", "pos += 4")
     else:
@@ -107,7 +107,13 @@ def _read_field(source: _Source, depth: int, one: FieldLayout, target: str, *, f
         _read_value(source, depth, one, target, flexible=flexible)
         return
     _read_length(source, depth, one, flexible=flexible, array=True, nullable=one.nullable)
-    source.add(depth, f"if n < 0: {target} = None", "else:")
+    source.add(depth, f"if n <= 0: {target} = None if n else ()")
+    if one.kafka_type == "entity":
+        # Most requests name one topic and one partition, and a loop costs more than reading either.
+        source.add(depth, "elif n == 1:")
+        _read_value(source, depth + 1, one, "item", flexible=flexible, element=True)
+        source.add(depth + 1, f"{target} = (item,)")
+    source.add(depth, "else:")
     letter = FIXED_SIZE.get(one.kafka_type)
     if letter is not None:
         unpack = source.bind("unpack", tuple(form.unpack_from for form in _array_structs(letter)))
@@ -179,8 +185,10 @@ def compile_reader(layout: Layout) -> Reader:
                 source.add(4, "if pos != end: raise bad_length(f'tag {tag}', length)")
             source.add(3, "pos = end")
     make = source.bind("make", layout.make)
-    arguments = [f"{one.name}=f_{one.name}" if layout.is_record else f"f_{one.name}" for one in layout.fields]
-    source.add(1, f"return {make}({', '.join(arguments)}), pos")
+    if layout.is_record:
+        source.add(1, f"return {make}({', '.join(f'{one.name}=f_{one.name}' for one in layout.fields)}), pos")
+    else:
+        source.add(1, f"message = {make}()", *(f"message.{one.name} = f_{one.name}" for one in layout.fields), "return message, pos")
     reader: Reader = source.compile("read")
     return reader
 
@@ -195,16 +203,19 @@ def _write_value(source: _Source, depth: int, one: FieldLayout, value: str, *, f
         writer = source.bind("write", compile_writer(one.message))
         if one.nullable and not element and not one.is_array:
             null = "NULL_ENTITY" if one.tag is None else "ZERO_LENGTH"
-            source.add(depth, f"if {value} is None: put({null})", "else:", "    put(AN_ENTITY)", f"    {writer}(out, {value})")
+            source.add(
+                depth, f"if {value} is None: out.append({null})", "else:", "    out.append(AN_ENTITY)", f"    {writer}(out, {value})"
+            )
         else:
             source.add(depth, f"{writer}(out, {value})")
     elif kind == "uuid":
-        source.add(depth, f"put({value}.bytes)" if one.keeps_zero_id else f"put(ZERO if {value} is None else {value}.bytes)")
+        raw = f"{value}.int.to_bytes(16)"
+        source.add(depth, f"out.append({raw})" if one.keeps_zero_id else f"out.append(ZERO if {value} is None else {raw})")
     elif kind in FIXED_SIZE:
         pack = source.bind("pack", struct.Struct(f">{FIXED_SIZE[kind]}").pack)
-        source.add(depth, f"put({pack}({value}))")
+        source.add(depth, f"out.append({pack}({value}))")
     else:
-        null = "put(ZERO_LENGTH)" if flexible else "put(NULL16)" if kind == "string" else "put(NULL32)"
+        null = "out.append(ZERO_LENGTH)" if flexible else "out.append(NULL16)" if kind == "string" else "out.append(NULL32)"
         if element or (not one.nullable and kind != "records"):
             source.add(depth, "if True:")
         else:
@@ -213,24 +224,24 @@ def _write_value(source: _Source, depth: int, one: FieldLayout, value: str, *, f
         raw = f"{value}.encode()" if kind == "string" else value
         source.add(depth, f"raw = {raw}", "n = len(raw)")
         if flexible:
-            source.add(depth, "put(UVARINTS[n + 1] if n < 16000 else uvarint(n + 1))")
+            source.add(depth, "out.append(UVARINTS[n + 1] if n < 16000 else uvarint(n + 1))")
         else:
-            source.add(depth, f"put({'INT16' if kind == 'string' else 'INT32'}(n))")
-        source.add(depth, "put(raw)")
+            source.add(depth, f"out.append({'INT16' if kind == 'string' else 'INT32'}(n))")
+        source.add(depth, "out.append(raw)")
 
 
 def _write_field(source: _Source, depth: int, one: FieldLayout, value: str, *, flexible: bool) -> None:
     if not one.is_array:
         _write_value(source, depth, one, value, flexible=flexible)
         return
-    null = "put(ZERO_LENGTH)" if flexible else "put(NULL32)"
-    source.add(depth, f"if {value} is None: {null}", "else:")
-    source.add(depth + 1, f"n = len({value})")
-    source.add(depth + 1, "put(UVARINTS[n + 1] if n < 16000 else uvarint(n + 1))" if flexible else "put(INT32(n))")
+    null = "out.append(ZERO_LENGTH)" if flexible else "out.append(NULL32)"
+    empty = uvarint(1) if flexible else bytes(4)
+    source.add(depth, f"if {value} is None: {null}", f"elif not (n := len({value})): out.append({empty!r})", "else:")
+    source.add(depth + 1, "out.append(UVARINTS[n + 1] if n < 16000 else uvarint(n + 1))" if flexible else "out.append(INT32(n))")
     letter = FIXED_SIZE.get(one.kafka_type)
     if letter is not None:
         pack = source.bind("pack", tuple(form.pack for form in _array_structs(letter)))
-        source.add(depth + 1, f"put({pack}[n](*{value}) if n < {ARRAY_STRUCTS} else pack(f'>{{n}}{letter}', *{value}))")
+        source.add(depth + 1, f"out.append({pack}[n](*{value}) if n < {ARRAY_STRUCTS} else pack(f'>{{n}}{letter}', *{value}))")
         return
     source.add(depth + 1, f"for item in {value}:")
     _write_value(source, depth + 2, one, "item", flexible=flexible, element=True)
@@ -241,9 +252,9 @@ def _value_of(source: _Source, layout: Layout, one: FieldLayout) -> str:
     if layout.is_record:
         return f"body.{one.name}"
     default = source.bind("default", one.default) if isinstance(one.default, dict) else repr(one.default)
-    got = f"get({one.name!r}, {default})"
+    got = f"body.get({one.name!r}, {default})"
     if one.kafka_type == "datetime_i64" and one.nullable:
-        return f"null_time({got})"
+        return f"(-1 if (time := {got}) is None else time)"
     return got
 
 
@@ -264,12 +275,9 @@ def compile_writer(layout: Layout) -> Writer:
         NULL32=b"\xff\xff\xff\xff",
         NULL_ENTITY=b"\xff",
         AN_ENTITY=b"\x01",
-        null_time=lambda value: -1 if value is None else value,
         write_tag=_write_tag,
     )
-    source.add(0, "def write(out, body):", "    put = out.append")
-    if not layout.is_record:
-        source.add(1, "get = body.get")
+    source.add(0, "def write(out, body):", "    pass")
     regular = [one for one in layout.fields if one.tag is None]
     tagged = sorted((one for one in layout.fields if one.tag is not None), key=lambda one: one.tag or 0)
     has_end = not flexible or bool(tagged)
@@ -280,20 +288,20 @@ def compile_writer(layout: Layout) -> Writer:
                 letters += "x"
                 has_end = True
             pack = source.bind("pack", struct.Struct(letters).pack)
-            source.add(1, f"put({pack}({', '.join(_value_of(source, layout, one) for one in run)}))")
+            source.add(1, f"out.append({pack}({', '.join(_value_of(source, layout, one) for one in run)}))")
             continue
         for one in run:
             source.add(1, f"value = {_value_of(source, layout, one)}")
             _write_field(source, 1, one, "value", flexible=flexible)
     if not has_end:
-        source.add(1, "put(ZERO_LENGTH)")
+        source.add(1, "out.append(ZERO_LENGTH)")
     elif flexible and tagged:
         source.add(1, "tags = []")
         for one in tagged:
             default = source.bind("default", one.default)
             inner = _Source()
             inner.names.update(source.names)
-            inner.add(0, "def write(out, value):", "    put = out.append")
+            inner.add(0, "def write(out, value):")
             _write_field(inner, 1, one, "value", flexible=True)
             writer = source.bind("write", inner.compile("write"))
             source.add(1, f"value = {_value_of(source, layout, one)}")
@@ -305,7 +313,7 @@ def compile_writer(layout: Layout) -> Writer:
                 # The empty sequence may be a tuple or a list.
                 given = "value is None or value" if one.nullable else "value"
             source.add(1, f"if {given}: write_tag(tags, {one.tag}, {writer}, value)")
-        source.add(1, "if tags:", "    put(uvarint(len(tags)))", "    out.extend(tags)", "else: put(ZERO_LENGTH)")
+        source.add(1, "if tags:", "    out.append(uvarint(len(tags)))", "    out.extend(tags)", "else: out.append(ZERO_LENGTH)")
     writer_function: Writer = source.compile("write")
     return writer_function
 

@@ -71,7 +71,7 @@ class Layout:
     """Whether lengths are varints and tagged fields may follow (KIP-482)."""
     fields: tuple[FieldLayout, ...]
     make: Callable[..., Any]
-    """Creates the decoded object: with positional arguments for kio's messages, with keyword arguments for records."""
+    """Creates the decoded object: a record from keyword arguments; one of kio's messages empty, for the caller to fill."""
     is_record: bool = False
     """Whether messages to encode are objects with attributes instead of dicts."""
 
@@ -94,15 +94,11 @@ def layout_of_schema(schema: Schema, newest: Schema | None = None) -> Layout:
 def _class_for(name: str, declared: tuple[FieldLayout, ...], newest: Schema | None) -> Callable[..., Any]:
     """A class with a slot for each field of this version, and with the newest version's other fields as constants."""
     names = [one.name for one in declared]
-    body = "\n".join(f"    self.{one} = {one}" for one in names) or "    pass"
-    scope: dict[str, Any] = {}
-    # The source is generated from kio's schemas only, never from received data.
-    exec(f"def __init__({', '.join(['self', *names])}):\n{body}", scope)
 
     def show(self: Any) -> str:
         return f"{name}({', '.join(f'{one}={getattr(self, one)!r}' for one in names)})"
 
-    constants: dict[str, Any] = {"__slots__": tuple(names), "__init__": scope["__init__"], "__repr__": show}
+    constants: dict[str, Any] = {"__slots__": tuple(names), "__repr__": show}
     for later in layout_of_schema(newest).fields if newest is not None else ():
         if later.name not in names:
             constants[later.name] = default_object(later)
@@ -113,7 +109,10 @@ def default_object(declared: FieldLayout) -> Any:
     """A field's default in decoded messages, in which nested messages are objects rather than dicts."""
     if declared.message is None or not isinstance(declared.default, dict):
         return declared.default
-    return declared.message.make(*(declared.default[one.name] for one in declared.message.fields))
+    message = declared.message.make()
+    for name, value in declared.default.items():
+        setattr(message, name, value)
+    return message
 
 
 def _entity_of(declared: Field[Any]) -> Schema | None:

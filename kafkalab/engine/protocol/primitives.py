@@ -35,7 +35,12 @@ def read_uvarint(data: bytes, pos: int) -> tuple[int, int]:
     :raises DecodeError: when it has more than five bytes or is out of range.
     :raises IndexError: when the data ends within the varint.
     """
-    value = shift = 0
+    value = data[pos]
+    pos += 1
+    if value < 0x80:
+        return value, pos
+    value -= 0x80
+    shift = 7
     while True:
         byte = data[pos]
         pos += 1
