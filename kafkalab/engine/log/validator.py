@@ -100,9 +100,9 @@ def check_client_batch(data: bytes, config: LogConfig, *, zstd_allowed: bool) ->
     validate(data, 0, header)
     validate_client_batch(header)
     codec = header.codec
-    if codec > Codec.ZSTD:
+    if codec and codec > Codec.ZSTD:
         raise ApiError(Errors.INVALID_RECORD, f"Unknown compression type id: {codec}")
-    if codec == Codec.ZSTD and not zstd_allowed:
+    if not zstd_allowed and codec == Codec.ZSTD:
         raise ApiError(
             Errors.UNSUPPORTED_COMPRESSION_TYPE, "Produce requests with a version below 7 are not allowed to use ZStandard compression"
         )
@@ -124,21 +124,17 @@ def prepare_client_batch(data: bytes, header: BatchHeader, config: LogConfig, no
         timestamp_min = now_ms - config.message_timestamp_before_max_ms
 
     codec = header.codec
-    block = data[HEADER_BYTES:]
-    payload: bytes | None
-    try:
-        payload = block if codec == Codec.NONE else decompress(codec, block, bytes_max=WHOLE_BYTES_MAX)
-    except LargeRecords:
-        payload = None
+    # Uncompressed records are checked where they are, without a copy.
+    payload, at = (_decompressed(codec, data), 0) if codec else (data, HEADER_BYTES)
     must_reject = False
     in_full = compacted or timestamp_min is not None or header.record_count <= RECORDS_WALKED_IN_FULL_MAX
     if payload is None:
-        pieces = decompressed_pieces(codec, block)
+        pieces = decompressed_pieces(codec, data[HEADER_BYTES:])
         max_timestamp, must_reject = check_pieces(pieces, header, in_full=in_full, keys_required=compacted, timestamp_min=timestamp_min)
     elif in_full:
-        max_timestamp, must_reject = check_records(payload, header, keys_required=compacted, timestamp_min=timestamp_min)
+        max_timestamp, must_reject = check_records(payload, header, at=at, keys_required=compacted, timestamp_min=timestamp_min)
     else:
-        max_timestamp = check_record_bounds(payload, header)
+        max_timestamp = check_record_bounds(payload, header, at)
     if claims_append_time:
         max_timestamp = header.max_timestamp
         must_reject = True
@@ -153,10 +149,11 @@ def prepare_client_batch(data: bytes, header: BatchHeader, config: LogConfig, no
         return data, header
     # The other bits have no meaning in a client's batch.
     attributes = header.attributes & (CODEC_MASK | TRANSACTIONAL_BIT | DELETE_HORIZON_BIT)
+    block = data[HEADER_BYTES:]
     if recompress:
         codec = CODEC_BY_NAME[wanted]
         attributes = attributes & TRANSACTIONAL_BIT | codec
-        block = _recompressed(payload, codec, header, block, config)
+        block = _recompressed(payload if header.codec else block, codec, header, block, config)
     if log_append_time:
         attributes |= LOG_APPEND_TIME_BIT
         max_timestamp = now_ms
@@ -182,6 +179,14 @@ def check_leader_batches(data: bytes, next_offset: int, tp: TopicPartition) -> l
             raise UnexpectedOffset(f"{tp}: after offset {header.last_offset} there is none")
         batches.append((pos, header))
     return batches
+
+
+def _decompressed(codec: int, data: bytes) -> bytes | None:
+    """The records of a compressed batch; None if they are too large to be held at once."""
+    try:
+        return decompress(codec, data[HEADER_BYTES:], bytes_max=WHOLE_BYTES_MAX)
+    except LargeRecords:
+        return None
 
 
 def _recompressed(payload: bytes | None, codec: int, header: BatchHeader, block: bytes, config: LogConfig) -> bytes:

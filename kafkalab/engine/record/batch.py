@@ -399,16 +399,16 @@ def read_varint(data: Buffer, at: int, bytes_max: int = VARINT_BYTES_MAX) -> tup
     at += 1
     if byte < 0x80:
         return (byte >> 1) ^ -(byte & 1), at
-    value = byte & 0x7F
+    value = byte - 0x80
     shift = 7
-    for _ in range(bytes_max - 1):
-        byte = data[at]
+    while (byte := data[at]) >= 0x80:
         at += 1
-        value |= (byte & 0x7F) << shift
-        if byte < 0x80:
-            return (value >> 1) ^ -(value & 1), at
+        value += (byte - 0x80) << shift
         shift += 7
-    raise malformed("a varint has too many bytes")
+        if shift == 7 * bytes_max:
+            raise malformed("a varint has too many bytes")
+    value += byte << shift
+    return (value >> 1) ^ -(value & 1), at + 1
 
 
 def encode_varint(value: int) -> bytes:

@@ -34,6 +34,12 @@ HEADERS_MAX: Final = 1_000_000
 """Limit for a record that is larger than a piece, for the same reason."""
 
 _STRIDES_MIN: Final = 16
+_REPEATS_MIN: Final = 4
+"""Looking for a run costs as much as ten records, and a few records have the same size by chance."""
+_LOW_BYTE: Final = tuple((byte >> 1 & 0x3F) ^ -(byte & 1) for byte in range(256))
+"""By the first byte of a zigzag varint: what it adds to the value. A look-up is faster than the four operations."""
+_HIGH_WEIGHT: Final = tuple(-64 if byte & 1 else 64 for byte in range(256))
+"""By the first byte, which has the sign: the factor of the second."""
 _DELTA_MIN: Final = -(2**63)
 _NOT_HIGHER: Final = {delta: bytes(byte for byte in range(128) if (byte >> 1) ^ -(byte & 1) <= delta) for delta in range(-64, 64)}
 """For each one-byte timestamp delta: the encoded bytes of deltas that are not larger."""
@@ -45,9 +51,9 @@ _IS_UPWARDS: Final = bytes(1 - (byte & 1) for byte in range(256))
 
 
 def check_records(
-    payload: Buffer, header: BatchHeader, *, first: int = 0, keys_required: bool = False, timestamp_min: int | None = None
+    payload: Buffer, header: BatchHeader, *, at: int = 0, first: int = 0, keys_required: bool = False, timestamp_min: int | None = None
 ) -> tuple[int, bool]:
-    """Check a client's records; ``payload`` begins with record number ``first``.
+    """Check a client's records; record number ``first`` begins at ``payload[at]``.
 
     Returns the largest timestamp, and whether any single record must be rejected: one without a key for a compacted
     topic, or one with a timestamp before ``timestamp_min``.
@@ -60,14 +66,16 @@ def check_records(
     delta_min = _DELTA_MIN if timestamp_min is None else timestamp_min - header.base_timestamp
     delta_of_none = NO_TIMESTAMP - header.base_timestamp
     largest = _DELTA_MIN
-    at = 0
     try:
         for index in range(first, header.record_count):
-            # Most varints have one byte; the general reader handles the others.
+            # Most varints have one byte or two; the general reader handles the others.
             byte = data[at]
             if byte < 0x80:
                 at += 1
-                length = (byte >> 1) ^ -(byte & 1)
+                length = _LOW_BYTE[byte]
+            elif (high := data[at + 1]) < 0x80:
+                at += 2
+                length = _LOW_BYTE[byte] + _HIGH_WEIGHT[byte] * high
             else:
                 length, at = read_varint(data, at)
             end = at + length
@@ -77,7 +85,7 @@ def check_records(
             byte = data[at]
             if byte < 0x80:
                 at += 1
-                delta = (byte >> 1) ^ -(byte & 1)
+                delta = _LOW_BYTE[byte]
             else:
                 delta, at = read_varint(data, at, VARLONG_BYTES_MAX)
             if delta > largest:
@@ -87,7 +95,10 @@ def check_records(
             byte = data[at]
             if byte < 0x80:
                 at += 1
-                delta = (byte >> 1) ^ -(byte & 1)
+                delta = _LOW_BYTE[byte]
+            elif (high := data[at + 1]) < 0x80:
+                at += 2
+                delta = _LOW_BYTE[byte] + _HIGH_WEIGHT[byte] * high
             else:
                 delta, at = read_varint(data, at)
             if delta != index:
@@ -95,7 +106,7 @@ def check_records(
             byte = data[at]
             if byte < 0x80:
                 at += 1
-                size = (byte >> 1) ^ -(byte & 1)
+                size = _LOW_BYTE[byte]
             else:
                 size, at = read_varint(data, at)
             if size > 0:
@@ -108,7 +119,10 @@ def check_records(
             byte = data[at]
             if byte < 0x80:
                 at += 1
-                size = (byte >> 1) ^ -(byte & 1)
+                size = _LOW_BYTE[byte]
+            elif (high := data[at + 1]) < 0x80:
+                at += 2
+                size = _LOW_BYTE[byte] + _HIGH_WEIGHT[byte] * high
             else:
                 size, at = read_varint(data, at)
             if size > 0:
@@ -128,13 +142,13 @@ def check_records(
     return max(NO_TIMESTAMP, header.base_timestamp + largest), is_refused
 
 
-def check_record_bounds(payload: Buffer, header: BatchHeader) -> int:
-    """Check only the records' lengths and count; returns the largest timestamp.
+def check_record_bounds(payload: Buffer, header: BatchHeader, at: int = 0) -> int:
+    """Check only the lengths and the count of the records in ``payload[at:]``; returns the largest timestamp.
 
     :raises ApiError: INVALID_RECORD when they do not match the header.
     """
     data = payload if isinstance(payload, bytes) else bytes(payload)
-    at, left, largest = _follow_lengths(data, 0, header.record_count, _DELTA_MIN)
+    at, left, largest = _follow_lengths(data, at, header.record_count, _DELTA_MIN)
     if left or at != len(data):
         raise malformed("the records do not end where their batch does")
     return max(NO_TIMESTAMP, header.base_timestamp + largest)
@@ -147,13 +161,15 @@ def _follow_lengths(data: bytes, at: int, left: int, largest: int) -> tuple[int,
     Runs of records of equal size, which are common, are skipped in one step.
     """
     total = len(data)
-    last_step = 0
+    last_step = repeats = 0
     window = _STRIDES_MIN
     try:
         while left > 0:
             byte = data[at]
             if byte < 0x80:
-                length, body = (byte >> 1) ^ -(byte & 1), at + 1
+                length, body = _LOW_BYTE[byte], at + 1
+            elif (high := data[at + 1]) < 0x80:
+                length, body = _LOW_BYTE[byte] + _HIGH_WEIGHT[byte] * high, at + 2
             else:
                 length, body = read_varint(data, at)
             if length < RECORD_BYTES_MIN:
@@ -162,15 +178,18 @@ def _follow_lengths(data: bytes, at: int, left: int, largest: int) -> tuple[int,
             if at + step > total:
                 break
             byte = data[body + 1]
-            delta = (byte >> 1) ^ -(byte & 1) if byte < 0x80 else read_varint(data, body + 1, VARLONG_BYTES_MAX)[0]
+            delta = _LOW_BYTE[byte] if byte < 0x80 else read_varint(data, body + 1, VARLONG_BYTES_MAX)[0]
             if delta > largest:
                 largest = delta
-            prefix = data[at:body]
             at += step
             left -= 1
             if step != last_step:
-                last_step = step
+                last_step, repeats = step, 0
                 continue
+            repeats += 1
+            if repeats < _REPEATS_MIN:
+                continue
+            prefix = data[at - step : body]
             window = min(window, left, (total - at) // step)
             run = window
             for index, byte in enumerate(prefix):
@@ -179,7 +198,7 @@ def _follow_lengths(data: bytes, at: int, left: int, largest: int) -> tuple[int,
             largest = _largest_delta(data, at + len(prefix) + 1, step, run, largest)
             at += run * step
             left -= run
-            window = max(_STRIDES_MIN, window * 2 if run == window else 0)
+            window = max(_STRIDES_MIN, window * 8 if run == window else 0)
     except IndexError:
         pass  # the next record is incomplete
     return at, left, largest

@@ -169,3 +169,14 @@ def test_a_batch_with_too_many_records_is_rejected() -> None:
     header = read_header(batch_of(1))._replace(record_count=checks.STREAMED_RECORDS_MAX + 1)
     with pytest.raises(ApiError, match="10000001 records"):
         check_pieces(iter(()), header, in_full=False)
+
+
+@pytest.mark.parametrize("size", [57, 58, 64, 8_184, 8_185, 8_192])
+def test_lengths_of_two_bytes_are_read_in_place_with_their_sign(size: int) -> None:
+    data = build_batch([Record(0, TIMESTAMP, None, b"x" * size)] * 70)
+    header = read_header(data)
+    assert check_records(data, header, at=HEADER_BYTES)[0] == check_record_bounds(data, header, HEADER_BYTES) == TIMESTAMP
+    negative = bytes([data[HEADER_BYTES] | 1]) + data[HEADER_BYTES + 1 :]
+    for check in (check_records, check_record_bounds):
+        with pytest.raises(ApiError):
+            check(negative, header)
