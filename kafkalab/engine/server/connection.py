@@ -36,7 +36,10 @@ TURN_REQUESTS_MAX: Final = 64
 """After this many requests in a row, the event loop serves other connections."""
 SMALL_PIECE_BYTES: Final = 1_024
 """Smaller pieces of a frame are merged, to save an object for each."""
+GATHERED_REQUEST_BYTES_MAX: Final = 4_096
+"""A response waits for that of the next request if this is a Produce of at most this size and has arrived already."""
 
+_PRODUCE_KEY: Final = ApiKey.PRODUCE.to_bytes(2)
 _LAST_HOT_API: Final = int(ApiKey.FETCH)
 """Produce and Fetch have the lowest keys. Their handlers flag errors, so that other responses of theirs need not be searched."""
 _SIZE: Final = struct.Struct(">i")
@@ -94,6 +97,8 @@ class Connection(asyncio.Protocol):
         self._have = 0
         self._need = 4
         self._reading_paused = False
+        self._gathered: list[bytes] | None = None
+        """Responses that leave in one write, which costs as much as a small Produce. None while each is written at once."""
         # Why the client must take responses first: the transport's buffer is full, or the file sender waits.
         self._transport_is_full = False
         self._files_are_blocked = False
@@ -308,6 +313,13 @@ class Connection(asyncio.Protocol):
 
     def _begin_requests(self, data: bytes) -> None:
         """Handle complete requests until one waits for its response; keep the rest."""
+        try:
+            self._handle_frames(data)
+        finally:
+            if self._gathered is not None:
+                self._send_gathered()
+
+    def _handle_frames(self, data: bytes) -> None:
         at = 0
         end = len(data)
         need = 4
@@ -320,6 +332,11 @@ class Connection(asyncio.Protocol):
             need = 4 + size
             if end - at < need:
                 break
+            if need > GATHERED_REQUEST_BYTES_MAX or data[at + 4 : at + 6] != _PRODUCE_KEY:
+                if self._gathered is not None:
+                    self._send_gathered()
+            elif self._gathered is None and at + need < end:
+                self._gathered = []
             frame, frame_at = (data, at + 4) if at + need == end else (data[at + 4 : at + need], 0)
             at += need
             self._request_bytes = need
@@ -340,7 +357,13 @@ class Connection(asyncio.Protocol):
             self._keep(data[at:])
             if not left:
                 self._go_on_soon()
-        self._regulate_reading()
+        if self._have or self._reading_paused:
+            self._regulate_reading()
+
+    def _send_gathered(self) -> None:
+        gathered, self._gathered = self._gathered, None
+        if gathered and self._transport is not None and not self._transport.is_closing():
+            self._write(self._transport, (b"".join(gathered),))
 
     def _go_on_soon(self) -> None:
         # Not from within a response: its sender may be in the middle of something, and each waiting request would add to the stack.
@@ -384,22 +407,10 @@ class Connection(asyncio.Protocol):
         if transport is not None and chunks and not transport.is_closing():
             size = len(chunks[0]) if len(chunks) == 1 else codec.frame_size(chunks)
             stats.bytes_out += size
-            files = self._files
-            if files is not None and files.is_busy:
-                files.send(chunks)
-            elif len(chunks) == 1:
-                transport.write(chunks[0])
-            elif FileRegion in map(type, chunks) and self.info.sends_files:
-                try:
-                    if files is None:
-                        files = self._files = FileSender(self._listener.loop, transport, stats, self)
-                except OSError:
-                    # The file sender needs a descriptor, and none is left.
-                    transport.writelines([chunk.read() if type(chunk) is FileRegion else chunk for chunk in chunks])
-                else:
-                    files.send(chunks)
+            if self._gathered is None:
+                self._write(transport, chunks)
             else:
-                transport.writelines(chunks)
+                self._gathered += chunks
             self._listener.active(self)
             if stats.last_error or ctx.api_key > _LAST_HOT_API:
                 error_code = self._router.errors.responded(ctx, response)
@@ -407,6 +418,24 @@ class Connection(asyncio.Protocol):
             (ctx.api_key, ctx.version, self._request_began_ms, self.last_active_ms, self._request_bytes, size, error_code)
         )
         self._go_on_soon()
+
+    def _write(self, transport: asyncio.Transport, chunks: Sequence[Any]) -> None:
+        files = self._files
+        if files is not None and files.is_busy:
+            files.send(chunks)
+        elif len(chunks) == 1:
+            transport.write(chunks[0])
+        elif FileRegion in map(type, chunks) and self.info.sends_files:
+            try:
+                if files is None:
+                    files = self._files = FileSender(self._listener.loop, transport, self.info.stats, self)
+            except OSError:
+                # The file sender needs a descriptor, and none is left.
+                transport.writelines([chunk.read() if type(chunk) is FileRegion else chunk for chunk in chunks])
+            else:
+                files.send(chunks)
+        else:
+            transport.writelines(chunks)
 
     # --- the end -------------------------------------------------------------------------------
 
@@ -457,6 +486,7 @@ class Connection(asyncio.Protocol):
 
     def end(self) -> None:
         """Close the connection after everything that was written has been sent."""
+        self._send_gathered()
         self._forget_waiting()
         transport, self._transport = self._transport, None
         if transport is None:
