@@ -64,6 +64,8 @@ class AppendGate:
 
         Appends that are held for the same log continue in the order in which they arrived.
         """
+        if not self._logs:
+            return False
         shut = [log for log in dict.fromkeys(logs) if log in self._logs]
         if not shut:
             return False

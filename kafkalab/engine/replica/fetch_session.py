@@ -163,7 +163,7 @@ class FetchContext:
                 if dirty is not None and item.is_seen and not item.pending:
                     dirty.pop(item, None)
                 continue
-            failed = result["error_code"] != Errors.NONE
+            failed = result["error_code"]
             high_watermark = result["high_watermark"]
             log_start_offset = result.get("log_start_offset", -1)
             has_records = bool(result["records"])

@@ -270,7 +270,7 @@ class ReplicaFetcher:
             return
         self._is_in_flight = False
         error = Errors.NETWORK_EXCEPTION if response is None else response.error_code
-        if error != Errors.NONE:
+        if error:
             self._restart_session(NO_SESSION if error == Errors.FETCH_SESSION_ID_NOT_FOUND else self._session.session_id)
             if error in _SESSION_ERRORS and self._failures == 0:
                 self._failures = 1
@@ -318,7 +318,7 @@ class ReplicaFetcher:
     def _process(self, key: PartitionId, copy: _Copy, data: Any) -> None:
         partition = copy.partition
         error = data.error_code
-        if error == Errors.NONE:
+        if not error:
             try:
                 self._follow(key, copy, data)
             except (_InvalidResponse, UnexpectedOffset) as e:

@@ -55,8 +55,10 @@ class ReplicaLevels:
                 until_sample_ms(self._clock.now_ms(), SEGMENTS_INTERVAL_MS), self._sample_segments
             )
         for partition in changed:
-            self._segments_changed[partition] = None
             partition.is_changed = False
+            if not self._sink.keeps_levels:
+                continue
+            self._segments_changed[partition] = None
             topic, index = partition.topic_partition
             log = partition.log
             self._sink.level(
