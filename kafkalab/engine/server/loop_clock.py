@@ -1,23 +1,51 @@
-"""The engine's clock on an asyncio loop."""
+"""The engine's clock on an asyncio loop.
+
+Most long timers are deadlines of requests, and are cancelled within a millisecond. A timer of libuv is dear for that: closing it
+takes another turn of the loop and Python's global lock. So deadlines wait in a heap, behind one timer of the loop.
+"""
 
 from __future__ import annotations
 
 import asyncio
+import heapq
+import math
 import time
 from collections.abc import Callable
+from typing import Final
 
 from kafkalab.engine.common.time import Timer
+
+DEADLINE_MIN_MS: Final = 400.0
+"""Shorter timers usually run out, and go to the loop directly."""
+TRAFFIC_DEADLINES: Final = 64
+CANCELLED_MIN: Final = 64
+"""The heap is swept when it has this many entries more than twice those that the last sweep left."""
+
+
+class _Deadline:
+    __slots__ = ("callback",)
+    callback: Callable[[], None] | None
+
+    def cancel(self) -> None:
+        self.callback = None
 
 
 class LoopClock:
     """Monotonic time and timers of one loop, for use in its thread only.
 
     :param offset_ms: how much the wall clock is ahead of this machine's.
+    :param on_traffic: called after every :data:`TRAFFIC_DEADLINES` deadlines, which count the node's waits for others.
     """
 
-    def __init__(self, loop: asyncio.AbstractEventLoop, offset_ms: int = 0) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop, offset_ms: int = 0, on_traffic: Callable[[], None] = lambda: None) -> None:
         self._loop = loop
         self.offset_ms = offset_ms
+        self._deadlines: list[tuple[float, int, _Deadline]] = []
+        self._on_traffic = on_traffic
+        self._count = 0
+        self._sweep_at = CANCELLED_MIN
+        self._timer: Timer | None = None
+        self._timer_due_ms = math.inf
 
     def now_ms(self) -> float:
         # Not loop.time(): uvloop's stands still while one callback runs.
@@ -27,4 +55,39 @@ class LoopClock:
         return time.time_ns() // 1_000_000 + self.offset_ms
 
     def call_later(self, delay_ms: float, callback: Callable[[], None]) -> Timer:
-        return self._loop.call_later(max(0.0, delay_ms) / 1000.0, callback)
+        if delay_ms < DEADLINE_MIN_MS:
+            return self._loop.call_later(max(0.0, delay_ms) / 1000.0, callback)
+        deadline = _Deadline()
+        deadline.callback = callback
+        due_ms = time.monotonic() * 1000.0 + delay_ms
+        self._count += 1
+        heapq.heappush(self._deadlines, (due_ms, self._count, deadline))
+        if due_ms < self._timer_due_ms:
+            self._arm(due_ms)
+        if len(self._deadlines) > self._sweep_at:
+            self._deadlines[:] = sorted([entry for entry in self._deadlines if entry[2].callback is not None])
+            self._sweep_at = 2 * len(self._deadlines) + CANCELLED_MIN
+        if not self._count % TRAFFIC_DEADLINES:
+            self._on_traffic()
+        return deadline
+
+    def _arm(self, due_ms: float) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer_due_ms = due_ms
+        self._timer = self._loop.call_later(max(0.0, due_ms - self.now_ms()) / 1000.0, self._run_due)
+
+    def _run_due(self) -> None:
+        # The loop rounds to milliseconds, so its timer may be a little early.
+        until_ms = max(self._timer_due_ms, self.now_ms())
+        deadlines = self._deadlines
+        try:
+            while deadlines and (deadlines[0][0] <= until_ms or deadlines[0][2].callback is None):
+                deadline = heapq.heappop(deadlines)[2]
+                callback, deadline.callback = deadline.callback, None
+                if callback is not None:
+                    callback()
+        finally:
+            self._timer_due_ms = math.inf
+            if deadlines:
+                self._arm(deadlines[0][0])

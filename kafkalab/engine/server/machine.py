@@ -111,14 +111,17 @@ def _has_long_paths() -> bool:
     return True
 
 
-def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop) -> Machine:
-    """The machine that this process runs on."""
+def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop, on_traffic: Callable[[int], None] = lambda _: None) -> Machine:
+    """The machine that this process runs on.
+
+    :param on_traffic: gets the bytes appended so far, the more often the more requests the node waits for.
+    """
     disk_worker = DiskWorker(loop, f"kafkalab-disk-{spec.node_id}")
     give_free_memory_back()
     descriptors = descriptors_of_process()
     storage = FaultyStorage(faults=spec.disk_faults, open_files=descriptors.open_files, background=disk_worker, wait=time.sleep)
     return Machine(
-        clock=LoopClock(loop, spec.clock_offset_ms),
+        clock=LoopClock(loop, spec.clock_offset_ms, lambda: on_traffic(storage.appended_bytes)),
         rng=SystemRandom(),
         storage=storage,
         disk_worker=disk_worker,

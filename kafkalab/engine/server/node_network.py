@@ -10,6 +10,7 @@ from collections import deque
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, Final, cast
 
+from kafkalab.engine.common.time import Timer
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.server.faulty_links import NodeLinks
@@ -34,7 +35,7 @@ class SentRequest:
         self.version = version
         self.correlation_id = correlation_id
         self.on_response: OnResponse | None = on_response
-        self.timer: asyncio.TimerHandle | None = None
+        self.timer: Timer | None = None
 
     def finish(self, response: Any | None) -> None:
         if self.timer is not None:
@@ -198,6 +199,10 @@ class NodeNetwork:
         self.new_connection: Callable[[NodeNetwork, int, tuple[str, int]], PeerConnection] = PeerConnection
         """Replaced where the listener of the other nodes is secured."""
         self._loop = loop
+        # A node's clock has cheaper deadlines than its loop.
+        self._call_later: Callable[[float, Callable[[], None]], Timer] = (
+            (lambda delay_ms, callback: loop.call_later(delay_ms / 1000, callback)) if links is None else links.clock.call_later
+        )
         self.client_id = client_id
         self._address_of = address_of
         self._by_lane: dict[tuple[int, bool], PeerConnection] = {}
@@ -237,7 +242,7 @@ class NodeNetwork:
             self._connecting[task] = None
             task.add_done_callback(lambda done: self._connecting.pop(done, None))
         link.send(waiting, codec.encode_request(api_key, version, correlation_id, self.client_id, body))
-        waiting.timer = self._loop.call_later(timeout_ms / 1000, link.overdue, api_key, timeout_ms)
+        waiting.timer = self._call_later(timeout_ms, lambda: link.overdue(api_key, timeout_ms))
 
     def count_in(self, size_bytes: int) -> None:
         """Count bytes that another node sent."""
