@@ -31,6 +31,7 @@ def main() -> None:
     if words and tool_of_program(words[0]) and not tool_of_program(program):
         program = words.pop(0)
     name = tool_of_program(program)
+    # `kafkalab dump-log` has exit statuses of its own, in the cli package.
     if name is None and words and words[0] in TOOLS and words[0] != "dump-log":
         name = words.pop(0)
         program = f"kafkalab {name}"

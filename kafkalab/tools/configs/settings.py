@@ -12,7 +12,7 @@ from kafkalab.tools.config_resources import Resource, alter_configs, configured_
 from kafkalab.tools.configs.entities import Changes
 from kafkalab.tools.frame import java
 from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.client import ToolClient
+from kafkalab.tools.frame.client import NEEDS_A_BROKER, ControllerClient, ToolClient
 from kafkalab.tools.frame.errors import ToolError, did_you_mean, refusal
 
 RESOURCES: Final = {
@@ -84,7 +84,7 @@ def alter(call: Call, kind: str, name: str, changes: Changes) -> None:
 def _cause(call: Call, resource: Resource, name: str, changes: Changes, error: Errors) -> str | None:
     from kafkalab.tools.config_hints import config_hint
 
-    if error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
+    if error is Errors.UNKNOWN_TOPIC_OR_PARTITION and not isinstance(call.client, ControllerClient):
         missing = did_you_mean(name, _names(call.client, resource)) or f"kafka-topics.sh --create --topic {name} creates the topic."
         return f"{missing} {config_hint(resource, changes.added) or ''}".rstrip()
     return config_hint(resource, changes.added)
@@ -92,6 +92,8 @@ def _cause(call: Call, resource: Resource, name: str, changes: Changes, error: E
 
 def _names(client: ToolClient, resource: Resource, wanted: str | None = None) -> list[str]:
     if resource is Resource.TOPIC:
+        if isinstance(client, ControllerClient):
+            raise ToolError("Controllers do not list topics.", hint=NEEDS_A_BROKER)
         return java.hash_order(client.retry(client.metadata).topics)
     if resource is Resource.CLIENT_METRICS:
         return configured_names(client, resource)

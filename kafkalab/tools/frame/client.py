@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any, Final, TypeVar
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.errors import BrokerError, ConnectionFailed, check
+from kafkalab.engine.client.errors import BrokerError, ConnectionFailed, Unreachable, Unsupported, check
 from kafkalab.engine.client.metadata import BrokerMetadata, ClusterMetadata
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.common.errors import Errors
@@ -17,6 +17,7 @@ from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.terminal import PROGRESS_AFTER_S
 
 T = TypeVar("T")
+NEEDS_A_BROKER: Final = "The address is a controller's. Give a broker's with --bootstrap-server."
 CONTROLLER_ENDPOINTS: Final = 2
 """The endpoint type of DescribeCluster (KIP-919)."""
 
@@ -55,14 +56,18 @@ class ToolClient(KafkaClient):
         self._tell = tell
 
     def retry(self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:
-        began = time.monotonic()
+        began, limit_s = time.monotonic(), self.timeout_s if timeout_s is None else timeout_s
 
         def telling() -> T:
             try:
                 return attempt()
             except ConnectionFailed as e:
-                if time.monotonic() - began >= PROGRESS_AFTER_S:
-                    self._tell(f"{e} Trying for up to {timeout_s or self.timeout_s:g} s.")
+                if PROGRESS_AFTER_S <= time.monotonic() - began < limit_s:
+                    self._tell(f"{e} Trying for up to {limit_s:g} s.")
+                raise
+            except Unsupported as e:
+                if self.version(None, ApiKey.METADATA) is None:
+                    raise Unsupported(f"{e} {NEEDS_A_BROKER}") from e
                 raise
 
         return super().retry(telling, timeout_s=timeout_s, final=final)
@@ -78,7 +83,12 @@ class ToolClient(KafkaClient):
         """
 
         def attempt() -> Any:
-            response = self.send(self.controller(), api_key, body)
+            try:
+                response = self.send(self.controller(), api_key, body)
+            except ConnectionFailed as e:
+                if isinstance(e.__cause__, TimeoutError) and not isinstance(e, Unreachable):
+                    self._tell("This request needs the active controller. Check that a majority of the controllers runs.")
+                raise
             for one in (response, *(getattr(response, results) if results else ())):
                 if getattr(one, "error_code", 0) == Errors.NOT_CONTROLLER:
                     raise BrokerError(Errors.NOT_CONTROLLER)
