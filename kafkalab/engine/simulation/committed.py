@@ -53,11 +53,11 @@ class CommittedLog:
         to_offset = min(to_offset, self.end_offset)
         if from_offset >= to_offset:
             return None
-        data = _read(log, from_offset, to_offset)
         start, end = self._start_of(from_offset), self._position(to_offset)
-        if end is not None and self._bytes[start:end] == data:
+        # Mostly one segment has it all.
+        if end is not None and self._bytes[start:end] == log.read(from_offset, READ_BYTES, max_offset=to_offset):
             return None
-        return self._first_difference(data, start, from_offset, to_offset)
+        return self._first_difference(_read(log, from_offset, to_offset), start, from_offset, to_offset)
 
     def _first_difference(self, data: bytes, start: int, from_offset: int, to_offset: int) -> str | None:
         position = 0

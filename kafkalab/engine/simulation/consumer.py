@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import lru_cache
 from typing import Any, Final
 
 from kafkalab.engine.common.errors import Errors
@@ -76,7 +77,7 @@ class SimConsumer(SimClient):
         leaders = self.leaders
         for tp, position in self.positions.items():
             known = leaders.get(tp)
-            if known is None or known[0] < 0 or tp in self._resetting:
+            if known is None or known[0] < 0 or (self._resetting and tp in self._resetting):
                 self._wait()
             elif known[0] not in self._fetching:
                 by_leader.setdefault(known[0], {})[tp] = (position, known[1])
@@ -95,7 +96,7 @@ class SimConsumer(SimClient):
     def _fetch(self, leader: int, wanted: dict[TopicPartition, tuple[int, int]]) -> None:
         """``wanted`` contains the position and the leader epoch of each partition to read. A session (KIP-227) saves
         repeating them."""
-        session = self._sessions.setdefault(leader, _FetchSession())
+        session = self._sessions.get(leader) or self._sessions.setdefault(leader, _FetchSession())
         topics: dict[str, list[dict[str, Any]]] = {}
         forgotten: dict[str, list[int]] = {}
         known = session.partitions
@@ -160,8 +161,8 @@ class SimConsumer(SimClient):
             name = self.topic_names.get(topic.topic_id, "")
             for partition in topic.partitions:
                 tp = TopicPartition(name, partition.partition_index)
-                error = Errors(partition.error_code)
-                if error is Errors.OFFSET_OUT_OF_RANGE:
+                error = partition.error_code
+                if error and error == Errors.OFFSET_OUT_OF_RANGE:
                     if self.may_reset:
                         self._reset(tp)
                         continue
@@ -178,21 +179,14 @@ class SimConsumer(SimClient):
         self._fetch_all()
 
     def _read(self, tp: TopicPartition, data: bytes, aborted: Sequence[Any]) -> None:
-        position = next_offset = self.positions[tp]
-        records: list[tuple[int, bytes]] = []
-        epochs: list[int] = []
-        for at, header, is_returned in CommittedRecords(aborted).batches(data):
-            # Also advance past batches whose records are all compacted away.
-            next_offset = max(next_offset, header.next_offset)
-            for record in records_of(data, at, header) if is_returned else ():
-                if record.offset >= position:
-                    records.append((record.offset, _identity(record)))
-                    epochs.append(header.partition_leader_epoch)
+        position = self.positions[tp]
+        parse = _parse if aborted else _parse_shared
+        next_offset, records, epochs = parse(data, position, aborted)
         if next_offset > position:
             self.positions[tp] = next_offset
             for check in self.world.read_checks:
                 check(self.name, *tp, next_offset)
-            poll = Poll(self.name, self.run_number, self.is_assigned, tp, self.clock.now_ms(), tuple(records), tuple(epochs))
+            poll = Poll(self.name, self.run_number, self.is_assigned, tp, self.clock.now_ms(), records, epochs)
             self.history.polls.append(poll)
 
     def _reset(self, tp: TopicPartition) -> None:
@@ -221,6 +215,25 @@ class SimConsumer(SimClient):
             self._wait()
 
         self.ask(leader, ApiKey.LIST_OFFSETS, body, answered, REQUEST_TIMEOUT_MS)
+
+
+def _parse(data: bytes, position: int, aborted: Sequence[Any]) -> tuple[int, tuple[tuple[int, bytes], ...], tuple[int, ...]]:
+    """The next position, and the records that a consumer returns, with their leader epochs."""
+    next_offset = position
+    records: list[tuple[int, bytes]] = []
+    epochs: list[int] = []
+    for at, header, is_returned in CommittedRecords(aborted).batches(data):
+        # Also advance past batches whose records are all compacted away.
+        next_offset = max(next_offset, header.next_offset)
+        for record in records_of(data, at, header) if is_returned else ():
+            if record.offset >= position:
+                records.append((record.offset, _identity(record)))
+                epochs.append(header.partition_leader_epoch)
+    return next_offset, tuple(records), tuple(epochs)
+
+
+_parse_shared: Final = lru_cache(maxsize=32)(_parse)
+"""The consumers of a partition mostly get the same bytes, one after the other."""
 
 
 def _identity(record: Record) -> bytes:

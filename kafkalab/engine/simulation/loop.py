@@ -178,7 +178,7 @@ class SimLoop:
         return self.call_soon(callback, *args)
 
     def call_later(self, delay: float, callback: Callable[..., object], *args: Any, context: Any = None) -> Any:
-        return self.scheduler.at(self.scheduler.now_ms + max(0.0, delay) * 1000.0, self, callback, args)
+        return self.scheduler.at(self.scheduler.now_ms + (delay * 1000.0 if delay > 0.0 else 0.0), self, callback, args)
 
     def call_at(self, when: float, callback: Callable[..., object], *args: Any, context: Any = None) -> Any:
         return self.scheduler.at(max(self.scheduler.now_ms, when * 1000.0), self, callback, args)

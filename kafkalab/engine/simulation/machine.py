@@ -37,7 +37,7 @@ class SimClock:
 
     def call_later(self, delay_ms: float, callback: Callable[[], None]) -> Timer:
         scheduler = self._scheduler
-        return scheduler.at(scheduler.now_ms + max(0.0, delay_ms), self._loop, callback)
+        return scheduler.at(scheduler.now_ms + (delay_ms if delay_ms > 0.0 else 0.0), self._loop, callback)
 
 
 class SimDiskWorker:

@@ -120,8 +120,6 @@ class SimTransport(asyncio.Transport):
                 # The connection does not exist here any more, so the machine sends a reset.
                 self.pipe.send(_RST, b"")
             return
-        if self.loop.is_dead:
-            return
         self.loop.run(self._take, (kind, data))
 
     def _take(self, kind: int, data: bytes) -> None:

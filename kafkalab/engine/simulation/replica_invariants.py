@@ -22,27 +22,24 @@ TOMBSTONES_KEPT_MS: Final = 3_600_000
 class SeenReplica:
     """The last observed state of a replica."""
 
-    __slots__ = ("epoch", "high_watermark", "is_leader", "key", "log_end")
+    __slots__ = ("epoch", "high_watermark", "is_checked", "is_leader", "isr", "key", "log_end", "name", "partition_epoch", "proposal")
 
-    def __init__(self, key: TopicIdPartition) -> None:
-        self.key = key
+    def __init__(self, partition: Partition) -> None:
+        self.key = (partition.topic_id, partition.topic_partition[1])
+        self.name = f"{partition.topic_partition} on broker {partition.node_id}"
+        self.is_checked = False
+        """False while the replica has to be looked at again, even if it does not change."""
         self.epoch = -1
+        self.partition_epoch = -1
         self.high_watermark = -1
         self.is_leader = False
         self.log_end = -1
+        self.isr: tuple[int, ...] = ()
+        self.proposal: object = None
 
 
-class SeenReplicas:
-    """The last observed states of a node's replicas."""
-
-    __slots__ = ("by_partition", "states")
-
-    def __init__(self) -> None:
-        self.by_partition: dict[Partition, SeenReplica] = {}
-        """By the replica objects of a node, which creates new ones after a restart. The order is never used."""
-        self.states: dict[Partition, tuple[Any, ...]] = {}
-        """What a check depends on, as of the last step. Most steps change no replica, and this is quick to compare. A replica that
-        is not in it is checked again."""
+SeenReplicas = dict[Partition, SeenReplica]
+"""By the replica objects of a node, which creates new ones after a restart. The order is never used."""
 
 
 class ReplicaInvariants:
@@ -69,39 +66,34 @@ class ReplicaInvariants:
 
     def begin_life(self, node_id: int) -> SeenReplicas:
         """A node was started: returns what is known of its replicas, to be passed to :meth:`check`."""
-        seen = self._seen[node_id] = SeenReplicas()
+        seen = self._seen[node_id] = {}
         return seen
 
     def check(self, sim: SimNode, manager: ReplicaManager, known: SeenReplicas) -> None:
         """Check the replicas that a node's step has changed."""
-        states = {
-            partition: (
-                partition.high_watermark,
-                partition.log.log_end_offset,
-                partition.leader_epoch,
-                partition.partition_epoch,
-                partition.is_leader,
-                (isr := partition.isr).committed,
-                isr.pending,
-            )
-            for partition in manager.partitions()
-        }
-        before = known.states
-        if states == before:
-            return
-        known.states = states
-        for partition in [partition for partition, state in states.items() if before.get(partition) != state]:
-            last = known.by_partition.get(partition)
-            if last is None:
-                last = known.by_partition[partition] = SeenReplica((partition.topic_id, partition.topic_partition[1]))
-            is_done = False
+        for partition in manager.partitions():
             try:
-                is_done = self._check_partition(sim, partition, last.key, last)
+                last = known[partition]
+            except KeyError:
+                last = known[partition] = SeenReplica(partition)
+            # Most steps change no replica, so this comparison makes no objects.
+            if (
+                partition.high_watermark == last.high_watermark
+                and partition.log.log_end_offset == last.log_end
+                and partition.leader_epoch == last.epoch
+                and partition.partition_epoch == last.partition_epoch
+                and partition.is_leader is last.is_leader
+                and partition.isr.committed is last.isr
+                and partition.isr.pending is last.proposal
+                and last.is_checked
+            ):
+                continue
+            last.is_checked = False
+            try:
+                last.is_checked = self._check_partition(sim, partition, last.key, last)
             except ApiError as e:
                 if not sim.storage.faults.active:
                     self._fail("unreadable", f"{partition.topic_partition} on broker {sim.node_id}: {e}")
-            if not is_done:
-                states.pop(partition, None)
 
     def check_logs(self) -> None:
         """Check that each replica of an idle cluster contains the committed log, from start to end."""
@@ -127,9 +119,8 @@ class ReplicaInvariants:
         self.committed.pop(key, None)
         self._forgiven.add(key)
         for replicas in self._seen.values():
-            for partition in [partition for partition, last in replicas.by_partition.items() if last.key == key]:
-                del replicas.by_partition[partition]
-                replicas.states.pop(partition, None)
+            for partition in [partition for partition, last in replicas.items() if last.key == key]:
+                del replicas[partition]
 
     def restart_comparison(self, key: TopicIdPartition, leader_epoch: int) -> None:
         """Replicas of earlier leader epochs may differ from the new leader's log until they join the ISR."""
@@ -155,10 +146,9 @@ class ReplicaInvariants:
 
     def _check_partition(self, sim: SimNode, partition: Partition, key: TopicIdPartition, last: SeenReplica) -> bool:
         """Check a replica; False if it has to wait for another look, even if it does not change."""
-        if key in self._anew and self._is_of_the_past(sim, partition, key):
+        if self._anew and key in self._anew and self._is_of_the_past(sim, partition, key):
             return False
-        name = f"{partition.topic_partition} on broker {sim.node_id}"
-        log = partition.log
+        name, log = last.name, partition.log
         high_watermark, log_end = partition.high_watermark, log.log_end_offset
         epoch, is_leader = partition.leader_epoch, partition.is_leader
         if high_watermark > log_end:
@@ -181,7 +171,7 @@ class ReplicaInvariants:
             self._fail(
                 "committed records truncated", f"{name}: its log was truncated to {log_end}, below its high watermark {last.high_watermark}"
             )
-        if log.log_start_offset > self.retention.lawful_start(key):
+        if log.log_start_offset and log.log_start_offset > self.retention.lawful_start(key):
             self._fail("deleted too much", f"{name} starts at {log.log_start_offset}: {self.retention.why(key)}")
         if is_leader:
             registration = self.registrations.get(key)
@@ -210,13 +200,14 @@ class ReplicaInvariants:
         last.log_end = log_end
         last.epoch = epoch
         last.is_leader = is_leader
+        last.partition_epoch, last.isr, last.proposal = partition.partition_epoch, partition.isr.committed, partition.isr.pending
         return True
 
     def _compare_committed(
         self, committed: CommittedLog, key: TopicIdPartition, log: Any, before: int, high_watermark: int, name: str
     ) -> None:
         """Compare what is between two high watermarks of a replica with the committed log."""
-        if key in self._forgiven:
+        if self._forgiven and key in self._forgiven:
             # A high watermark from the disk may belong to the lost log, and be in the middle of a batch of the new one.
             high_watermark = committed.whole_before(high_watermark)
         self._compare(committed, log, max(before, 0), high_watermark, name)
