@@ -20,7 +20,7 @@ from tests.benchmarks.window_figures import Steps, run_program, until, until_rea
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp
 
-WATCH_S = 15.0
+WATCH_S = 12.0
 SETTLE_S = 5.0
 
 
@@ -34,7 +34,6 @@ def watch(program: DesktopApp, name: str, seconds: float) -> Iterator[float]:
         )
         return time.monotonic(), time.process_time(), sum(sum(child.cpu_times()[:2]) for child in children), records
 
-    yield SETTLE_S
     frames: list[float] = []
     counting = program.window.cluster_view.painted.connect(frames.append)
     before = counters()
@@ -52,9 +51,13 @@ def watch(program: DesktopApp, name: str, seconds: float) -> Iterator[float]:
 def course(program: DesktopApp) -> Steps:
     seconds = float(sys.argv[1]) if sys.argv[1:] else WATCH_S
     yield from until_ready(program)
+    yield SETTLE_S
+    # The curves move for fifteen seconds after the record that has tested the cluster.
+    yield from until(lambda: not any(program.cluster.produce_history.values))
     yield from watch(program, "idle", seconds)
     program.gateway.start_workload()
     yield from until(lambda: program.cluster.fetch_rate)
+    yield SETTLE_S
     yield from watch(program, "sample traffic", seconds)
     program.window.close()
 

@@ -18,6 +18,8 @@ from kafkalab.engine.telemetry.levels import GroupLevel, GroupOffsetLevel, Level
 EVENTS_KEPT_MAX: Final = 65_536
 _OF_COORDINATORS: Final = frozenset({"group", "groupoffset", "transaction"})
 """Kinds of levels that two nodes may report at once, if a former coordinator does not know that it was replaced."""
+_COUNTERS: Final = frozenset({"node", "connection", "quorum"})
+"""Kinds of levels that every heartbeat changes. A change of the quorum's roles comes with an event."""
 
 
 class TelemetrySink(Protocol):
@@ -56,6 +58,8 @@ class Reader:
         self._changed: set[LevelKey] = set()
         self._news = threading.Condition(hub._lock)
         self._waiting = False
+        self.wakes_for_counters = True
+        """If False, new values of counters from another process end no wait. For a reader that also drains by the clock."""
 
     def wait_changed(self, timeout_s: float) -> bool:
         """Wait until there is something to drain; False after the timeout."""
@@ -131,6 +135,9 @@ class TelemetryHub:
     def take_in(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None], dropped: int) -> None:
         """Add what a reader of another process's hub drained; its dropped events count as dropped here."""
         with self._lock:
+            are_counters = not events and all(
+                key.kind in _COUNTERS and value is not None and key in self._levels for key, value in levels.items()
+            )
             for key, value in levels.items():
                 if value is None:
                     self._levels.pop(key, None)
@@ -143,7 +150,7 @@ class TelemetryHub:
                     if len(reader._events) == reader._events.maxlen:
                         reader._dropped += 1
                     reader._events.append(event)
-                if reader._waiting:
+                if reader._waiting and (reader.wakes_for_counters or not are_counters):
                     reader._news.notify()
 
     def open_reader(self, events_kept_max: int = EVENTS_KEPT_MAX) -> Reader:

@@ -22,7 +22,7 @@ IDLE_INTERVAL_MS: Final = int(SAMPLE_INTERVAL_MS)
 """Without news, only the rates need a poll."""
 IDLE_AFTER: Final = 60
 """Polls without events until the timer slows down. Votes are animated by the model's time, which each poll advances."""
-NEWS_WAIT_S: Final = 1.0
+NEWS_WAIT_S: Final = 5.0
 
 
 class HubReader(Protocol):

@@ -112,7 +112,7 @@ class ClusterView(PaintedView):
             self.invalidate()
         else:
             stale = self._stale
-            stale.rates |= Part.RATES in change and bool(self.traffic.wires)
+            stale.rates |= Part.RATES in change and not self.traffic.are_current(self.places, self.model)
             stale.clients |= change.clients
             stale.offsets |= Part.QUORUM_OFFSETS in change
             stale.lags |= Part.REPLICAS in change and bool(self.model.under_replicated)

@@ -86,6 +86,12 @@ def two_lines(text: str, font: QFont, width: float) -> tuple[str, str]:
     return first, rest
 
 
+@cache
+def _unclipped(align: Qt.AlignmentFlag) -> int:
+    """Cached, because Python combines flags slowly."""
+    return int(align | Qt.TextFlag.TextDontClip)
+
+
 def draw_text(
     painter: QPainter, rect: QRectF, text: str, font: QFont, tone: str, align: Qt.AlignmentFlag = LEFT, *, elide: bool = True
 ) -> None:
@@ -93,7 +99,7 @@ def draw_text(
     painter.setFont(font)
     painter.setPen(colour(tone))
     # No clipping: glyphs may extend beyond their advance, and a text that is too wide has been elided.
-    painter.drawText(rect, align | Qt.TextFlag.TextDontClip, elided(text, font, rect.width()) if elide else text)
+    painter.drawText(rect, _unclipped(align), elided(text, font, rect.width()) if elide else text)
 
 
 def draw_name(painter: QPainter, rect: QRectF, name: str, font: QFont, tone: str, align: Qt.AlignmentFlag = LEFT) -> None:

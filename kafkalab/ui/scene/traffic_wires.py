@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import lru_cache
 from itertools import pairwise
+from math import floor, log10
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QRectF
@@ -44,6 +45,7 @@ class TrafficWires:
         """Of the fastest dots, in pixels per second."""
         self.dot_region = QRegion()
         """Where dots run: a frame copies and draws only this."""
+        self._flows: list[object] = []
         self._covers: list[tuple[float, float, float, float]] = []
 
     def lay(self, layout: StageLayout, model: ClusterModel) -> None:
@@ -60,8 +62,13 @@ class TrafficWires:
                 wire.phase = (at * 29.0) % DOT_SPACING_PX
                 wire.sample(covers)
         self._covers = covers
+        self._flows = _rough_flows(layout, model)
         self.top_speed = max((wire.speed for wire in self.wires), default=0.0)
         self.dot_region = _dot_region(tuple(wire.course for wire in self.wires if wire.moves), tuple(covers))
+
+    def are_current(self, layout: StageLayout, model: ClusterModel) -> bool:
+        """Whether the traffic has changed too little to be seen since the wires were laid."""
+        return _rough_flows(layout, model) == self._flows
 
     def looks(self) -> list[tuple[object, ...]]:
         """All that the picture of the wires, without dots, depends on."""
@@ -76,6 +83,22 @@ class TrafficWires:
         """Move the dots."""
         for wire in self.wires:
             wire.advance(span_s)
+
+
+def _rough_flows(layout: StageLayout, model: ClusterModel) -> list[object]:
+    brokers = {card.node.node_id for card in layout.cards}
+    flows: list[object] = [(pair, _grade(peer.rate)) for pair, peer in model.peer_links.items() if pair[0] in brokers]
+    for place in layout.clients:
+        flows += [
+            (node_id, link.broken, link.connections, _grade(link.produce_rate), _grade(link.fetch_rate))
+            for node_id, link in place.client.links.items()
+        ]
+    return flows
+
+
+def _grade(rate: float) -> int | None:
+    """In quarters of a power of ten: the widths of wires change only at their bounds."""
+    return floor(4 * log10(rate)) if rate > 0 else None
 
 
 # --- courses -----------------------------------------------------------------------------------------

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import pytest
 
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupOffsetKey, GroupOffsetLevel, Level, LevelKey
+from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupOffsetKey, GroupOffsetLevel, Level, LevelKey, NodeKey
 
 GROUP, OFFSET = GroupKey("billing"), GroupOffsetKey("billing", "orders", 0)
 
@@ -42,3 +44,19 @@ def test_a_coordinator_that_was_replaced_does_not_speak_over_its_successor(
     assert tell(newer) == newer
     assert tell(older) == newer, "it was paused, and has not heard yet that it coordinates no more"
     assert tell(newest) == newest
+
+
+@pytest.mark.parametrize("wakes_for_counters", [True, False])
+def test_a_reader_may_sleep_through_new_values_of_counters(wakes_for_counters: bool) -> None:
+    hub = TelemetryHub()
+    reader = hub.open_reader()
+    reader.wakes_for_counters, reader._waiting = wakes_for_counters, True
+
+    def wakes(key: LevelKey, level: Level | None) -> bool:
+        news = reader._news = Mock()
+        hub.take_in([], {key: level}, 0)
+        assert reader.drain()[1] == {key: level}
+        return bool(news.notify.called)
+
+    assert [wakes(NodeKey(1), level) for level in (Mock(), Mock(), None)] == [True, wakes_for_counters, True]
+    assert wakes(OFFSET, offset(1, 1)) and wakes(OFFSET, offset(2, 1))
