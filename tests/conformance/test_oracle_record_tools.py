@@ -24,7 +24,7 @@ FIRST = "--partition 0 --from-beginning --max-messages"
 ALL_COLUMNS = " ".join(
     f"--property print.{name}=true" for name in ("timestamp", "partition", "offset", "delivery", "epoch", "headers", "key")
 )
-MEASURED = r"[\d.]+(?= records/sec| MB/sec| ms)|(?<=\t)[\d.]+|(?<== )\d+|\d\d:\d\d:\d\d:\d{3}|\d+\.\d{4}(, \d+, \d+)?"
+MEASURED = r"[\d.]+(?= records/sec| MB/sec| ms)|(?<=\t)[\d.]+|(?<== )\d+|\d\d:\d\d:\d\d:\d{3}|\d+\.\d{4}(, \d+, \d+,)?"
 
 
 @pytest.fixture(scope="module")

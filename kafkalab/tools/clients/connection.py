@@ -14,10 +14,8 @@ from kafkalab.engine.client.errors import AuthenticationFailed, ClientError
 from kafkalab.engine.client.metadata import parse_bootstrap_servers
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.clients.settings import CONFIG_EXCEPTION, Settings
 from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.client import ToolClient
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, did_you_mean, refusal
 
 POLL_S: Final = 0.1
@@ -44,6 +42,7 @@ _CAUSES: Final = {
     Errors.NOT_ENOUGH_REPLICAS: "Fewer replicas are in sync than the topic's min.insync.replicas; kafka-topics.sh --describe shows them.",
     Errors.INVALID_RECORD: "A compacted topic takes only records with keys.",
     Errors.INVALID_TOPIC_EXCEPTION: "A topic's name has only ASCII letters, digits, '.', '_' and '-', and internal topics are read-only.",
+    Errors.INVALID_SESSION_TIMEOUT: "session.timeout.ms must be within the broker's group.min. and group.max.session.timeout.ms.",
     Errors.INCONSISTENT_GROUP_PROTOCOL: "The group's other members use another partition.assignment.strategy.",
 }
 
@@ -53,7 +52,7 @@ def failure_of(error: KafkaError) -> ToolError:
     code = _AS_KAFKA.get(error.code(), error.code())
     if code < Errors.UNKNOWN_SERVER_ERROR:
         return ToolError(error.str(), exception="org.apache.kafka.common.KafkaException")
-    return refusal(code, error.str().removeprefix("Broker: "), hint=_CAUSES.get(Errors.of(code)))
+    return refusal(code, error.str().replace("Broker: ", "").replace("Local: ", ""), hint=_CAUSES.get(Errors.of(code)))
 
 
 @contextmanager
@@ -167,11 +166,16 @@ class Connection:
         if not self._is_probed:
             self._is_probed = True
             self._probe()
+        elif error.code() == KafkaError._ALL_BROKERS_DOWN and self.failure is None:
+            self._call.hint("The client has no connection to any broker.")
         if error.code() == KafkaError._AUTHENTICATION:
             self.failure = self.failure or failure_of(error)
 
     def _probe(self) -> None:
         """A connection has failed. The wire client can tell why: TLS, the login, or an address that a broker advertises."""
+        from kafkalab.engine.protocol.apis import ApiKey
+        from kafkalab.tools.frame.client import ToolClient
+
         context = ""
         try:
             with ToolClient(self._bootstrap, {**self._properties, "request.timeout.ms": str(PROBE_TIMEOUT_MS)}, self._call.hint) as client:

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any, Final
 
-from confluent_kafka import Consumer, KafkaError, KafkaException, TopicPartition
+from confluent_kafka import OFFSET_BEGINNING, OFFSET_END, Consumer, KafkaError, KafkaException, TopicPartition
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
-from kafkalab.tools.clients.connection import METADATA_WAIT_MAX_S, POLL_S, Connection, failure_of
+from kafkalab.tools.clients.connection import METADATA_WAIT_MAX_S, METADATA_WAIT_S, POLL_S, Connection, failure_of
 from kafkalab.tools.clients.options import is_true, regular_expression
 from kafkalab.tools.clients.settings import consumer_settings
 from kafkalab.tools.clients.stopping import Stop
@@ -20,6 +21,9 @@ from kafkalab.tools.frame.call import Call
 Rebalanced = Callable[[list[TopicPartition]], None]
 
 MATCH_INTERVAL_S: Final = 5.0
+CLOSE_TIMEOUT_S: Final = 30.0
+_RESET_TIMES: Final[Mapping[str, tuple[int, ...]]] = {"earliest": (OFFSET_BEGINNING,), "latest": (OFFSET_END,), "error": ()}
+"""librdkafka's constants are the timestamps with which ListOffsets asks for the ends of a log."""
 _INTERNAL: Final = (OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_GROUP_STATE_TOPIC)
 
 
@@ -34,13 +38,30 @@ class Receiver(Connection):
         self._matches_at = 0.0
         self.on_assigned: Rebalanced = lambda partitions: None
         self.on_revoked: Rebalanced = lambda partitions: None
-        self.has_joined = False
-        super().__init__(call, Consumer, properties, consumer_settings(properties, call.hint) | settings)
+        self._has_joined = self._has_offsets = False
+        self._sought: TopicPartition | None = None
+        self._lookback_ms: int | None = None
+        kind, _, duration = properties.get("auto.offset.reset", "").partition(":")
+        if kind == "by_duration":
+            from kafkalab.tools.group_tools.resets import duration_ms
+
+            self._lookback_ms, properties = duration_ms(duration), {**properties, "auto.offset.reset": "earliest"}
+        self._settings = consumer_settings(properties, call.hint) | settings
+        super().__init__(call, Consumer, properties, self._settings)
 
     def close(self) -> None:
-        """Commit, if that is automatic, and leave the group."""
-        with suppress(KafkaException):  # A fatal error was reported when it came.
-            self.client.close()
+        """Commit, if that is automatic, and leave the group. librdkafka's call takes neither a time limit nor a signal."""
+
+        def leave() -> None:
+            with suppress(KafkaException, OSError):  # A fatal error or a closed pipe was noticed before.
+                self.client.close()
+
+        closing, began = threading.Thread(target=leave, name="kafkalab-leave", daemon=True), time.monotonic()
+        closing.start()
+        while closing.is_alive() and (waited_s := time.monotonic() - began) < CLOSE_TIMEOUT_S:
+            if waited_s > METADATA_WAIT_MAX_S:
+                self._call.hint(f"Waiting up to {CLOSE_TIMEOUT_S:g} s for the group's coordinator. Ctrl+C ends without a commit.")
+            closing.join(POLL_S)
 
     def messages(self, start: tuple[int, int] | None = None) -> Iterator[Any]:
         """librdkafka's messages until a signal, and None before each wait for more.
@@ -72,35 +93,73 @@ class Receiver(Connection):
 
     def why_nothing(self) -> str | None:
         """Why no record has come, if the connection is not the cause."""
-        if not self._subscribed:
-            return None
         group = self._properties["group.id"]
-        if not self.has_joined:
+        if self.failure is not None or not (self._subscribed or self._sought):
+            return None
+        if (sought := self._sought) is not None:
+            with suppress(KafkaException):
+                start, end = self.client.get_watermark_offsets(sought, METADATA_WAIT_S)
+                return (
+                    f"The partition begins at offset {start} and ends before {end}. Without an --offset between, reading begins at its end."
+                )
+            return None
+        if not self._has_joined:
             return f"The consumer had not joined group {group} yet. A member that was killed delays that for up to session.timeout.ms."
-        if not (assigned := self.client.assignment()):
+        if not self.client.assignment():
             return f"Other members of group {group} have all partitions."
-        with suppress(KafkaException):
-            if any(one.offset >= 0 for one in self.client.committed(assigned, METADATA_WAIT_MAX_S)):
-                return f"Group {group} continues at its committed offsets. To read again, take another group or reset them."
-        if self._properties["auto.offset.reset"] == "latest":
+        if self._has_offsets:
+            return f"Group {group} continues at its committed offsets. To read again, take another group or reset them."
+        if self._settings["auto.offset.reset"] == "latest":
             return "The consumer began at the end of the log, and no new record came."
+        if self._settings["isolation.level"] == "read_committed":
+            return "With read_committed, aborted records are hidden, and an open transaction hides all that follows it."
         return None
 
     def _begin(self, partitions: int, start: tuple[int, int] | None) -> None:
         if start is None:
             self._subscribe([self._topic])
         elif 0 <= start[0] < partitions:
-            self.client.assign([TopicPartition(self._topic, *start)])
+            self._sought = TopicPartition(self._topic, *start)
+            self.client.assign([self._sought])
         else:
             self._call.hint(f"There is no partition {start[0]}: those of {self._topic} are 0 to {partitions - 1}.")
 
     def _subscribe(self, topics: list[str]) -> None:
-        def assigned(_consumer: object, partitions: list[TopicPartition]) -> None:
-            self.has_joined = True
-            self.on_assigned(partitions)
-
         self._subscribed = topics
-        self.client.subscribe(topics, on_assign=assigned, on_revoke=lambda _consumer, partitions: self.on_revoked(partitions))
+        self.client.subscribe(topics, on_assign=self._assigned, on_revoke=lambda _consumer, partitions: self.on_revoked(partitions))
+
+    def _assigned(self, _consumer: object, partitions: list[TopicPartition]) -> None:
+        self._has_joined = True
+        # After a failure librdkafka finds the positions itself.
+        with suppress(KafkaException):
+            if partitions and (first := self._first_positions(partitions)):
+                settings, found = self._settings, {(one.topic, one.partition): one for one in first}
+                is_cooperative = settings.get("partition.assignment.strategy") == "cooperative-sticky"
+                assign = (
+                    self.client.incremental_assign if is_cooperative or settings.get("group.protocol") == "consumer" else self.client.assign
+                )
+                assign([found.get((one.topic, one.partition), one) for one in partitions])
+                # Java also commits its position where it has read nothing, so that the group misses no record until its next run.
+                if settings.get("enable.auto.commit") != "false":
+                    self.client.commit(offsets=first, asynchronous=True)
+        self.on_assigned(partitions)
+
+    def _first_positions(self, partitions: list[TopicPartition]) -> list[TopicPartition]:
+        """Where auto.offset.reset begins in the partitions for which the group has no offset."""
+        committed = self.client.committed(partitions, METADATA_WAIT_MAX_S)
+        self._has_offsets |= any(one.offset >= 0 for one in committed)
+        new = [one for one in committed if one.offset < 0 and one.error is None]
+        times = _RESET_TIMES[str(self._settings["auto.offset.reset"])]
+        if self._lookback_ms is not None:
+            times = (max(0, int(time.time() * 1000) - self._lookback_ms), OFFSET_END)
+        found: list[TopicPartition] = []
+        for time_ms in times:
+            if new:
+                asked = [TopicPartition(one.topic, one.partition, time_ms) for one in new]
+                listed = [one for one in self.client.offsets_for_times(asked, METADATA_WAIT_MAX_S) if one.error is None]
+                found += [TopicPartition(one.topic, one.partition, one.offset) for one in listed if one.offset >= 0]
+                new = [one for one in listed if one.offset < 0]
+        return found
 
     def _match_topics(self) -> None:
         """librdkafka's own patterns have another syntax, and include the internal topics."""
@@ -120,5 +179,6 @@ class Receiver(Connection):
         failure = failure_of(error)
         passes = failure.error is not None and failure.error.retriable and failure.error is not Errors.CORRUPT_MESSAGE
         if error.fatal() or not (passes or error.code() == KafkaError._MAX_POLL_EXCEEDED):
+            self.failure = failure
             raise failure
         self._call.hint(failure.message)

@@ -6,12 +6,13 @@ import itertools
 import sys
 import time
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from typing import Any, Final
 
 from confluent_kafka import KafkaError, KafkaException, Producer
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.tools.clients.connection import POLL_S, Connection, failure_of
+from kafkalab.tools.clients.connection import METADATA_WAIT_S, POLL_S, Connection, failure_of
 from kafkalab.tools.clients.options import simple_name
 from kafkalab.tools.clients.settings import invalid, number, producer_settings
 from kafkalab.tools.clients.stopping import Stop
@@ -46,6 +47,10 @@ class Sender(Connection):
                 self.serve_events()
                 when = "when the producer was stopped" if self._stop.status else f"after {self.max_block_ms} ms"
                 raise refusal(Errors.REQUEST_TIMED_OUT, f"Topic {self.topic} not present in metadata {when}.")
+        # The first response came over the bootstrap connection. A second one makes librdkafka ask for its producer id now, and
+        # not after half a second, which would count as latency.
+        with suppress(KafkaException):
+            self.client.list_topics(self.topic, METADATA_WAIT_S)
         self._partitions = itertools.cycle(range(count) if self._partitioner == "RoundRobinPartitioner" else [ANY_PARTITION])
         return self._partitions
 

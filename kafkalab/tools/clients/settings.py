@@ -7,7 +7,6 @@ from typing import Final
 
 from kafkalab.engine.client.security import is_security_setting
 from kafkalab.tools.clients.options import is_true, simple_name
-from kafkalab.tools.frame.client import security_of
 from kafkalab.tools.frame.errors import ToolError, did_you_mean
 from kafkalab.tools.frame.java import parse_int
 
@@ -123,6 +122,9 @@ def consumer_settings(properties: Mapping[str, str], hint: Hint) -> Settings:
     """For a consumer."""
     defaults = {"isolation.level": "read_uncommitted", "check.crcs": "true", "allow.auto.create.topics": "true"}
     settings = _translate({**defaults, **properties}, _CONSUMER, hint)
+    # confluent-kafka would abort the process.
+    if not settings.get("group.id"):
+        raise invalid("group.id", "''", "The group id must not be empty", "Is a shell variable not set?")
     if settings.get("auto.offset.reset") == "none":
         settings["auto.offset.reset"] = "error"
     if classes := properties.get("partition.assignment.strategy"):
@@ -140,7 +142,7 @@ def _translate(properties: Mapping[str, str], own: Mapping[str, Rule], hint: Hin
     known = [*_COMMON, *_PRODUCER, *_CONSUMER, *_WITHOUT_RULE]
     settings: Settings = {
         "reconnect.backoff.max.ms": max(1000, number(properties, "reconnect.backoff.ms", 0)),
-        **security_of(properties).librdkafka(),
+        **_security(properties),
     }
     for name, text in properties.items():
         if (rule := own.get(name) or _COMMON.get(name)) is None:
@@ -155,6 +157,15 @@ def _translate(properties: Mapping[str, str], own: Mapping[str, Rule], hint: Hin
         else:
             settings[target or name] = text.strip().lower() if values else text.strip()
     return settings
+
+
+def _security(properties: Mapping[str, str]) -> Mapping[str, str]:
+    if not any(map(is_security_setting, properties)):
+        return {}
+    # The wire client's modules would double the time of the start.
+    from kafkalab.tools.frame.client import security_of
+
+    return security_of(properties).librdkafka()
 
 
 def _nearest(value: int, allowed: range) -> int:

@@ -66,8 +66,9 @@ def test_the_command_has_a_cluster_and_leaves_nothing(tmp_path: Path) -> None:
     wait_for(lambda: has_ended(left), "the command's child has ended")
 
 
+@pytest.mark.thorough
 @pytest.mark.skipif(sys.platform == "win32", reason="POSIX signals")
-@pytest.mark.parametrize(("name", "status"), [("SIGTERM", 15), pytest.param("SIGKILL", -9, marks=pytest.mark.thorough)])
+@pytest.mark.parametrize(("name", "status"), [("SIGTERM", 15), ("SIGKILL", -9)])
 def test_a_signal_ends_everything(tmp_path: Path, name: str, status: int) -> None:
     with executing(tmp_path, WAITS) as process:
         pid = int(process.stdout.readline())
