@@ -38,6 +38,7 @@ class DeferredReader:
         """Read from this hub from now on. Later calls do nothing."""
         if self._reader is None:
             self._reader = hub.open_reader()
+            self._reader.wakes_for_counters = False
             self._attached.set()
 
     def wait_changed(self, timeout_s: float, /) -> bool:
