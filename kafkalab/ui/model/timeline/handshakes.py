@@ -44,7 +44,7 @@ class HandshakeNarrator:
     def _failed(self, event: ev.HandshakeFailed) -> None:
         host = event.peer.rpartition(":")[0] or event.peer
         name = tr("node {id}").format(id=event.node_id) if event.is_outgoing else event.client_id or host
-        headline = f"{name}: {tr(CAUSES[event.reason])}"
+        headline = f"{name}: {tr(CAUSES.get(event.reason, event.reason))}"
         key = ("handshake", headline, host, event.listener, event.detail)
         joined = self._timeline.joinable(key, event)
         total = event.count + (0 if joined is None else joined.total)
