@@ -13,14 +13,14 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.tools.frame.call import Call
 from kafkalab.tools.frame.command import Command
-from kafkalab.tools.frame.errors import ILLEGAL_ARGUMENT, ToolError, UsageError
+from kafkalab.tools.frame.errors import ILLEGAL_ARGUMENT, ToolError, UsageError, as_tool_error
 from kafkalab.tools.frame.java import show
 from kafkalab.tools.frame.options import Option
 from kafkalab.tools.group_tools.committed import delete_committed, offset_cells, reset_committed
 from kafkalab.tools.group_tools.options import ACTIONS, ALL_TARGETS, EXPORT, GROUP_OPTIONS, TOPIC_OPTIONS, check_topic_options
 from kafkalab.tools.group_tools.resets import named_partitions, print_resets
 from kafkalab.tools.group_tools.tool import GroupTool
-from kafkalab.tools.operations.lookups import commas, lenient_status, partition_hint, partitions_in_topics
+from kafkalab.tools.operations.lookups import commas, lenient_status, partition_hint
 
 _TYPES: Final = ("Consumer", "Classic")
 _REBALANCING: Final = ("PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling")
@@ -84,12 +84,10 @@ class _ConsumerGroups(GroupTool):
             view(group)
 
     def _log_ends(self, partitions: Collection[TopicPartition]) -> dict[TopicPartition, int]:
-        states = partitions_in_topics(self.client, {one.topic for one in partitions})
-        results, failures = list_each_offset(self.client, {one: LATEST for one in partitions if one in states and states[one].leader >= 0})
-        for partition in partitions:
-            if partition not in results:
-                cause = partition_hint(self.client, partition) or failures.get(partition, "The client may not describe the topic.")
-                self.call.hint(f"The lag of {partition} is unknown. {cause}")
+        offline = Errors.LEADER_NOT_AVAILABLE, Errors.UNKNOWN_TOPIC_OR_PARTITION
+        results, failures = list_each_offset(self.client, dict.fromkeys(partitions, LATEST), final=offline)
+        for partition, failure in sorted(failures.items()):
+            self.call.hint(f"The lag of {partition} is unknown. {partition_hint(self.client, partition) or as_tool_error(failure).message}")
         return {partition: one.offset for partition, one in results.items()}
 
     def _print_offsets(self, group: GroupDescription) -> None:

@@ -58,8 +58,10 @@ def _elect(call: Call, kind: str, partitions: list[TopicPartition] | None) -> di
             require_version(call, ApiKey.ELECT_LEADERS, 1, "unclean elections")
         response = checked(call.client.ask_controller(ApiKey.ELECT_LEADERS, body))
     except ClientError as e:
-        if message := _REFUSALS.get(as_tool_error(e).error):
-            call.print(message)
+        error = as_tool_error(e)
+        if message := _REFUSALS.get(error.error):
+            call.layout(message, style="bad")
+            raise ToolError(message, hint=error.hint or error.message, error=error.error) from e
         raise
     results = {
         TopicPartition(topic.topic, one.partition_id): one for topic in response.replica_election_results for one in topic.partition_result

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from typing import Any, Final, NamedTuple
 
@@ -62,9 +62,9 @@ def list_offsets(
     return attempt() if partial else client.retry(attempt)
 
 
-def list_each_offset(client: KafkaClient, timestamps: Mapping[TopicPartition, int]) -> Outcomes:
+def list_each_offset(client: KafkaClient, timestamps: Mapping[TopicPartition, int], final: Collection[Errors] = ()) -> Outcomes:
     """Like :func:`list_offsets`, but a partition that fails does not fail the others."""
-    return ask_leaders(client, timestamps, _asking_for(client, timestamps, read_committed=False))
+    return ask_leaders(client, timestamps, _asking_for(client, timestamps, read_committed=False), final)
 
 
 def _asking_for(client: KafkaClient, timestamps: Mapping[TopicPartition, int], read_committed: bool) -> Ask:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
-from contextlib import suppress
 from typing import Any, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
@@ -45,13 +44,21 @@ def checked(result: Any) -> Any:
     return result
 
 
-def ask_leaders(client: KafkaClient, partitions: Collection[TopicPartition], ask: Ask) -> Outcomes:
-    """Ask until every partition has a result or an error that does not pass, or until the client's timeout."""
+def ask_leaders(client: KafkaClient, partitions: Collection[TopicPartition], ask: Ask, final: Collection[Errors] = ()) -> Outcomes:
+    """Ask until every partition has a result or an error that does not pass, or until the client's timeout.
+
+    :param final: errors to accept although Kafka calls them retriable.
+    """
     results: dict[TopicPartition, Any] = {}
     failures: dict[TopicPartition, ClientError] = {}
 
+    def may_pass(failure: ClientError) -> bool:
+        if isinstance(failure, BrokerError):
+            return failure.error.retriable and failure.error not in final
+        return not isinstance(failure, NotKafka)
+
     def is_pending(partition: TopicPartition) -> bool:
-        return partition not in results and (partition not in failures or _may_pass(failures[partition]))
+        return partition not in results and (partition not in failures or may_pass(failures[partition]))
 
     def attempt() -> None:
         pending = [one for one in partitions if is_pending(one)]
@@ -61,14 +68,15 @@ def ask_leaders(client: KafkaClient, partitions: Collection[TopicPartition], ask
                 leader = client.leader(partition)
                 by_leader.setdefault(leader, []).append(partition)
             except BrokerError as e:
-                failures[partition] = e
+                # The topic's name alone, as the message, adds nothing to a partition's result.
+                failures[partition] = BrokerError(e.error) if e.message == partition.topic else e
         for leader, led in by_leader.items():
             try:
                 record(by_partition(ask(leader, led)))
             except ConnectionFailed as e:
                 failures.update(dict.fromkeys(led, e))
         # The client soon gives up on an unknown partition, which must not end the attempts for the others.
-        for failure in sorted(filter(_may_pass, failures.values()), key=_is_unknown):
+        for failure in sorted(filter(may_pass, failures.values()), key=_is_unknown):
             raise failure
 
     def record(answered: dict[TopicPartition, Any]) -> None:
@@ -82,15 +90,10 @@ def ask_leaders(client: KafkaClient, partitions: Collection[TopicPartition], ask
     # A cluster that cannot be reached at all is an error of the call.
     client.retry(lambda: client.by_leader(partitions, partial=True))
     try:
-        with suppress(BrokerError):
-            client.retry(attempt)
-    except TimedOut as e:
+        client.retry(attempt)
+    except (BrokerError, TimedOut) as e:
         failures.update({one: e for one in partitions if is_pending(one) and not isinstance(failures.get(one), BrokerError)})
     return Outcomes(results, failures)
-
-
-def _may_pass(failure: ClientError) -> bool:
-    return failure.error.retriable if isinstance(failure, BrokerError) else not isinstance(failure, NotKafka)
 
 
 def _is_unknown(failure: ClientError) -> bool:

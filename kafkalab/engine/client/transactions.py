@@ -67,7 +67,7 @@ def hanging_among(client: KafkaClient, producers: Collection[tuple[TopicPartitio
 def write_abort_marker(
     client: KafkaClient, partition: TopicPartition, producer_id: int, producer_epoch: int, coordinator_epoch: int
 ) -> None:
-    """Abort a producer's transaction in one partition, past its coordinator."""
+    """Abort a producer's transaction in one partition, without its coordinator."""
     marker = {
         "producer_id": producer_id,
         "producer_epoch": producer_epoch,

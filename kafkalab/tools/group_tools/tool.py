@@ -67,7 +67,10 @@ class GroupTool(ABC):
         """Do one of the actions, and return the exit status."""
         self.call.require("bootstrap-server")
         check_group_options(self.call)
-        timeout_ms = self.call.number("timeout", 30_000, bits=64)
+        if (timeout_ms := self.call.number("timeout", 30_000)) <= 0:
+            raise UsageError("--timeout takes a positive number of milliseconds.")
+        if "" in self.call.texts("group"):
+            self.call.hint("The name after --group is empty. Is a shell variable not set?")
         try:
             self.call.properties["default.api.timeout.ms"] = str(timeout_ms)
             dict(zip(ACTIONS, (self.print_list, self.describe, self.delete, self.reset_offsets, self.delete_offsets), strict=True))[
