@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any, Final, Literal
 
+from kafkalab.engine.common.config import find_definition
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_TOPIC, OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
 from kafkalab.engine.common.texts import translatable
@@ -19,6 +20,7 @@ from kafkalab.records.record import Standing, TopicRecord
 
 Side = Literal["key", "value"]
 AUTOMATIC: Final = FormatChoice()
+HIDDEN: Final = "[hidden]"
 
 _COORDINATOR_RECORDS: Final = {
     OFFSETS_TOPIC: OFFSETS_TOPIC_RECORDS,
@@ -91,10 +93,23 @@ def _control(record: TopicRecord, side: Side) -> Decoded:
     return _decoded({"coordinatorEpoch": decode_end_transaction_marker(value)}, "EndTxnMarker")
 
 
+def _secret_fields(shown: Any) -> tuple[str, ...]:
+    """The fields of a metadata record that must not get into a screenshot."""
+    if shown["type"] == "USER_SCRAM_CREDENTIAL_RECORD":
+        return "salt", "storedKey", "serverKey"
+    if shown["type"] == "CONFIG_RECORD" and shown["data"]["value"] is not None:
+        definition = find_definition(shown["data"]["name"])
+        if definition is not None and definition.is_sensitive:
+            return ("value",)
+    return ()
+
+
 def _internal(record: TopicRecord, side: Side) -> Decoded:
     if record.topic == METADATA_TOPIC:
         shown = record_json.decode_metadata_record(record.value or b"")
-        return _decoded({"type": shown["type"], **shown["data"]}, f"{shown['type']} v{shown['version']}")
+        return _decoded(
+            {"type": shown["type"], **shown["data"], **dict.fromkeys(_secret_fields(shown), HIDDEN)}, f"{shown['type']} v{shown['version']}"
+        )
     types = _COORDINATOR_RECORDS[record.topic]
     key, value = record_json.decode_coordinator_record(types, record.key, record.value if side == "value" else None)
     key_type, value_type = types[int(key["type"])]

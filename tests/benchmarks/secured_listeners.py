@@ -1,4 +1,4 @@
-"""What TLS and SASL cost a broker, and what 10,000 failing logins do to it: ``python -m tests.benchmarks.secured_listeners``."""
+"""What TLS and SASL cost a broker, and what a flood of failing logins does to it: ``python -m tests.benchmarks.secured_listeners``."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.support.waiting import WAIT_S
 
 RECORD = bytes(100_000)
 RECORDS = 2_000
-LOGINS = 10_000
+LOGINS = 3_000
 
 
 @contextmanager

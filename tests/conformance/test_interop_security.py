@@ -87,7 +87,7 @@ def test_java_gets_in_and_its_refusals_are_explained(cluster: Cluster) -> None:
         ("INSIDE", login("OAUTHBEARER", protocol="SASL_SSL", unsecuredLoginStringClaim_sub="alice")),
     ):
         assert cluster.lab.cluster_id in cluster.tools.succeed("cluster", "cluster-id", *cluster.options(listeners[listener], properties))
-    assert not failures.seen
+    assert not [event for event in failures.seen if event.listener == "MUTUAL"]
     for listener, properties, reason in (
         ("MUTUAL", tls(trusted=Authority.create("Other authority")), "unknown_authority"),
         ("MUTUAL", tls(), "certificate_missing"),

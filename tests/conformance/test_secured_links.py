@@ -15,6 +15,7 @@ from joserfc import jwk
 from kafkalab import Lab
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.security.oauthbearer import OAuthBearerClient
+from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.engine.tls.identity_provider import fetch_token
 from tests.conformance.conftest import PATIENT_FAILOVER
 from tests.support.raw_client import RawClient
@@ -36,7 +37,7 @@ from tests.support.secured_listeners import (
 )
 from tests.support.steady_load import Load, check
 from tests.support.thorough import thorough
-from tests.support.waiting import wait_for
+from tests.support.waiting import WAIT_S, wait_for
 
 
 def between_nodes(folder: Path, protocol: str, mechanism: str) -> dict[str, str]:
@@ -46,6 +47,12 @@ def between_nodes(folder: Path, protocol: str, mechanism: str) -> dict[str, str]
         "sasl.mechanism.inter.broker.protocol": mechanism,
         "sasl.mechanism.controller.protocol": mechanism,
     }
+
+
+def is_renewed_by_a_node(level: object) -> bool:
+    if not isinstance(level, ConnectionLevel) or level.listener != "CONTROLLER":
+        return False
+    return any(api == "SaslHandshake" and count > 1 for api, _, count in level.apis)
 
 
 @pytest.mark.expects_warnings
@@ -70,6 +77,7 @@ def test_cuts_and_kills_work_and_lose_nothing(tmp_path: Path, protocol: str, mec
             wait_for(lambda: lab.describe().leader("orders", 0) == follower, "the failover")
             load.wait_for(20)
         check(lab.listeners["OPEN"], "orders", load)
+        assert protocol == "SSL" or lab.wait_for_levels(lambda levels: any(map(is_renewed_by_a_node, levels.values())), WAIT_S)
 
 
 @pytest.mark.expects_warnings

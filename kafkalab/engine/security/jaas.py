@@ -8,11 +8,13 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.common.config import ConfigError
 
 JAAS_CONFIG: Final = "sasl.jaas.config"
+_JAAS_FILE: Final = re.compile(r"""-Djava\.security\.auth\.login\.config==?(?:"([^"]+)"|'([^']+)'|([^\s"']+))""")
 _FLAGS: Final = ("required", "requisite", "sufficient", "optional")
 _SKIPPED: Final = re.compile(r"(?:\s+|//[^\n]*|/\*.*?\*/)*+", re.DOTALL)
 _TEXT: Final = re.compile(r""""((?:\\.|[^"\\\n])*+)"|'((?:\\.|[^'\\\n])*+)'|([^\s=;{}"'“”‘’\\]+)""")
@@ -66,6 +68,22 @@ def parse_jaas_file(text: str, name: str) -> dict[str, list[LoginModule]]:
             modules.append(reader.module())
         reader.takes(";")
     return sections
+
+
+def jaas_sections_of(java_options: str) -> tuple[str, dict[str, list[LoginModule]]]:
+    """The path and the sections of the file that the value of ``KAFKA_OPTS`` names; both are empty if it names none.
+
+    :raises ConfigError: when the file cannot be read.
+    """
+    named = _JAAS_FILE.search(java_options)
+    if named is None:
+        return "", {}
+    path = named[1] or named[2] or named[3]
+    try:
+        return path, parse_jaas_file(Path(path).read_text("utf-8-sig"), path)
+    except (OSError, UnicodeError) as e:
+        why = e.strerror if isinstance(e, OSError) else "it is not UTF-8"
+        raise ConfigError(JAAS_CONFIG, None, f"The JAAS file {path} of KAFKA_OPTS cannot be read: {why}") from None
 
 
 def _quoted(text: str) -> str:

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Mapping
-from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.common.config import BROKER_CONFIGS, BrokerConfig, ConfigError, find_definition
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
-from kafkalab.engine.security.jaas import JAAS_CONFIG, module_of, parse_jaas, parse_jaas_file
+from kafkalab.engine.security.jaas import JAAS_CONFIG, jaas_sections_of, module_of, parse_jaas
 from kafkalab.engine.security.mechanism import MECHANISMS
 from kafkalab.engine.security.protocols import protocol_of
 
@@ -21,7 +19,6 @@ _OF_STORES: Final = ("ssl.keystore.", "ssl.key.", "ssl.truststore.")
 _PLUGINS: Final = (SERVER_HANDLER, "principal.builder.class", "ssl.engine.factory.class", "sasl.oauthbearer.jwt.validator.class")
 """Settings that name a Java class which decides who is let in, and as whom."""
 _KAFKAS_CLASSES: Final = "org.apache.kafka.common.security."
-_JAAS_FILE: Final = re.compile(r"""-Djava\.security\.auth\.login\.config==?(?:"([^"]+)"|'([^']+)'|([^\s"']+))""")
 
 
 class ListenerSettings:
@@ -84,16 +81,10 @@ class ListenerSettings:
             if not module.name.startswith(_KAFKAS_CLASSES):
                 raise ConfigError(key, None, f"{key} must begin with {module_of(mechanism)}: KafkaLab cannot run other Java classes")
             return module.options, key
-        if named := _JAAS_FILE.search(os.environ.get("KAFKA_OPTS", "")):
-            path = named[1] or named[2] or named[3]
-            try:
-                sections = parse_jaas_file(Path(path).read_text("utf-8-sig"), path)
-            except (OSError, UnicodeError) as e:
-                why = e.strerror if isinstance(e, OSError) else "it is not UTF-8"
-                raise ConfigError(key, None, f"the JAAS file {path} of KAFKA_OPTS cannot be read: {why}") from None
-            for module in sections.get(f"{self.name.lower()}.KafkaServer") or sections.get("KafkaServer") or ():
-                if module.name == module_of(mechanism):
-                    return module.options, path
+        path, sections = jaas_sections_of(os.environ.get("KAFKA_OPTS", ""))
+        for module in sections.get(f"{self.name.lower()}.KafkaServer") or sections.get("KafkaServer") or ():
+            if module.name == module_of(mechanism):
+                return module.options, path
         return {}, key
 
 
