@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any, Final, TypeVar
@@ -30,9 +31,15 @@ def _seconds(properties: Mapping[str, str], name: str, default_ms: int) -> float
 
 
 def security_of(properties: Mapping[str, str]) -> ClientSecurity:
-    """The TLS and SASL settings among a client's properties."""
+    """The TLS and SASL settings among a client's properties. Without a login among them, the JAAS file of KAFKA_OPTS gives it."""
+    settings = {key: value.strip() for key, value in properties.items()}
     try:
-        return ClientSecurity({key: value.strip() for key, value in properties.items()})
+        if settings.get("security.protocol", "").upper().startswith("SASL") and not settings.keys() & {"sasl.jaas.config", "sasl.username"}:
+            from kafkalab.engine.security.jaas import jaas_sections_of
+
+            if modules := jaas_sections_of(os.environ.get("KAFKA_OPTS", ""))[1].get("KafkaClient"):
+                settings["sasl.jaas.config"] = modules[0].text()
+        return ClientSecurity(settings)
     except Exception as e:
         # Imported late, because the package loads all tables of settings.
         from kafkalab.engine.common.config import ConfigError

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -111,6 +112,16 @@ def test_a_new_user_sees_what_acls_allow(cluster: ToolCluster) -> None:
     assert cluster.run(f"topics {dave} --list").out == "orders\n"
     cluster.change(f"acls $B --remove --force {rule}")
     assert cluster.run(f"topics {dave} --list").out == "\n"
+
+
+def test_the_login_may_be_in_the_jaas_file_of_kafka_opts(cluster: ToolCluster, monkeypatch: pytest.MonkeyPatch) -> None:
+    options = cluster.login("alice", "secret")
+    properties, jaas = Path(shlex.split(options)[-1]), cluster.files / "jaas.conf"
+    rest, login = properties.read_text().split("sasl.jaas.config=")
+    properties.write_text(rest)
+    jaas.write_text(f"KafkaClient {{ {login} }};")
+    monkeypatch.setenv("KAFKA_OPTS", f'-Xmx1g -Djava.security.auth.login.config="{jaas}"')
+    assert cluster.run(f"topics {options} --list --topic orders").out == "orders\n"
 
 
 def test_a_token_logs_in_until_it_is_expired(cluster: ToolCluster) -> None:
