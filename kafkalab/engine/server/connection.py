@@ -21,7 +21,7 @@ from typing import Any, Final, Protocol, cast
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
-from kafkalab.engine.common.time import Clock
+from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.log.region import FileRegion
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
@@ -111,6 +111,7 @@ class Connection(asyncio.Protocol):
         """The connection quotas have not admitted it yet."""
         self._is_throttled = False
         """The client has exceeded a quota."""
+        self._throttle_timer: Timer | None = None
         self._is_over = False
         """Closed by this node: no further request begins."""
         self.held_ms = 0.0
@@ -206,6 +207,9 @@ class Connection(asyncio.Protocol):
         # waiting for the response. If the client did not even read its responses, they are dropped.
         if self._is_blocked:
             self._forget_waiting()
+        if self._throttle_timer is not None and not self._have:
+            # A throttle can last for hours, and its timer would keep this object.
+            self._throttle_timer.cancel()
         self._transport = self._closing = None
         if self._files is not None:
             self._files.discard()
@@ -265,7 +269,7 @@ class Connection(asyncio.Protocol):
     def mute(self, duration_ms: float) -> None:
         """Begin no further request for this long (KIP-219)."""
         self._is_throttled = True
-        self._listener.clock.call_later(duration_ms, self._unmute)
+        self._throttle_timer = self._listener.clock.call_later(duration_ms, self._unmute)
 
     def _unmute(self) -> None:
         self._is_throttled = False
