@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock
     from kafkalab.engine.log.append_gate import AppendGate
     from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.tracking import WaitingFetch
 
 INTERNAL_READ_BYTES: Final = 1_048_576
 
@@ -79,6 +80,7 @@ class ReplicaAppender:
     ) -> None:
         results: list[ProduceResult] = []
         waiting: list[tuple[Partition, ProduceResult]] | None = None
+        to_wake: list[WaitingFetch] = []
         now_ms = self._clock.now_ms()
         is_client = client_id is not None
         for key, records in entries:
@@ -87,7 +89,9 @@ class ReplicaAppender:
                 results.append(ProduceResult(self._hosted.why_missing(key)))
                 continue
             try:
-                info = partition.append_as_leader(records, acks, now_ms, client=is_client, transaction_version=transaction_version)
+                info = partition.append_as_leader(
+                    records, acks, now_ms, client=is_client, transaction_version=transaction_version, to_wake=to_wake
+                )
             except ApiError as e:
                 self._refusals.log(partition.topic_partition, client_id, e)
                 is_early = e.error in BEFORE_APPEND_ERRORS or isinstance(e, NotOneBatch)
@@ -110,6 +114,9 @@ class ReplicaAppender:
                 waiting.append((partition, result))
             elif partition.first_write_pending and acks and client_id is not None:
                 partition.acknowledge_first_write(info.first_offset, client_id)
+        # Only now, so that a follower gets all partitions of the request in one response.
+        for fetch in to_wake:
+            fetch.wake()
         if self._append_gate:
             respond = self._after_flushes(entries, respond)
         if waiting is None:

@@ -165,10 +165,13 @@ class FetchWaiters:
                 waiting.append(tracker.waiting)
         return waiting
 
-    def wake_followers(self) -> None:
-        """The log has grown."""
+    def wake_followers(self, later: list[WaitingFetch] | None = None) -> None:
+        """The log has grown. With ``later`` the fetches are added to that list instead of being woken."""
         for fetch in (*self.followers, *self.mark_dirty()):
-            fetch.wake()
+            if later is None:
+                fetch.wake()
+            else:
+                later.append(fetch)
 
     def wake_consumers(self, high_watermark: int, log: Log) -> None:
         """The high watermark has advanced, and the last stable offset with it if no transaction holds it back."""

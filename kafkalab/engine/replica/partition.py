@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.log.log import AppendInfo, Log
     from kafkalab.engine.metadata.image import PartitionRegistration
     from kafkalab.engine.replica.registered_brokers import RegisteredBrokers
+    from kafkalab.engine.replica.tracking import WaitingFetch
 
 NO_EPOCH: Final = -1
 
@@ -224,11 +225,19 @@ class Partition:
     # --- the leader's log and the high watermark --------------------------------------------------
 
     def append_as_leader(
-        self, data: bytes, acks: int, now_ms: float, *, client: bool = True, transaction_version: int | None = None
+        self,
+        data: bytes,
+        acks: int,
+        now_ms: float,
+        *,
+        client: bool = True,
+        transaction_version: int | None = None,
+        to_wake: list[WaitingFetch] | None = None,
     ) -> AppendInfo:
         """Append one batch.
 
         :param transaction_version: see :meth:`Log.append_as_leader`.
+        :param to_wake: gets the followers' fetches, for the caller to wake after further appends. Without it they are woken now.
         :raises ApiError: if it is refused; then nothing was appended.
         """
         if not self.is_leader:
@@ -249,7 +258,7 @@ class Partition:
                 self.maybe_advance_high_watermark(now_ms)
             fetches = self.fetches
             if fetches.tracked or fetches.followers:
-                fetches.wake_followers()
+                fetches.wake_followers(to_wake)
         return info
 
     def maybe_advance_high_watermark(self, now_ms: float) -> bool:

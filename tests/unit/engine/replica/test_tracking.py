@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.replica import reader
 from kafkalab.engine.replica.partition import Partition
 from tests.unit.engine.replica.world import World
@@ -145,3 +146,17 @@ def test_a_session_of_another_broker_cannot_be_used(world: World) -> None:
         replica_state={"replica_id": 3, "replica_epoch": world.brokers[3].epoch},
     )
     assert stranger.body.error_code == Errors.FETCH_SESSION_ID_NOT_FOUND
+
+
+def test_a_follower_gets_all_partitions_of_a_produce_request_in_one_response(world: World) -> None:
+    world.create(TOPIC, *[(1, 2)] * 4)
+    world.settle(1_100)
+    leader = world.brokers[1]
+    (session,) = leader.manager.sessions._sessions.values()
+    world.until(lambda: session.tracker is not None and session.tracker.waiting is not None)
+    epoch = session.epoch
+    parts = [{"index": index, "records": world.batch(b"a")} for index in range(4)]
+    topics = [{"topic_id": world.topic_ids[TOPIC], "partition_data": parts}]
+    answer = leader.handle(ApiKey.PRODUCE, {"acks": -1, "timeout": 30_000, "topic_data": topics})
+    world.until(lambda: answer.is_settled)
+    assert (answer.error, session.epoch) == (Errors.NONE, epoch + 1)
