@@ -45,6 +45,9 @@ class OffsetIndex:
     def last_position(self) -> int:
         return self._positions[-1] if self._positions else 0
 
+    def is_full(self, bytes_max: int) -> bool:
+        return (len(self._offsets) + 1) * OFFSET_ENTRY_BYTES > bytes_max
+
     def append(self, relative_offset: int, position: int) -> None:
         self._offsets.append(relative_offset)
         self._positions.append(position)
@@ -134,6 +137,10 @@ class TimeIndex:
     @property
     def last_relative_offset(self) -> int:
         return self._offsets[-1] if self._offsets else 0
+
+    def is_full(self, bytes_max: int) -> bool:
+        """The last entry is reserved for the largest timestamp, which is added when the segment becomes inactive."""
+        return (len(self._offsets) + 2) * TIME_ENTRY_BYTES > bytes_max
 
     def maybe_append(self, timestamp: int, relative_offset: int) -> None:
         if timestamp > self.last_timestamp:

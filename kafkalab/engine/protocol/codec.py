@@ -116,6 +116,12 @@ def _flexible_response_header(api_key: int, version: int) -> bool:
     return api_key != ApiKey.API_VERSIONS and _flexible_request(api_key, version)
 
 
+@cache
+def _response_parts(api_key: int, version: int) -> tuple[struct.Struct, Writer]:
+    """The format of the header, whose padding byte says that it has no tags, and the writer of the body."""
+    return struct.Struct(">ix" if _flexible_response_header(api_key, version) else ">i"), _response_writer(api_key, version)
+
+
 def read_request_header(frame: bytes, offset: int = 0) -> RequestHeader:
     """Decode the header of a request frame (without the size in front). API key and version may be unknown.
 
@@ -191,9 +197,9 @@ def _frame(out: list[Any]) -> list[Any]:
 
 def encode_response(api_key: int, version: int, correlation_id: int, body: Body) -> list[Any]:
     """A complete response frame, including its size, as chunks (:data:`Chunk`) to be sent in order."""
-    header = _CORRELATION.pack(correlation_id)
-    out: list[Any] = [b"", header + b"\x00" if _flexible_response_header(api_key, version) else header]
-    _response_writer(api_key, version)(out, body)
+    header, write = _response_parts(api_key, version)
+    out: list[Any] = [b"", header.pack(correlation_id)]
+    write(out, body)
     return _frame(out)
 
 

@@ -61,6 +61,10 @@ def _runs(declared: Sequence[FieldLayout]) -> Iterator[tuple[str, list[FieldLayo
 # --- readers -------------------------------------------------------------------------------------
 
 
+def _read_uvarint(target: str) -> tuple[str, ...]:
+    return f"{target} = data[pos]", "pos += 1", f"if {target} >= 128: {target}, pos = read_uvarint(data, pos - 1)"
+
+
 def _read_length(source: _Source, depth: int, one: FieldLayout, *, flexible: bool, array: bool, nullable: bool) -> None:
     """Generate the reading of a length into ``n`` (-1 for null), with a check against the remaining bytes."""
     if flexible:
@@ -156,39 +160,43 @@ def compile_reader(layout: Layout) -> Reader:
         DecodeError=DecodeError,
     )
     source.add(0, "def read(data, pos):", "    size = len(data)")
+    make = source.bind("make", layout.make)
+    # A record is immutable, so its fields are collected in variables first.
+    into = "f_" if layout.is_record else "message."
+    if not layout.is_record:
+        source.add(1, f"message = {make}()")
     regular = [one for one in layout.fields if one.tag is None]
     tagged = [one for one in layout.fields if one.tag is not None]
     for letters, run in _runs(regular):
         if letters:
             unpack = source.bind("unpack", struct.Struct(letters).unpack_from)
-            source.add(1, f"{''.join(f'f_{one.name}, ' for one in run)}= {unpack}(data, pos)")
+            source.add(1, f"{''.join(f'{into}{one.name}, ' for one in run)}= {unpack}(data, pos)")
             source.add(1, f"pos += {struct.calcsize(letters)}")
             continue
         for one in run:
-            _read_field(source, 1, one, f"f_{one.name}", flexible=layout.is_flexible)
+            _read_field(source, 1, one, into + one.name, flexible=layout.is_flexible)
     assert layout.is_flexible or not tagged, f"{layout.name} has a tagged field in a version that is not flexible"
     for one in tagged:
-        source.add(1, f"f_{one.name} = {source.bind('default', default_object(one))}")
+        source.add(1, f"{into}{one.name} = {source.bind('default', default_object(one))}")
     if layout.is_flexible:
         # Most messages have no tagged field.
         source.add(1, "if data[pos] == 0: pos += 1", "else:")
         if not tagged:
             source.add(2, "pos = skip_tags(data, pos)")
         else:
-            source.add(2, "count, pos = read_uvarint(data, pos)", "last = -1", "for _ in range(count):")
-            source.add(3, "tag, pos = read_uvarint(data, pos)", "if tag <= last: raise DecodeError(f'tag {tag} follows tag {last}')")
-            source.add(3, "last = tag", "length, pos = read_uvarint(data, pos)", "end = pos + length")
+            source.add(2, *_read_uvarint("count"), "last = -1", "for _ in range(count):")
+            source.add(3, *_read_uvarint("tag"), "if tag <= last: raise DecodeError(f'tag {tag} follows tag {last}')")
+            source.add(3, "last = tag", *_read_uvarint("length"), "end = pos + length")
             source.add(3, "if end > size: raise bad_length(f'tag {tag}', length)")
             for index, one in enumerate(tagged):
                 source.add(3, f"{'el' if index else ''}if tag == {one.tag}:")
-                _read_field(source, 4, one, f"f_{one.name}", flexible=True)
+                _read_field(source, 4, one, into + one.name, flexible=True)
                 source.add(4, "if pos != end: raise bad_length(f'tag {tag}', length)")
             source.add(3, "pos = end")
-    make = source.bind("make", layout.make)
     if layout.is_record:
         source.add(1, f"return {make}({', '.join(f'{one.name}=f_{one.name}' for one in layout.fields)}), pos")
     else:
-        source.add(1, f"message = {make}()", *(f"message.{one.name} = f_{one.name}" for one in layout.fields), "return message, pos")
+        source.add(1, "return message, pos")
     reader: Reader = source.compile("read")
     return reader
 
@@ -312,8 +320,8 @@ def compile_writer(layout: Layout) -> Writer:
             else:
                 # The empty sequence may be a tuple or a list.
                 given = "value is None or value" if one.nullable else "value"
-            source.add(1, f"if {given}: write_tag(tags, {one.tag}, {writer}, value)")
-        source.add(1, "if tags:", "    out.append(uvarint(len(tags)))", "    out.extend(tags)", "else: out.append(ZERO_LENGTH)")
+            source.add(1, f"if {given}: write_tag(tags, {uvarint(one.tag or 0)!r}, {writer}, value)")
+        source.add(1, "if tags:", "    out.append(UVARINTS[len(tags)])", "    out.extend(tags)", "else: out.append(ZERO_LENGTH)")
     writer_function: Writer = source.compile("write")
     return writer_function
 
@@ -325,6 +333,6 @@ def write_with(writer: Writer, message: Any) -> bytes:
     return b"".join(out)
 
 
-def _write_tag(tags: list[bytes], tag: int, write: Writer, value: Any) -> None:
+def _write_tag(tags: list[bytes], tag: bytes, write: Writer, value: Any) -> None:
     raw = write_with(write, value)
-    tags.append(uvarint(tag) + uvarint(len(raw)) + raw)
+    tags.append(tag + uvarint(len(raw)) + raw)

@@ -40,6 +40,8 @@ def read_uvarint(data: bytes, pos: int) -> tuple[int, int]:
     if value < 0x80:
         return value, pos
     value -= 0x80
+    if data[pos] < 0x80:
+        return value + data[pos] * 0x80, pos + 1
     shift = 7
     while True:
         byte = data[pos]

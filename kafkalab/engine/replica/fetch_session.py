@@ -158,7 +158,8 @@ class FetchContext:
             return False
         read: list[FetchItem] = []
         dirty = None if session.tracker is None else session.tracker.dirty
-        for index, (item, result) in enumerate(zip(self.items, results, strict=True)):
+        for index, item in enumerate(self.items):
+            result = results[index]
             if result is None:
                 if dirty is not None and item.is_seen and not item.pending:
                     dirty.pop(item, None)

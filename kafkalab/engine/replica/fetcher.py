@@ -367,16 +367,18 @@ class ReplicaFetcher:
             # The log has changed since the request. Fetch from its new end.
             self._session.changed[key] = None
             return
-        if self._host.hold_append(partition, partial(self._include, key, copy)):
+        include = partial(self._include, key, copy)
+        if self._host.hold_append(partition, include):
             self._exclude(key, copy)
             return
         if self._quota and partition.topic_partition in self._quota:
             self._quota.record(len(records))
         append_as_follower(partition, records, data.high_watermark, copy.leader_epoch)
-        follow_log_start_offset(partition, data.log_start_offset)
+        if data.log_start_offset > partition.log.log_start_offset:
+            follow_log_start_offset(partition, data.log_start_offset)
         copy.fetch_offset = partition.log.log_end_offset
         copy.is_in_sync = data.high_watermark <= copy.fetch_offset
-        if self._host.hold_append(partition, partial(self._include, key, copy)):
+        if self._host.hold_append(partition, include):
             # The next fetch confirms to the leader that this broker has the records. With flush.messages they must be synced first.
             self._exclude(key, copy)
         else:

@@ -72,15 +72,14 @@ class RemoteReplica:
         tracker: FollowerTracker | None = None,
     ) -> None:
         """The follower has fetched from ``offset``, so it has everything before it."""
-        self.last_caught_up_ms = self.caught_up_at()
-        if self._is_idle():
-            self.last_fetch_ms = max(self.last_fetch_ms, self.last_caught_up_ms)
-        self.tracker = tracker
         if offset >= leader_end_offset:
             self.last_caught_up_ms = now_ms
-        elif offset >= self.last_fetch_leader_end and self.last_fetch_ms > self.last_caught_up_ms:
-            # Now it has everything that the leader had at its previous fetch.
-            self.last_caught_up_ms = self.last_fetch_ms
+        else:
+            self.last_caught_up_ms = self.caught_up_at()
+            if offset >= self.last_fetch_leader_end and self.last_fetch_ms > self.last_caught_up_ms:
+                # Now it has everything that the leader had at its previous fetch.
+                self.last_caught_up_ms = self.last_fetch_ms
+        self.tracker = tracker
         self.log_end_offset = offset
         self.log_start_offset = log_start_offset
         self.broker_epoch = broker_epoch

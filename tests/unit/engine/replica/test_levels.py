@@ -85,6 +85,8 @@ class FakePartition:
 class Heard:
     """A sink that knows when each level came, and how far the log went by it."""
 
+    keeps_levels = True
+
     def __init__(self, clock: ManualClock) -> None:
         self._clock = clock
         self.offsets: list[tuple[float, int]] = []
