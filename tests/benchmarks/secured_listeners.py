@@ -28,9 +28,8 @@ def measured(lab: Lab, what: str) -> Iterator[None]:
     broker = psutil.Process(lab.describe().node(1).pid)
     seconds, memory = sum(broker.cpu_times()[:2]), broker.memory_info().rss
     yield
-    print(
-        f"{what}: {sum(broker.cpu_times()[:2]) - seconds:.2f} s of the broker's processor, {(broker.memory_info().rss - memory) / 1e6:+.0f} MB"
-    )
+    seconds, memory = sum(broker.cpu_times()[:2]) - seconds, broker.memory_info().rss - memory
+    print(f"{what}: {seconds:.2f} s of the broker's processor, {memory / 1e6:+.0f} MB")
 
 
 def records(lab: Lab, listener: str, properties: dict[str, str]) -> None:

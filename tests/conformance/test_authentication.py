@@ -14,7 +14,9 @@ import pytest
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import Lab
-from kafkalab.engine.client.errors import AuthenticationFailed
+from kafkalab.engine.client.connection import Connection
+from kafkalab.engine.client.errors import AuthenticationFailed, ClientError
+from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.metadata.scram_arguments import SCRAM_MECHANISMS
 from kafkalab.engine.protocol.apis import ApiKey
@@ -31,6 +33,7 @@ from tests.support.secured_listeners import (
     HOST,
     SECRET,
     add_scram_user,
+    address,
     connect,
     librdkafka,
     login,
@@ -109,6 +112,21 @@ def test_a_certificate_is_mapped_to_the_principal_that_the_controller_sees(lab: 
         token = connection.call(ApiKey.CREATE_DELEGATION_TOKEN, {})
     assert token.token_requester_principal_name == user
     assert token.error_code == (Errors.NONE if name else Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED)
+
+
+def test_a_new_client_meets_the_faults_of_its_link(lab: Lab) -> None:
+    properties = login("SCRAM-SHA-256", protocol="SASL_SSL")
+    try:
+        lab.isolate("clients", 1)
+        with pytest.raises(ClientError, match="did not respond"):
+            Connection(address(lab, "BOTH"), "test", 0.2, security=ClientSecurity(properties))
+        lab.heal()
+        lab.delay("clients", 1, 2)
+        connection = connect(lab, "BOTH", properties)
+    finally:
+        lab.heal()
+    with connection:
+        assert connection.call(ApiKey.METADATA, {"topics": []}).cluster_id == lab.cluster_id
 
 
 def test_after_a_handshake_of_version_0_messages_are_bare_frames(lab: Lab) -> None:
