@@ -126,3 +126,5 @@ class Access:
     """For Kafka's tools at the address that users get."""
     login: Login | None = None
     """The administrator's, if KafkaLab has made the cluster's users."""
+    own_properties_file: Path | None = None
+    """For Kafka's tools at :attr:`bootstrap_servers`, if that is KafkaLab's own listener."""

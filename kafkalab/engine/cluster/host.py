@@ -284,11 +284,7 @@ class ClusterHost(ClusterCommands):
     @property
     def access(self) -> Access:
         """How KafkaLab's own clients connect, and which files the user's need."""
-        if self._security is None:
-            return Access(self.bootstrap_servers)
-        login = self._security.login
-        properties_file = None if login is None else login.properties_file
-        return Access(self.own_bootstrap_servers, self._security.own_client, self._listeners.first_protocol, properties_file, login)
+        return Access(self.bootstrap_servers) if self._security is None else self._security.access(self.own_bootstrap_servers)
 
     def client_config(self, user: str = ADMIN) -> dict[str, str]:
         """The settings for a client on librdkafka, such as confluent-kafka: the address and, in a secure cluster, a user's login.

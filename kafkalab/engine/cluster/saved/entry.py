@@ -52,6 +52,8 @@ def to_json(entry: SavedCluster) -> str:
     data: dict[str, Any] = {"version": FILE_VERSION, **{name: getattr(entry, name) for name in _ENTRY_TYPES}}
     if entry.options is not None:
         options = {name: getattr(entry.options, name) for name in _OPTION_TYPES}
+        # --no-secure is for one start: saved, it would open a folder that was made secure since.
+        options["secure"] = entry.options.secure or None
         data["options"] = {**options, "data_dir": str(entry.folder), "config": dict(entry.options.config)}
     return json.dumps(data, indent=2) + "\n"
 

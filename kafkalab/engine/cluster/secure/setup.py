@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.client.login import ADMIN, MECHANISM, USERS, Login
-from kafkalab.engine.client.security import ClientSecurity
+from kafkalab.engine.client.security import Access, ClientSecurity
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.listeners import AUTHORIZER, OWN_TLS_LISTENER, PROTOCOLS, ListenerPlans
 from kafkalab.engine.cluster.secure.folder import MARKER_FILE, NODE_USER, write_file
@@ -59,6 +59,12 @@ class SecuritySetup:
         self.node_settings = self._node_settings(given)
         self.scram_users = {**_scram_users_in(given), **self._passwords}
         """The passwords for which the cluster needs SCRAM credentials, by user."""
+
+    def access(self, own_bootstrap_servers: str) -> Access:
+        """How KafkaLab's own clients connect, and which files the user's need."""
+        users_file = None if self.login is None else self.login.properties_file
+        protocol = self._listeners.first_protocol
+        return Access(own_bootstrap_servers, self.own_client, protocol, users_file, self.login, self._node.properties_file)
 
     def client_config(self, user: str) -> dict[str, str]:
         """A user's settings for librdkafka; without users of KafkaLab's making, those for its own listener."""

@@ -49,9 +49,12 @@ class ToolLine(CopyBox):
         """Show a tool with its arguments, or nothing."""
         if words != self._shown:
             self._shown = words
-            if words and (properties := self._context.gateway.access().properties_file):
+            access = self._context.gateway.access()
+            # Without the user's credentials, the line goes to the listener that the window uses.
+            address = self._context.gateway.bootstrap_servers() if access.properties_file else access.bootstrap_servers
+            if words and (properties := access.properties_file or access.own_properties_file):
                 words = [*words, "--command-config", str(properties)]
-            line = command_line(words, self._context.gateway.bootstrap_servers()) if words else ""
+            line = command_line(words, address) if words else ""
             self.set_words(line, name=tr("The same with Kafka's tools"), tip=line)
 
 

@@ -174,6 +174,7 @@ class NewClusterForm(ClusterForm):
         self.brokers.setValue(preset.options.brokers)
         self.controllers.setValue(preset.options.controllers)
         self.secure.setChecked(bool(preset.options.secure))
+        self.secure.setEnabled(not preset.options.secure)
         self.note.setText(tr(preset.summary))
         self.preset.setToolTip("\n".join(f"{key}={value}" for key, value in preset.options.config.items()))
         if not self.name.isModified():

@@ -26,6 +26,7 @@ from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.stores import read_key
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.expects_warnings  # Brokers log each refused client.
 
@@ -36,6 +37,7 @@ STRANGER = Authority.create("stranger")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
     with Lab(1, 1, tmp_path_factory.mktemp("secure") / "주문 $data", secure=True) as running:
         running.create_topic("orders", 1)
+        wait_for(lambda: "orders" in topics_seen(running.client_config()), "the topic at the broker")
         yield running
 
 
@@ -141,6 +143,7 @@ def test_the_lab_needs_no_credentials_of_written_settings() -> None:
         client = {"security.protocol": "SASL_SSL", "sasl.mechanism": "SCRAM-SHA-256", "sasl.jaas.config": login}
         assert "orders" in topics_seen({"bootstrap.servers": lab.bootstrap_servers, **client, **STRANGER.trust_settings()})
         assert "orders" in topics_seen(lab.client_config()) and list(lab.listeners) == ["SASL_SSL"]
+        assert ClientSecurity.of_file(str(lab.access.own_properties_file)) == lab.access.security
 
 
 @pytest.mark.parametrize("config", [{"listeners": "PLAINTEXT://127.0.0.1:0"}, {"ssl.keystore.location": "mine.jks"}])
