@@ -160,9 +160,9 @@ class Workload:
         acks = self._acks
         producer = self._new_producer(run, acks)
         pace = Pace(self._rate_per_s, time.monotonic(), BURST_INTERVAL_MAX_S + BACKLOG_MAX_S)
-        number = 0
+        number, has_failed = 0, False
         while not run.stopping.is_set():
-            if self._acks != acks or self._has_failed(run, producer):
+            if self._acks != acks or has_failed:
                 self._let_go(producer)
                 acks = self._acks
                 producer = self._new_producer(run, acks)
@@ -172,15 +172,19 @@ class Workload:
                 number += 1
                 if not self._send(run, producer, number):
                     break
-            run.stopping.wait(until_burst_s(self._rate_per_s, time.time()))
+            wait_s = until_burst_s(self._rate_per_s, time.time())
+            next_s = time.monotonic() + wait_s
+            has_failed = self._deliver(run, producer, wait_s)
+            run.stopping.wait(next_s - time.monotonic())
         self._let_go(producer)
 
-    def _has_failed(self, run: _Run, producer: Producer) -> bool:
-        """Handle delivery reports. True when the producer has failed for good: an idempotent producer does when records
-        that were acknowledged are lost in an unclean election.
+    def _deliver(self, run: _Run, producer: Producer, timeout_s: float) -> bool:
+        """Send the burst and handle delivery reports. True when the producer has failed for good: an idempotent producer does when
+        records that were acknowledged are lost in an unclean election.
         """
         try:
             producer.poll(0)
+            producer.flush(timeout_s)
         except KafkaException as e:
             run.last_error = _reason(e.args[0])
             return bool(e.args[0].fatal())
@@ -212,7 +216,8 @@ class Workload:
             "client.id": PRODUCER_CLIENT_ID,
             "acks": acks,
             "enable.idempotence": acks == "all",
-            "linger.ms": 5,
+            # Each burst is flushed before this ends: librdkafka spins through the last millisecond of lingering.
+            "linger.ms": 50,
         }
         return Producer(settings, logger=_librdkafka_log)
 

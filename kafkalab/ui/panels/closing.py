@@ -45,11 +45,12 @@ class ClosingOverlay(QWidget):
         column.addLayout(row)
         whole = QVBoxLayout(self)
         whole.addWidget(self._card, 0, Qt.AlignmentFlag.AlignCenter)
-        window.installEventFilter(self)
         self.hide()
 
     def begin(self) -> None:
         """Appear."""
+        # Not earlier: the filter is called for every frame.
+        self._window.installEventFilter(self)
         self.setGeometry(self._window.rect())
         self.refresh()
         self.show()
