@@ -40,6 +40,7 @@ _OF_LIBRARIES: Final = re.compile(
 COMMON_APIS: Final = frozenset(
     {
         "ApiVersions", "Metadata", "FindCoordinator", "InitProducerId", "ListOffsets", "OffsetForLeaderEpoch", "Fetch", "Produce",
+        "SaslHandshake", "SaslAuthenticate",
         "JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup", "OffsetCommit", "OffsetFetch",
         "ConsumerGroupHeartbeat", "AddPartitionsToTxn", "AddOffsetsToTxn", "TxnOffsetCommit", "EndTxn",
         "GetTelemetrySubscriptions", "PushTelemetry",

@@ -1,0 +1,45 @@
+"""Processor time of the authorizer and of quotas: ``python -m tests.benchmarks.authorization``."""
+
+from __future__ import annotations
+
+import time
+import uuid
+from collections.abc import Callable
+
+from kafkalab.engine.broker.quotas.accounts import PRODUCE, Accounts
+from kafkalab.engine.common.acls import Acl, AclOperation, Action, PatternType, Permission, ResourceType
+from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.time import ManualClock
+from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.security.audit import Audit
+from kafkalab.engine.security.authorizer import Authorizer, Denial
+from kafkalab.engine.telemetry.hub import NullSink
+from kafkalab.engine.telemetry.levels import RefusalsKey
+
+COUNT = 100_000
+
+
+def main() -> None:
+    config, image = BrokerConfig({}), MetadataImage()
+    image.client_quotas = {(("user", None),): {PRODUCE: 1e6}}
+    authorizer, accounts = Authorizer(config, lambda: True), Accounts(config, image)
+    audit = Audit(RefusalsKey(1, False), ManualClock(), NullSink())
+    actions = [Action(f"User:{n % 100}", "127.0.0.1", AclOperation.READ, ResourceType.TOPIC, f"topic-{n}") for n in range(COUNT)]
+    for number, (principal, host, operation, kind, name) in enumerate(actions):
+        pattern = PatternType.PREFIXED if number % 2 else PatternType.LITERAL
+        authorizer.index.put(uuid.UUID(int=number), Acl(kind, name, pattern, principal, host, operation, Permission.ALLOW))
+    measured: dict[str, Callable[[Action], object]] = {
+        f"a first decision among {COUNT:,} ACLs": authorizer.denial,
+        "a repeated decision": lambda _: authorizer.denial(actions[0]),
+        "auditing a refusal in a flood": lambda action: audit.refused(action, Denial("no_acl"), "Fetch", "client"),
+        "finding a client's quotas": lambda action: accounts.of(action.principal, "client"),
+    }
+    for what, work in measured.items():
+        began = time.process_time()
+        for action in actions:
+            work(action)
+        print(f"{what}: {(time.process_time() - began) / COUNT * 1e6:.1f} us")
+
+
+if __name__ == "__main__":
+    main()
