@@ -4,7 +4,7 @@
   <context>
     <name>kafkalab/engine/cluster/acl_commands.py</name>
     <message>
-      <source>Add an ACL for {principal}</source>
+      <source>Add an ACL of {principal}</source>
       <translation>{principal}의 ACL 추가</translation>
     </message>
     <message>

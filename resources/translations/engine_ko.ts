@@ -747,6 +747,10 @@
       <translation>그룹 삭제</translation>
     </message>
     <message>
+      <source>Remove an ACL</source>
+      <translation>ACL 제거</translation>
+    </message>
+    <message>
       <source>not started</source>
       <translation>시작되지 않음</translation>
     </message>

@@ -23,7 +23,7 @@ class AclCommands:
 
     _admin: AdminClient
 
-    @command("Add an ACL for {principal}", tip="Allows or denies a principal an operation on a resource.")
+    @command("Add an ACL of {principal}", tip="Allows or denies a principal an operation on a resource.")
     def add_acl(
         self,
         principal: str,
