@@ -1,4 +1,7 @@
-"""Runs a node in a thread of its own, and starts, stops, kills and pauses it."""
+"""Runs a node in a thread of its own, and starts, stops, kills and pauses it.
+
+Between these commands a busy node may lend its loop to another thread: see :mod:`~kafkalab.engine.server.shared_thread`.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +45,7 @@ def new_event_loop() -> asyncio.AbstractEventLoop:
 
 
 class NodeRunner:
-    """Runs one node from start to end in one thread. Its methods may be called from any other thread."""
+    """Runs one node from start to end. Its methods may be called from any other thread."""
 
     def __init__(self, spec: NodeSpec, sink: TelemetrySink) -> None:
         self.spec = spec
