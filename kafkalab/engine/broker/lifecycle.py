@@ -194,10 +194,10 @@ class BrokerLifecycle:
     def _give_up(self) -> None:
         timeout_ms = self._config.get_int("initial.broker.registration.timeout.ms")
         why = self._last_problem or "Failed to connect to controller quorum: no controller answers"
-        self._fail(
-            f"{why}. Broker {self._node_id} gave up after {timeout_ms} ms (initial.broker.registration.timeout.ms). "
-            "Start the controllers first: a broker needs a quorum with an elected leader."
-        )
+        remedy = "Start the controllers first: a broker needs a quorum with an elected leader."
+        if Errors.CLUSTER_AUTHORIZATION_FAILED.name in why:
+            remedy = "Add the principal that the controller's log names to super.users."
+        self._fail(f"{why}. Broker {self._node_id} gave up after {timeout_ms} ms (initial.broker.registration.timeout.ms). {remedy}")
 
     def _fail(self, why: str) -> None:
         self.state = BrokerState.NOT_RUNNING

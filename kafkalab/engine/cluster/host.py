@@ -502,8 +502,9 @@ class ClusterHost(ClusterCommands):
                 unmark_secure(data_dir)
             if not self._listeners.protocols:
                 return
-            from kafkalab.engine.cluster.secure.setup import SecuritySetup
+            from kafkalab.engine.cluster.secure.setup import SecuritySetup, check_rights_of_controllers
 
+            check_rights_of_controllers(self._listeners, self._settings, len(cluster.controllers))
             if cluster.is_left_by_kafka:
                 # Apache Kafka does not start with a foreign folder in its log directory.
                 folder = self._temporary_keys = Path(tempfile.mkdtemp(prefix=f"{FOLDER_NAME}-"))

@@ -118,7 +118,7 @@ def _check(path: Path, key: str, value: str, line_number: int) -> None:
     except ConfigError as e:
         raise ConfigError(key, None, f"{path}, line {line_number}: {e}") from None
     if hint := likely_mistake(value):
-        _log.warning("%s, line %d: %s is %s: %s", path, line_number, key, value, hint)
+        _log.warning("%s, line %d: %s: %s", path, line_number, key if definition_of(key).is_sensitive else f"{key} is {value}", hint)
 
 
 def _with_proposal(key: str) -> str:

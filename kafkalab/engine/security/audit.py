@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 from collections import Counter
 from typing import Final
 
@@ -20,6 +21,7 @@ REPORT_INTERVAL_MS: Final = 250.0
 LINES_PER_REPORT_MAX: Final = 5
 STUCK_AFTER_MS: Final = 10_000.0
 """After this time, refusals of requests between nodes are no longer part of a normal start."""
+_CLIENT_ID_OF_A_NODE: Final = re.compile(r"raft-client|broker-\d+-")
 _CAUSES: Final = {
     "not_allowed": "no ACL of the resource allows it",
     "no_acl": "the resource has no ACL",
@@ -55,7 +57,7 @@ class Audit:
             self._log(refusal)
             if len(self._refusals) > REFUSALS_KEPT_MAX:
                 self._drop_one()
-        elif not self._has_warned and now_ms - first_ms >= STUCK_AFTER_MS and client_id.startswith("raft-client"):
+        elif not self._has_warned and now_ms - first_ms >= STUCK_AFTER_MS and _CLIENT_ID_OF_A_NODE.match(client_id):
             self._has_warned = True
             message = "node %d keeps refusing %s of %r: if that is the principal of the cluster's nodes, add it to super.users"
             log.warning(message, self._key.node_id, api, action.principal)

@@ -45,7 +45,7 @@ def read_key(settings: Mapping[str, str]) -> KeyEntry | None:
 
     :raises ConfigError: when they cannot be read, or do not belong together.
     """
-    key_password = settings.get(_KEY_PASSWORD) or None
+    key_password = _password(settings, _KEY_PASSWORD)
     if settings.get(_KEY) or settings.get(_CHAIN):
         for given, needed in ((_KEY, _CHAIN), (_CHAIN, _KEY)):
             if not settings.get(needed):
@@ -95,6 +95,11 @@ def read_file(setting: str, location: str) -> bytes:
     return data.decode("utf-16", "replace").encode() if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else data
 
 
+def _password(settings: Mapping[str, str], key: str) -> str | None:
+    """Kafka trims passwords like all other values, so files with a blank at the end of a line are in use."""
+    return (settings.get(key) or "").strip() or None
+
+
 class _Store:
     """The content of a file or of a setting.
 
@@ -105,7 +110,7 @@ class _Store:
     def __init__(self, settings: Mapping[str, str], prefix: str, name: str, data: bytes) -> None:
         self._name, self._data = name, data
         self._password_setting = f"{prefix}.password"
-        self._password = settings.get(self._password_setting) or None
+        self._password = _password(settings, self._password_setting)
         declared = (settings.get(f"{prefix}.type") or JKS).strip().upper()
         if declared not in (JKS, PKCS12, PEM):
             raise ConfigError(f"{prefix}.type", None, f"{prefix}.type is {declared}; it can be JKS, PKCS12 or PEM.")
@@ -193,8 +198,8 @@ class _Store:
     def _password_error(self, setting: str, password: str | None) -> ConfigError:
         if password is None:
             return self.error(f"it is protected by a password. Set {setting}")
-        has_extras = password != password.strip(" \t\"'")
-        return self.error(f"{setting} is wrong" + (". Blanks and quotes around it count as part of it" if has_extras else ""))
+        has_quotes = password != password.strip("\"'")
+        return self.error(f"{setting} is wrong" + (". Quotes around it count as part of it" if has_quotes else ""))
 
     def _jks(self) -> list[jks.Entry]:
         try:

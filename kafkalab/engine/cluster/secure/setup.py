@@ -6,6 +6,7 @@ which requires a certificate from the cluster's authority.
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Final
@@ -13,13 +14,18 @@ from typing import Final
 from kafkalab.engine.client.login import ADMIN, MECHANISM, USERS, Login
 from kafkalab.engine.client.security import Access, ClientSecurity
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.listeners import AUTHORIZER, OWN_TLS_LISTENER, PROTOCOLS, ListenerPlans
+from kafkalab.engine.cluster.listeners import AUTHORIZER, OWN_TLS_LISTENER, PLAINTEXT, PROTOCOLS, ListenerPlans
 from kafkalab.engine.cluster.secure.folder import MARKER_FILE, NODE_USER, write_file
 from kafkalab.engine.cluster.secure.keys import Keys, java_settings, librdkafka_settings, password_of, write_client_files
+from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, LOOPBACK, is_wildcard
+from kafkalab.engine.security.authorizer import authorizer_of
 from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of, parse_jaas
+from kafkalab.engine.security.principal import ANONYMOUS, USER
 
-STANDARD_AUTHORIZER: Final = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+_log = logging.getLogger(__name__)
+
 _MECHANISMS: Final = (MECHANISM, "SCRAM-SHA-256", "PLAIN")
 _COMMON_NAME: Final = "RULE:^CN=([^,]*)$/$1/,DEFAULT"
 _HOST_CHECK: Final = "ssl.endpoint.identification.algorithm"
@@ -104,6 +110,7 @@ class SecuritySetup:
             _extend(settings, "sasl.enabled.mechanisms", ",", _MECHANISMS)
             _extend(settings, "super.users", ";", [f"User:{ADMIN}"])
         if settings.get(AUTHORIZER):
+            _warn_of_odd_principals(given.get("super.users", ""))
             _extend(settings, "super.users", ";", [f"User:{NODE_USER}"])
         return settings
 
@@ -118,6 +125,29 @@ class SecuritySetup:
         for mechanism in _MECHANISMS:
             settings[f"{mechanism.lower()}.{JAAS_CONFIG}"] = LoginModule(module_of(mechanism), plain if mechanism == "PLAIN" else {}).text()
         return settings
+
+
+def check_rights_of_controllers(listeners: ListenerPlans, settings: Mapping[str, str], controllers: int) -> None:
+    """Catch an authorizer beside a plaintext listener of controllers, as files for a single node often have them.
+
+    :raises HostError: when no leader could be elected: only super users are served before that.
+    """
+    config = BrokerConfig(settings)
+    authorizer = authorizer_of(config, lambda: False)
+    if authorizer is None or listeners.protocols[CONTROLLER_LISTENER] != PLAINTEXT or authorizer.is_super_user(str(ANONYMOUS)):
+        return
+    cause = f"On the plaintext listener {listeners.controller_alias}, nodes are {ANONYMOUS}, which is not in super.users"
+    remedy = f"Remove it from listeners and advertised.listeners, so that KafkaLab secures it, or add {ANONYMOUS} to super.users."
+    if controllers > 1:
+        raise HostError(f"{cause}: {controllers} controllers could not elect a leader. {remedy}")
+    if not config.get_boolean("allow.everyone.if.no.acl.found"):
+        _log.warning("%s: brokers cannot register unless an ACL allows it. %s", cause, remedy)
+
+
+def _warn_of_odd_principals(super_users: str) -> None:
+    for name in filter(None, map(str.strip, super_users.split(";"))):
+        if not name.startswith(f"{USER}:") or name.count(f"{USER}:") > 1:
+            _log.warning("super.users: %r matches no user. Write User:NAME, with semicolons between several.", name)
 
 
 def _prefix(listener: str) -> str:

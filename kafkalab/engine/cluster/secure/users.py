@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-import hashlib
 import secrets
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import Any
 
 from kafkalab.engine.cluster.admin import AdminClient
+from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MIN, SCRAM_MECHANISMS
 from kafkalab.engine.protocol.apis import ApiKey
-
-ITERATIONS: Final = 4096
-_HASHES: Final = {1: "sha256", 2: "sha512"}
-"""By the mechanism's number in the protocol."""
 
 
 def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: float) -> None:
@@ -22,12 +18,14 @@ def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: f
     """
     what = "Creating the users"
     # A request may name each user only once.
-    for mechanism, hash_name in _HASHES.items():
+    for scram in SCRAM_MECHANISMS.values():
         upsertions = []
         for name, password in passwords.items():
             salt = secrets.token_bytes(24)
-            salted = hashlib.pbkdf2_hmac(hash_name, password.encode(), salt, ITERATIONS)
-            upsertions.append({"name": name, "mechanism": mechanism, "iterations": ITERATIONS, "salt": salt, "salted_password": salted})
+            salted = scram.salted(password, salt, ITERATIONS_MIN)
+            upsertions.append(
+                {"name": name, "mechanism": scram.number, "iterations": ITERATIONS_MIN, "salt": salt, "salted_password": salted}
+            )
         admin.ask(what, ApiKey.ALTER_USER_SCRAM_CREDENTIALS, {"deletions": [], "upsertions": upsertions}, _worst, timeout_s=timeout_s)
     body = {"users": [{"name": name} for name in passwords]}
     admin.wait_until_applied(
@@ -40,4 +38,4 @@ def _worst(response: Any) -> Any:
 
 
 def _has_all(response: Any) -> bool:
-    return all(len(result.credential_infos) == len(_HASHES) for result in response.results)
+    return all(len(result.credential_infos) == len(SCRAM_MECHANISMS) for result in response.results)

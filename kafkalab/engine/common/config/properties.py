@@ -142,6 +142,9 @@ def _split(line: str, source: str, line_number: int) -> Property:
     key = _unescape(match.group(), source, line_number)
     if not key:
         raise ConfigError("", None, f"{source}, line {line_number}: {line!r} has no key")
+    if key.startswith("-----END"):
+        # The lines of a private key would otherwise be reported as unknown settings.
+        raise ConfigError("", None, f"{source}, line {line_number}: PEM text needs a backslash at the end of each line but its last")
     return Property(key, _unescape(rest, source, line_number), line_number)
 
 

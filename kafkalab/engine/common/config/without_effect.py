@@ -173,7 +173,8 @@ def refuse_promises_of_safety(settings: Mapping[str, str], *, names_listeners: b
             first,
             None,
             f"These security settings would protect nothing: {listed}. "
-            f"To start without them, remove them or leave them empty, as in {first}=",
+            f"To start without them, remove them or leave them empty, as in {first}="
+            + (f". For ACLs, set authorizer.class.name={STANDARD_AUTHORIZER}" if _NO_AUTHORIZER in promised.values() else ""),
         )
 
 

@@ -282,3 +282,12 @@ def test_an_unknown_error_code_is_retried(caplog: pytest.LogCaptureFixture) -> N
     assert "the controller answered a heartbeat with error -9999" in caplog.text
     at.clock.advance(101)
     assert [api_key for api_key, _, _ in at.controller.asked] == [ApiKey.BROKER_HEARTBEAT]
+
+
+@pytest.mark.expects_warnings
+def test_a_registration_that_the_authorizer_refuses_is_not_blamed_on_the_quorum() -> None:
+    at = Setting(**{"initial.broker.registration.timeout.ms": "500"})
+    while not at.failures:
+        at.controller.answer(error_code=Errors.CLUSTER_AUTHORIZATION_FAILED)
+        at.clock.advance(1_000)
+    assert at.failures[0].endswith("to super.users.")

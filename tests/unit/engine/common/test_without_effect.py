@@ -104,7 +104,8 @@ def test_security_settings_are_rejected_with_the_reason() -> None:
         "These security settings would protect nothing: authorizer.class.name (every client may do everything), "
         "listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config (no listener has SASL: set listeners), "
         "ssl.keystore.location (no listener has TLS: set listeners). "
-        "To start without them, remove them or leave them empty, as in authorizer.class.name="
+        "To start without them, remove them or leave them empty, as in authorizer.class.name=. "
+        "For ACLs, set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer"
     )
     refuse_promises_of_safety({**dict.fromkeys(given, ""), "ssl.client.auth": "none", "num.partitions": "1"})
 

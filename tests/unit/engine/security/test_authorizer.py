@@ -13,7 +13,7 @@ from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.metadata_records import AccessControlEntryRecord
-from kafkalab.engine.security.audit import LINES_PER_REPORT_MAX, REFUSALS_KEPT_MAX, REPORT_INTERVAL_MS, Audit
+from kafkalab.engine.security.audit import LINES_PER_REPORT_MAX, REFUSALS_KEPT_MAX, REPORT_INTERVAL_MS, STUCK_AFTER_MS, Audit
 from kafkalab.engine.security.authorizer import Authorizer, Denial
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import RefusalsKey, RefusalsLevel
@@ -118,3 +118,14 @@ def test_a_flood_is_bounded_and_displaces_no_other_principal(caplog: pytest.LogC
     assert (level.refusals[0].action, level.refusals[0].times) == (DESCRIBE, 2)
     assert len(level.refusals[-1].action.resource_name) == NAME_KEPT_MAX
     assert len("\n".join(caplog.messages).splitlines()) == LINES_PER_REPORT_MAX
+
+
+@pytest.mark.expects_warnings
+@pytest.mark.parametrize(("client_id", "is_node"), [("raft-client-1", True), ("broker-1-fetcher-0", True), ("broker-monitor", False)])
+def test_a_node_that_stays_refused_is_pointed_to_super_users(caplog: pytest.LogCaptureFixture, client_id: str, is_node: bool) -> None:
+    clock = ManualClock()
+    audit = Audit(RefusalsKey(1, False), clock, TelemetryHub())
+    for _ in range(3):
+        audit.refused(DESCRIBE, Denial("no_acl"), "Fetch", client_id)
+        clock.advance(STUCK_AFTER_MS)
+    assert caplog.text.count("add it to super.users") == is_node

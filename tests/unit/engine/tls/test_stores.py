@@ -68,7 +68,7 @@ def test_a_trust_store_is_read(tmp_path: Path, name: str, password: str) -> None
         ("p12", "P12", "s3cret", "it can be JKS, PKCS12 or PEM"),
         ("p12", "", "s3cret!", "ssl.keystore.password is wrong"),
         ("p12", "", "", "Set ssl.keystore.password"),
-        ("trust.jks", "", '"s3cret"', "Blanks and quotes"),
+        ("trust.jks", "", '"s3cret"', "Quotes around it"),
         ("trust.jks", "", "s3cret", "no private key"),
         ("encrypted", "PEM", "s3cret!", "ssl.key.password is wrong"),
         ("encrypted", "PEM", "", "Set ssl.key.password"),
