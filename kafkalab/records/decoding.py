@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from typing import Any, Final, Literal
 
 from kafkalab.engine.common.config import find_definition
@@ -21,6 +22,7 @@ from kafkalab.records.record import Standing, TopicRecord
 Side = Literal["key", "value"]
 AUTOMATIC: Final = FormatChoice()
 HIDDEN: Final = "[hidden]"
+_NAME_OF_A_SECRET: Final = re.compile(r"password|secret|credential|token|jaas|key", re.IGNORECASE)
 
 _COORDINATOR_RECORDS: Final = {
     OFFSETS_TOPIC: OFFSETS_TOPIC_RECORDS,
@@ -98,8 +100,10 @@ def _secret_fields(shown: Any) -> tuple[str, ...]:
     if shown["type"] == "USER_SCRAM_CREDENTIAL_RECORD":
         return "salt", "storedKey", "serverKey"
     if shown["type"] == "CONFIG_RECORD" and shown["data"]["value"] is not None:
-        definition = find_definition(shown["data"]["name"])
-        if definition is not None and definition.is_sensitive:
+        name = shown["data"]["name"]
+        definition = find_definition(name)
+        # Brokers also store the settings of plugins, which have no definition.
+        if _NAME_OF_A_SECRET.search(name) if definition is None else definition.is_sensitive:
             return ("value",)
     return ()
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.engine.common import config
+from kafkalab.engine.common.config.broker_definitions import AUTHORIZER_CONFIGS
 from kafkalab.tools.config_resources import Resource
 from kafkalab.tools.frame.errors import did_you_mean
 
@@ -54,7 +55,7 @@ def _name_hint(kind: Resource, name: str, value: str) -> str | None:
 
 
 def _broker_hint(name: str, value: str) -> str | None:
-    if name not in config.BROKER_CONFIGS:
+    if name not in config.BROKER_CONFIGS and name not in AUTHORIZER_CONFIGS:
         if name in config.TOPIC_SYNONYMS:
             return f"{name} is a topic setting, which brokers ignore; for a broker it is {config.TOPIC_SYNONYMS[name][0].broker_name}."
         return None

@@ -21,5 +21,6 @@ def test_a_scram_credential_shows_no_keys() -> None:
 
 
 def test_only_passwords_among_settings_are_hidden() -> None:
-    for name, value in (("listener.name.a.ssl.key.password", HIDDEN), ("log.retention.ms", "5"), ("retention.ms", "5")):
+    secrets = (("listener.name.a.ssl.key.password", HIDDEN), ("ldap.bind.password", HIDDEN))
+    for name, value in (*secrets, ("log.retention.ms", "5"), ("retention.ms", "5")):
         assert shown(ConfigRecord(resource_type=4, resource_name="1", name=name, value="5"))["value"] == value

@@ -14,6 +14,8 @@ from kafkalab.engine.cluster.settings import node_settings, read_settings
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.tls.stores import read_key, read_trusted
+from kafkalab.tools.config_hints import config_hint
+from kafkalab.tools.config_resources import Resource
 from tests.support.secured_listeners import AUTHORITY, SECRET
 
 pytestmark = pytest.mark.expects_warnings
@@ -70,3 +72,8 @@ def test_a_broker_that_cannot_register_is_explained_at_the_start(caplog: pytest.
 def test_super_users_that_match_no_user_are_named(tmp_path: Path, caplog: pytest.LogCaptureFixture, names: str, is_odd: bool) -> None:
     SecuritySetup(tmp_path, plan_listeners({}, secure=True), {"super.users": names})
     assert ("matches no user" in caplog.text) is is_odd
+
+
+@pytest.mark.parametrize("name", ["super.users", "allow.everyone.if.no.acl.found"])
+def test_a_setting_of_the_authorizer_for_a_running_broker_gets_a_hint(name: str) -> None:
+    assert "read only at start" in str(config_hint(Resource.BROKER, {name: "false"}))
