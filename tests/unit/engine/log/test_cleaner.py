@@ -25,7 +25,7 @@ from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.faulty_storage import FaultyStorage
 from kafkalab.engine.log.log import Log
 from kafkalab.engine.log.manager import LogManager
-from kafkalab.engine.log.offset_map import ENTRY_BYTES, LatestOffsets, OffsetMap, tagged_offset
+from kafkalab.engine.log.offset_map import ENTRY_BYTES, LatestOffsets, OffsetMap, RecordStarts, tagged_offset
 from kafkalab.engine.log.storage import Background, Done, FileStorage, Storage
 from kafkalab.engine.log.txn_index import AbortedTransaction
 from kafkalab.engine.record.batch import (
@@ -483,6 +483,15 @@ def test_places_are_found_by_offset() -> None:
     for first, last in ((0, 20_000), (0, 0), (1_023, 1_024), (5_000, 12_345), (19_999, 30_000), (25_000, 25_001)):
         expected = [tagged_offset(offset, there[offset]) for offset in sorted(offsets) if first <= offset <= last]
         assert latest.between(first, last) == expected
+
+
+def test_positions_of_records_move_with_their_batch_and_are_bounded() -> None:
+    starts, positions = RecordStarts(entries_max=30), list(range(61, 261, 10))
+    for base_offset in (0, 19, 38):
+        starts.put(base_offset, positions)
+    assert list(starts.take(0, 61) or ()) == positions
+    assert starts.take(19, 1_061) == [position + 1_000 for position in positions]
+    assert starts.take(38, 61) is None
 
 
 def test_more_keys_than_memory_take_several_passes(house: House) -> None:
