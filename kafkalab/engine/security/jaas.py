@@ -16,8 +16,8 @@ from kafkalab.engine.common.config import ConfigError
 JAAS_CONFIG: Final = "sasl.jaas.config"
 _JAAS_FILE: Final = re.compile(r"""-Djava\.security\.auth\.login\.config==?(?:"([^"]+)"|'([^']+)'|([^\s"']+))""")
 _FLAGS: Final = ("required", "requisite", "sufficient", "optional")
-_SKIPPED: Final = re.compile(r"(?:\s+|//[^\n]*|/\*.*?\*/)*+", re.DOTALL)
-_TEXT: Final = re.compile(r""""((?:\\.|[^"\\\n])*+)"|'((?:\\.|[^'\\\n])*+)'|([^\s=;{}"'“”‘’\\]+)""")
+_SKIPPED: Final = re.compile(r"(?>(?:\s+|//[^\n]*|/\*.*?\*/)*)", re.DOTALL)
+_TEXT: Final = re.compile(r""""((?>(?:\\.|[^"\\\n])*))"|'((?>(?:\\.|[^'\\\n])*))'|([^\s=;{}"'“”‘’\\]+)""")
 _ESCAPES: Final = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
 _EXAMPLE: Final = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="NAME" password="PASSWORD";'
 

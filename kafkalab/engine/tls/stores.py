@@ -35,7 +35,8 @@ _KEY: Final = "ssl.keystore.key"
 _CHAIN: Final = "ssl.keystore.certificate.chain"
 _KEY_PASSWORD: Final = "ssl.key.password"
 _TRUSTED: Final = "ssl.truststore.certificates"
-_PEM_BLOCK: Final = re.compile(r"-----BEGIN ([A-Z0-9 ]{1,40})-----((?:[^-]++|-(?!-))*+)-----END \1-----")
+# An atomic group, because Python before 3.11.5, which Debian 12 has, mismatches possessive repeats of groups.
+_PEM_BLOCK: Final = re.compile(r"-----BEGIN ([A-Z0-9 ]{1,40})-----((?>(?:[^-]++|-(?!-))*))-----END \1-----")
 _PKCS12_HEAD: Final = re.compile(rb"\x30.{1,5}\x02\x01\x03\x30", re.DOTALL)
 """A sequence that begins with the version, 3."""
 
