@@ -78,7 +78,7 @@ def use(program: str, picture: Path) -> None:
 
 def try_archive(archive: Path) -> Path:
     """Unpack it in the bare system and use it; the program."""
-    shutil.unpack_archive(archive, ROOT / "opt", filter="tar")
+    bundle.run("tar", "-xf", archive, "-C", ROOT / "opt")
     (program,) = (ROOT / "opt").glob("*/kafkalab")
     (python,) = program.parent.rglob(bundle.LINUX.python)
     shutil.copy(bundle.ROOT / "packaging" / "import_all.py", ROOT / "tmp")

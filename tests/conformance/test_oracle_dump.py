@@ -6,7 +6,6 @@ import io
 import itertools
 import os
 import shutil
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -16,6 +15,7 @@ from kafkalab import Lab
 from kafkalab.engine.log.reader import PartitionReader
 from kafkalab.tools.dump_log.files import EXIT_OK, DumpOptions, run
 from tests.support import apache_kafka
+from tests.support.archives import unpack
 from tests.support.consuming import take
 from tests.support.waiting import wait_for
 
@@ -72,8 +72,7 @@ def check_with_kafka(log_dir: Path) -> int:
 
 @pytest.mark.skipif(not GOLDEN.exists(), reason=f"no golden directories of Apache Kafka in {ORACLE} (KAFKALAB_ORACLE)")
 def test_what_kafka_wrote_is_printed_as_kafka_prints_it(tmp_path: Path) -> None:
-    with tarfile.open(GOLDEN) as tar:
-        tar.extractall(tmp_path, filter="data")
+    unpack(GOLDEN, tmp_path)
     (log_dir,) = tmp_path.iterdir()
     # Random bytes are no text, and the two languages put different signs in their place.
     for path in (log_dir / "rolled-0").glob("*.log"):
@@ -90,8 +89,7 @@ def test_what_kafka_wrote_is_printed_as_kafka_prints_it(tmp_path: Path) -> None:
 
 @pytest.mark.skipif(not GOLDEN.exists(), reason=f"no golden directories of Apache Kafka in {ORACLE} (KAFKALAB_ORACLE)")
 def test_what_is_broken_is_told_as_kafka_tells_it(tmp_path: Path) -> None:
-    with tarfile.open(GOLDEN) as tar:
-        tar.extractall(tmp_path, filter="data")
+    unpack(GOLDEN, tmp_path)
     (log_dir,) = tmp_path.iterdir()
     first = log_dir / "rolled-0" / f"{0:020}.log"
     index, times = first.with_suffix(".index"), first.with_suffix(".timeindex")

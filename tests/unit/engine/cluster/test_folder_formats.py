@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -12,6 +11,7 @@ from confluent_kafka.admin import AdminClient, ConfigResource
 from kafkalab import Lab
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
+from tests.support.archives import unpack
 from tests.support.consuming import take
 from tests.support.raw_client import RawClient
 from tests.support.waiting import wait_for
@@ -62,8 +62,7 @@ def consumer_protocol(lab: Lab) -> Errors:
 @pytest.mark.expects_warnings  # its brokers were killed
 @pytest.mark.parametrize("archive", FOLDERS, ids=lambda path: path.name.removesuffix(".tar.xz"))
 def test_a_folder_of_each_format_opens_whole_again_and_again(archive: Path, tmp_path: Path) -> None:
-    with tarfile.open(archive) as tar:
-        tar.extractall(tmp_path, filter="data")
+    unpack(archive, tmp_path)
     (folder,) = tmp_path.iterdir()
     for start in (1, 2):
         with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import tarfile
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -19,6 +18,7 @@ from kafkalab.engine.protocol.metadata_records import RegisterBrokerRecord, enco
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.control import ControlType
 from kafkalab.engine.record.quorum_records import VoterRecord, control_batch, encode_voters
+from tests.support.archives import unpack
 from tests.support.consuming import take
 from tests.support.waiting import wait_for
 from tests.unit.engine.log.test_golden import ARCHIVES
@@ -52,8 +52,7 @@ def committed(lab: Lab, group: str, topic: str) -> int:
 @pytest.mark.skipif(not all(path.exists() for path in ARCHIVES.values()), reason="no golden directories of Apache Kafka (KAFKALAB_ORACLE)")
 @pytest.mark.parametrize("end", ["clean", "killed"])
 def test_what_apache_kafka_left_is_there_again_and_again(end: str, tmp_path: Path) -> None:
-    with tarfile.open(ARCHIVES[end]) as tar:
-        tar.extractall(tmp_path, filter="data")
+    unpack(ARCHIVES[end], tmp_path)
     (folder,) = tmp_path.iterdir()
     seen = []
     for _ in range(2):

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import os
 import shutil
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -21,6 +20,7 @@ from kafkalab.engine.log.meta_properties import MetaProperties
 from kafkalab.engine.log.storage import FileStorage
 from kafkalab.engine.record.batch import iter_records
 from kafkalab.engine.telemetry.hub import NullSink
+from tests.support.archives import unpack
 
 ORACLE = Path(os.environ.get("KAFKALAB_ORACLE", Path(__file__).parents[5] / "shared" / "oracle"))
 ARCHIVES = {kind: ORACLE / "golden" / f"kafka-4.3.1-{kind}.tar.gz" for kind in ("clean", "killed")}
@@ -53,8 +53,7 @@ def golden(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Path]:
     unpacked = {}
     for kind, archive in ARCHIVES.items():
         directory = tmp_path_factory.mktemp(kind)
-        with tarfile.open(archive) as tar:
-            tar.extractall(directory, filter="data")
+        unpack(archive, directory)
         (unpacked[kind],) = directory.iterdir()
     return unpacked
 
