@@ -180,6 +180,7 @@ def test_every_command_can_be_asked_for_in_a_dialog(qtbot: QtBot, name: str) -> 
     values = {"node_id": 2, "a": 1, "b": 2, "seconds": 5, "ms": 5, "probability": 0.5, "bytes_per_second": 9}
     values |= {"name": "orders", "topic": "orders", "partition": 1, "replicas": "2,1", "config": "retention.ms=1"}
     values |= {"total": 4, "before": "0=5", "plan": "orders-0=2,1", "group": "billing", "offsets": "orders-0=5"}
+    values |= {"principal": "User:alice", "operation": "Read", "resource_type": "Topic"}
     dialog = AnyCommandDialog(None, COMMANDS[name], PARTIES, values)
     qtbot.addWidget(dialog)
     assert dialog.fault() == ""
