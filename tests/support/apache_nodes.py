@@ -101,7 +101,8 @@ class ApacheProcess:
             file.write_text(node.properties(self.log_dir(node.node_id)))
             files.append(str(file))
         # Quick to start rather than fast at length; the class path is of Maven's.
-        command = ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
+        # Each broker's cleaner takes 128 MiB, and those of three must fit into the old generation, two thirds of the heap.
+        command = ["java", "-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
         command += ["-Dorg.slf4j.simpleLogger.defaultLogLevel=info", "-Dorg.slf4j.simpleLogger.showDateTime=true"]
         command += ["-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS", "-cp", classpath(), str(_SOURCE), self._cluster_id, *files]
         # As in a rolling upgrade: a later release's metadata.version would shut out our nodes.
