@@ -393,7 +393,7 @@ def measure_window(table: Table) -> None:
     done = subprocess.run([sys.executable, str(probe)], capture_output=True, text=True, timeout=180, cwd=ROOT, check=True)
     result = json.loads(done.stdout.splitlines()[-1])
     table.add("resident when idle, with window", "MB", "≤ 400 MB", result["idle_resident_mb"])
-    table.add("Qt frame time under load, p99", "ms", "≤ 20 ms", result["frame_p99_ms"])
+    table.add("Qt frame time under load, p99", "ms", "≤ 16.7 ms", result["frame_p99_ms"])
 
 
 def machine() -> str:
