@@ -23,7 +23,7 @@ SECONDS_MAX: Final = 10**15
 _AUDIENCE: Final = "sasl.oauthbearer.expected.audience"
 _ISSUER: Final = "sasl.oauthbearer.expected.issuer"
 _ALGORITHMS: Final = (*(f"{family}{bits}" for family in ("RS", "PS", "ES") for bits in (256, 384, 512)), "EdDSA", "Ed25519", "Ed448")
-"""Only those with public keys: with HS256, whoever can read the key set could sign."""
+"""Only algorithms with public keys: with HS256, any client that can read the key set could sign tokens."""
 _UNUSABLE: Final = (JoseError, ValueError, TypeError, LookupError)
 
 Claims = Mapping[str, Any]
