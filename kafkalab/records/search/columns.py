@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from functools import cached_property
 from typing import Any, Final
 
-from kafkalab.engine.record.batch import VARLONG_BYTES_MAX, BatchHeader, read_varint
+from kafkalab.engine.record.batch import VARINT_BYTES_MAX, VARLONG_BYTES_MAX, BatchHeader, read_varint
 from kafkalab.records.record import Headers, Standing, size_of_headers
 
-_parse_json: Final = json.JSONDecoder().raw_decode
+ARRAY_RECORDS_MIN: Final = 80
+"""From this many records in a batch on, NumPy saves more than its calls cost."""
 
 
 class Columns:
@@ -23,8 +24,6 @@ class Columns:
         self._locate = locate
         self._located: tuple[bytes, list[int]] | None = None
         self._contents: dict[str, list[bytes | None]] = {}
-        self._documents: dict[str, list[Any]] = {}
-        self._header_starts: list[int] = []
 
     def located(self) -> tuple[bytes, list[int]]:
         self._located = self._located or self._locate()
@@ -39,58 +38,48 @@ class Columns:
             base + (read_varint(payload, at + 1, VARLONG_BYTES_MAX)[0] if (byte := payload[at + 1]) & 0x81 else byte >> 1) for at in starts
         ]
 
+    def spans(self, side: str) -> tuple[Sequence[int], Sequence[int]]:
+        """Where the keys or the values begin and end. A null ends before it begins."""
+        key_begins, key_ends, value_begins, value_ends, _, _ = self._layout
+        return (key_begins, key_ends) if side == "key" else (value_begins, value_ends)
+
     def contents(self, side: str) -> list[bytes | None]:
         """The keys or the values."""
-        self._contents = self._contents or self._split()
+        if side not in self._contents:
+            payload, _ = self.located()
+            self._contents[side] = [payload[begin:end] if begin <= end else None for begin, end in zip(*self.spans(side), strict=True)]
         return self._contents[side]
 
-    def documents(self, side: str) -> list[Any]:
-        """The keys or the values as JSON objects; None for each that is not plainly one."""
-        if side not in self._documents:
-            documents = self._documents[side] = []
-            for content in self.contents(side):
-                try:
-                    text = content.decode() if content else ""
-                    data, end = _parse_json(text) if text[:1] == "{" else (None, 0)
-                    documents.append(data if end == len(text) else None)
-                except (ValueError, RecursionError):
-                    documents.append(None)
-        return self._documents[side]
-
-    def sizes(self) -> list[int]:
+    def sizes(self) -> Sequence[int]:
         """As ``TopicRecord.size_bytes`` counts them."""
         payload, _ = self.located()
-        return [
-            len(key or b"") + len(value or b"") + (payload[at] and _headers_size(payload, at))
-            for key, value, at in zip(self.contents("key"), self.contents("value"), self._header_starts, strict=True)
-        ]
+        *_, sizes, header_starts = self._layout
+        return [size + _headers_size(payload, at) if payload[at] else size for size, at in zip(sizes, header_starts, strict=True)]
 
-    def _split(self) -> dict[str, list[bytes | None]]:
-        """Varints are zigzag-encoded: bit 0 is the sign, and bit 7 says that a byte follows. The usual lengths are read without a call."""
+    @cached_property
+    def _layout(self) -> list[Sequence[int]]:
+        """A column for each result of :func:`_lay_out`."""
         payload, starts = self.located()
-        keys: list[bytes | None] = []
-        values: list[bytes | None] = []
-        for at in starts:
-            at += 1  # attributes
-            while payload[at] > 0x7F:  # timestamp delta
-                at += 1
-            at += 1
-            while payload[at] > 0x7F:  # offset delta
-                at += 1
-            if (low := payload[at + 1]) & 0x81:
-                key, at = (None, at + 2) if low == 1 else read_field(payload, at + 1)
-            else:
-                key = payload[at + 2 : (at := at + 2 + (low >> 1))]
-            keys.append(key)
-            if not (low := payload[at]) & 0x81:
-                values.append(payload[at + 1 : (at := at + 1 + (low >> 1))])
-            elif not low & 1 and (high := payload[at + 1]) < 0x80:
-                values.append(payload[at + 2 : (at := at + 2 + ((low & 0x7F) >> 1 | high << 6))])
-            else:
-                value, at = read_field(payload, at)
-                values.append(value)
-            self._header_starts.append(at)
-        return {"key": keys, "value": values}
+        if len(starts) < ARRAY_RECORDS_MIN:
+            return list(zip(*[_lay_out(payload, at, read_varint) for at in starts], strict=True)) or [()] * 6
+        # Imported late, because NumPy takes a tenth of a second to load and most filters do without.
+        from kafkalab.records.search.varint_arrays import numbers, read_varints
+
+        return [column.data for column in _lay_out(payload, numbers(starts), read_varints)]
+
+
+def _lay_out(payload: bytes, at: Any, read: Callable[[bytes, Any, int], tuple[Any, Any]]) -> tuple[Any, ...]:
+    """Begin and end of the key and of the value, their size together, and where the headers begin.
+
+    ``at`` is the position of one record or an array of positions, and the results are of the same kind.
+    """
+    _, at = read(payload, at + 1, VARLONG_BYTES_MAX)  # timestamp delta, after the attributes
+    _, at = read(payload, at, VARINT_BYTES_MAX)  # offset delta
+    key_length, key_at = read(payload, at, VARINT_BYTES_MAX)
+    key_size = key_length * (key_length > 0)
+    value_length, value_at = read(payload, key_at + key_size, VARINT_BYTES_MAX)
+    value_size = value_length * (value_length > 0)
+    return key_at, key_at + key_length, value_at, value_at + value_length, key_size + value_size, value_at + value_size
 
 
 def read_field(payload: bytes, at: int) -> tuple[bytes | None, int]:

@@ -122,7 +122,9 @@ def _contains(field: str, text: str, fields: Fields) -> Filter:
     else:
         # Digits may be part of a number that is stored in another spelling, or in binary.
         sieve = _word_sieve(re.sub(r"\b[0-9a-fA-F]+\b", " ", text))
-    return _on_contents(field, fits, fields)._replace(sieve=sieve, marks=_marking("(?i)" + _escaped(text[:200])))
+    made = _on_contents(field, fits, fields)
+    screen = None if made.screen is None else screens.of_text(field or "value", text.encode(errors="replace"), made.screen)
+    return made._replace(sieve=sieve, screen=screen, marks=_marking("(?i)" + _escaped(text[:200])))
 
 
 def _matches(field: str, expression: str, fields: Fields) -> Filter:

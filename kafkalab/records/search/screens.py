@@ -13,6 +13,7 @@ from typing import Any, Final
 
 from kafkalab.records.formats.schema import schema_id_of
 from kafkalab.records.search.columns import Columns
+from kafkalab.records.search.members import UNREAD, MemberReader
 from kafkalab.records.search.sieves import NOWHERE, Sieve
 
 Verdict = tuple[int, int]
@@ -71,26 +72,40 @@ def of_contents(field: str, fits: Callable[[bytes | None], bool]) -> Screen | No
     return (lambda columns: _decided(map(fits, columns.contents(field)))) if field in ("key", "value") else None
 
 
+def of_text(side: str, text: bytes, otherwise: Screen) -> Screen:
+    """A short cut for batches in which each key, or each value, contains a text in any case of its ASCII letters."""
+
+    def screen(columns: Columns) -> Verdict:
+        payload, _ = columns.located()
+        return otherwise(columns) if -1 in map(payload.lower().find, repeat(text.lower()), *columns.spans(side)) else HOLDS
+
+    return screen
+
+
 def of_null(side: str) -> Screen:
     def screen(columns: Columns) -> Verdict:
         contents = columns.contents(side)
         # Whether the text "null" is null depends on the format.
-        return _nulls(contents), _mask([one is not None and one.strip() != b"null" for one in contents])
+        return _mask([one is None for one in contents]), _mask([one is not None and one.strip() != b"null" for one in contents])
 
     return screen
 
 
 def of_member(side: str, names: Sequence[str], fits: Callable[[Any], bool]) -> Screen:
     """For a test of what a path of names leads to in JSON."""
+    reader = MemberReader(names[0])
 
     def screen(columns: Columns) -> Verdict:
-        found = columns.documents(side)
-        unknown = _nulls(found)
-        for name in names:
+        payload, _ = columns.located()
+        found = reader.read([payload[begin:end] for begin, end in zip(*columns.spans(side), strict=True)])
+        # A field such as a state or a currency tends to repeat its texts, often for a whole batch.
+        if len(names) == 1 and found and type(found[0]) is str and found.count(found[0]) == len(found):
+            return HOLDS if fits(found[0]) else FAILS
+        unknown = _mask(map(operator.is_, found, repeat(UNREAD)))
+        for name in names[1:]:
             found = [one.get(name) if type(one) is dict else None for one in found]
-        # The texts of a field, such as a state or a currency, tend to repeat.
         by_text = {text: fits(text) for text in {one for one in found if type(one) is str}}
-        return _without(_decided([by_text[one] if type(one) is str else fits(one) for one in found]), unknown)
+        return _without(_decided([by_text[one] if type(one) is str else one is not UNREAD and fits(one) for one in found]), unknown)
 
     return screen
 
@@ -147,10 +162,6 @@ def any_of(parts: Sequence[Screen | None]) -> Screen | None:
 def _mask(flags: Iterable[bool]) -> int:
     packed = bytes(flags)
     return int.from_bytes(packed, "little") if 0 in packed else ALL
-
-
-def _nulls(column: Iterable[object]) -> int:
-    return _mask(map(operator.is_, column, repeat(None)))
 
 
 def _decided(flags: Iterable[bool]) -> Verdict:

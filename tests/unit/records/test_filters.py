@@ -11,6 +11,7 @@ from kafkalab.engine.record.compression import Codec
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice, Kind
 from kafkalab.records.reading.batches import Chunk, Fetched
+from kafkalab.records.search.columns import ARRAY_RECORDS_MIN
 from kafkalab.records.search.filters import compile_filter
 from kafkalab.records.search.syntax import FilterError, begun_field, narrowed, quote
 from tests.support.schema_registry import registry as registry
@@ -200,6 +201,21 @@ def test_screens_lose_no_match_in_any_combination(kind):
     for first, second in itertools.combinations([*SCREENED, "key:eu", "headers:try"], 2):
         for text in (f"{first} and not {second}", f"not {first} or {second}"):
             found(text, records, Decoder("t", value_format=FormatChoice(kind)))
+
+
+@pytest.mark.parametrize(
+    "odd",
+    [None, b"", b"7", b' {"city":"Paris"}', b'{"city":"Paris","x":"\xff"}', b'{"city":"Paris","x":NaN}', b'{"city":1e999}', b"x" * 20_000],
+    ids=lambda odd: repr(odd)[:40],
+)
+@pytest.mark.parametrize("kind", [Kind.AUTO, Kind.TEXT])
+def test_one_odd_record_in_a_large_batch_is_judged_as_in_a_small_one(odd, kind):
+    records = [Record(0, NOW_MS + (-9) ** (number % 12), b"eu" * number, b'{"city":"Paris"}') for number in range(ARRAY_RECORDS_MIN)]
+    assert built("value.city != Paris", records) == built('not "PARIS"', records) == []
+    records[70] = Record(0, NOW_MS, None, odd, (("source", b"web" * 40),))
+    assert found("key = null", records) == [70]
+    for text in (*SCREENED, "value.city != Paris", "value.city.name = null", 'not "paris"', "not key:eu", "size < 30"):
+        found(text, records, Decoder("t", value_format=FormatChoice(kind)))
 
 
 def test_with_a_registry_only_its_own_records_are_all_decoded(registry):

@@ -1,0 +1,33 @@
+"""Reads one member from many JSON objects. The other members are checked, but not built."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from operator import attrgetter
+from typing import Any, Final
+
+import msgspec
+
+UNREAD: Final = object()
+"""Stands for content that is not plainly a JSON object. What it is depends on the format."""
+
+
+class MemberReader:
+    def __init__(self, name: str) -> None:
+        holder = msgspec.defstruct("Holder", [("member", Any, None)], rename={"member": name}, gc=False)
+        self._decode = msgspec.json.Decoder[Any](holder).decode
+
+    def read(self, contents: Sequence[bytes]) -> list[Any]:
+        """The member of each; None where it is missing."""
+        with suppress(ValueError, RecursionError):
+            # msgspec skips blanks before an object and invalid UTF-8 in other members; the test of a record does neither.
+            if contents and min(contents)[:1] == b"{" and b"\n".join(contents).decode():
+                return list(map(attrgetter("member"), map(self._decode, contents)))
+        return list(map(self._read_one, contents))
+
+    def _read_one(self, content: bytes) -> Any:
+        try:
+            return self._decode(content.decode()).member if content[:1] == b"{" else UNREAD
+        except (ValueError, RecursionError):
+            return UNREAD

@@ -1,0 +1,32 @@
+"""Reads one varint of each record of a batch at once."""
+
+from __future__ import annotations
+
+import numpy as np
+from numpy.typing import NDArray
+
+from kafkalab.engine.record.batch import malformed
+
+Numbers = NDArray[np.int64]
+
+
+def numbers(values: list[int]) -> Numbers:
+    return np.fromiter(values, np.int64, len(values))
+
+
+def read_varints(payload: bytes, at: Numbers, bytes_max: int) -> tuple[Numbers, Numbers]:
+    """The zigzag-encoded numbers at these positions, and the positions after them.
+
+    :raises IndexError: when one runs past the payload.
+    """
+    data = np.frombuffer(payload, np.uint8)
+    byte = data[at]
+    value = (byte & 0x7F).astype(np.int64)
+    for shift in range(7, 7 * bytes_max + 1, 7):
+        continues = byte >> 7
+        if not continues.any():
+            return (value.view(np.uint64) >> 1).view(np.int64) ^ -(value & 1), at + 1
+        at = at + continues
+        byte = data[at] * continues
+        value |= (byte & 0x7F).astype(np.int64) << shift
+    raise malformed("a varint is too long")
