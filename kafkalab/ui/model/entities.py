@@ -441,6 +441,7 @@ class Group:
     is_orphaned: bool = False  # its coordinator is away and no other has taken over; the other fields are as last reported
     last_rebalance_ms: float = -1.0  # how long the last one took, -1: none seen
     lag_history: TimeSeries = field(default_factory=TimeSeries)
+    committed_count: int = 0  # how many partitions have a committed offset, and so count in ``lag_history``
 
     @property
     def is_rebalancing(self) -> bool:

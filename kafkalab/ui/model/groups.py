@@ -20,7 +20,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Topic
 from kafkalab.ui.model.feed import LevelsByKind
-from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS
+from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS, TimeSeries
 from kafkalab.ui.model.rebalances import RebalanceLog
 from kafkalab.ui.theme.formats import format_count
 
@@ -206,6 +206,10 @@ class Groups:
                 lag += place.lag
                 lag_ms = max(lag_ms, place.lag_ms)
             if group.partitions:
+                committed_count = sum(place.committed >= 0 for place in group.partitions.values())
+                if committed_count != group.committed_count:
+                    # A first commit makes a partition's lag known. That step in the sum is no trend.
+                    group.committed_count, group.lag_history = committed_count, TimeSeries()
                 group.lag_history.add(now_ms, lag)
                 change.parts.add(Part.LAG)
                 if lag != group.lag or lag_ms != group.lag_ms:

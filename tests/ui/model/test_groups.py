@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from kafkalab.ui.features.groups.rows import trend_per_minute
+from kafkalab.ui.model.changes import ChangeSet
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.groups import _Watermarks
 from kafkalab.ui.model.links import Link
@@ -22,6 +24,18 @@ def test_lag_in_records_and_in_time() -> None:
     assert 3_800 <= group.lag_ms <= 4_400
     assert len(group.lag_history) > 10
     assert model.clients["g:billing"].subtitle.startswith("range assignor · lag ")
+
+
+def test_a_first_commit_does_not_look_like_growing_lag() -> None:
+    model = ClusterModel()
+    samples.running(model)
+    tracker, group = model._groups, model.groups["billing"]
+    for second in range(40):
+        for place in group.partitions.values():
+            place.committed = -1 if second < 5 else 0
+        tracker.sample(model.topics, model.now_ms + 1_000 * second, ChangeSet())
+    assert group.lag > 0
+    assert trend_per_minute(group.lag_history) == 0
 
 
 def test_a_rebalance_is_measured_once_it_is_over() -> None:
