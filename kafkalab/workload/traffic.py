@@ -62,6 +62,10 @@ class _Run:
         self.consumed = [0] * MEMBERS  # each is written by its member's thread
         self.last_error = ""
 
+    def note_error(self, reason: str) -> None:
+        """The error stays on show after the cluster has recovered, so it begins with its time."""
+        self.last_error = f"{time.strftime('%H:%M:%S')} · {reason}"
+
 
 class Workload:
     """Traffic on topic ``orders``. All methods can be called from any thread."""
@@ -186,7 +190,7 @@ class Workload:
             producer.poll(0)
             producer.flush(timeout_s)
         except KafkaException as e:
-            run.last_error = _reason(e.args[0])
+            run.note_error(_reason(e.args[0]))
             return bool(e.args[0].fatal())
         return False
 
@@ -202,9 +206,9 @@ class Workload:
                     error = e.args[0]
                     if error.code() == KafkaError.TOPIC_ALREADY_EXISTS:
                         return True
-                    run.last_error = _reason(error)
+                    run.note_error(_reason(error))
                 except TimeoutError:
-                    run.last_error = "there was no response to the creation of the topic"
+                    run.note_error("there was no response to the creation of the topic")
                 else:
                     return True
                 run.stopping.wait(RETRY_WAIT_S)
@@ -230,7 +234,7 @@ class Workload:
                 run.acknowledged += 1
             else:
                 run.failed += 1
-                run.last_error = _reason(error)
+                run.note_error(_reason(error))
 
         try:
             producer.produce(self._topic, key=customer, value=value, on_delivery=delivered)
@@ -239,7 +243,7 @@ class Workload:
             return False
         except KafkaException as e:
             run.failed += 1
-            run.last_error = _reason(e.args[0])
+            run.note_error(_reason(e.args[0]))
             return False
         run.sent += 1
         return True
@@ -276,16 +280,16 @@ class Workload:
                     if error is None:
                         run.consumed[index] += 1
                     elif error.code() != KafkaError.UNKNOWN_TOPIC_OR_PART:
-                        run.last_error = _reason(error)
+                        run.note_error(_reason(error))
         except KafkaException as e:
-            run.last_error = _reason(e.args[0])
+            run.note_error(_reason(e.args[0]))
             _log.warning("member %s of group %s ended: %s", index + 1, self._group_id, e)
         finally:
             consumer.close()
 
     def _client_settings(self, run: _Run) -> dict[str, Any]:
         def failed(error: KafkaError) -> None:
-            run.last_error = _reason(error)
+            run.note_error(_reason(error))
 
         return {
             "bootstrap.servers": self.bootstrap_servers,

@@ -35,6 +35,8 @@ class AnyCommandDialog(CommandDialog):
                 self.form.addRow(name[0].upper() + name[1:], field)
                 if one.name in given:
                     self.set_value(one.name, given[one.name])
+        if unfilled := [field for name, field in self._fields.items() if name not in given]:
+            unfilled[0].setFocus()
         self.check()
 
     def set_value(self, name: str, value: Any) -> None:

@@ -18,4 +18,6 @@ class TrafficDialog(QDialog):
         column = QVBoxLayout(self)
         column.setContentsMargins(16, 16, 16, 16)
         column.addWidget(controls)
-        self.resize(380, 160)
+        # The dialog grows with the text of an error.
+        controls.setFixedWidth(380)
+        column.setSizeConstraint(QVBoxLayout.SizeConstraint.SetFixedSize)

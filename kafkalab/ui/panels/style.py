@@ -2,11 +2,19 @@
 
 from __future__ import annotations
 
+from kafkalab.ui.resources import resources_dir
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import MONO_FAMILY, SYMBOLS_FAMILY, UI_FAMILY
 from kafkalab.ui.theme.tokens import Theme
 
 _TONES = ("muted", "accent", "ok", "warn", "error")
+
+
+def _tick(fill: str) -> str:
+    if (folder := resources_dir()) is None:
+        return "none"
+    name = "tick-light.svg" if tokens.ink_on(fill) == tokens.LIGHT_INK else "tick-dark.svg"
+    return f'url("{(folder / "icons" / name).as_posix()}")'
 
 
 def build_panel_sheet(theme: Theme) -> str:
@@ -24,7 +32,7 @@ QAbstractSpinBox::up-button, QAbstractSpinBox::down-button {{ width: 0; border: 
 QAbstractSpinBox QLineEdit {{ background: transparent; border: none; padding: 0 8px; margin: 0; min-height: 0; }}
 QComboBox::drop-down {{ border: none; width: 20px; }}
 QCheckBox::indicator {{ width: 13px; height: 13px; border: 1px solid {t.muted}; border-radius: 3px; background: {t.raised}; }}
-QCheckBox::indicator:checked {{ border: 4px solid {t.accent}; width: 7px; height: 7px; background: {t.panel}; }}
+QCheckBox::indicator:checked {{ border-color: {t.accent}; background: {t.accent}; image: {_tick(t.accent)}; }}
 QSlider::groove:horizontal {{ height: 4px; background: {t.line}; border-radius: 2px; }}
 QSlider::handle:horizontal {{ width: 12px; margin: -5px 0; border-radius: 6px; background: {t.accent}; }}
 QLabel[role="mono"], QWidget[face="mono"] {{ {mono}; }}

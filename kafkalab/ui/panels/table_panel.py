@@ -108,6 +108,7 @@ class TablePanel(QWidget, Generic[Row]):
         if current is None or self._key(current) != key:
             place = next((place for place, row in enumerate(self.model.rows) if self._key(row) == key), -1)
             self.table.setCurrentIndex(self.model.index(place, 0))
+            self.table.scrollTo(self.table.currentIndex())
 
     def row_at(self, index: QModelIndex) -> Row | None:
         """The row at an index of the table."""

@@ -79,7 +79,7 @@ COLUMNS: Final[tuple[Column[TransactionRow], ...]] = (
         mono=True,
     ),
 )
-WIDTHS: Final = (190, 104, 76, 80, 124, 90, 56, 96, 90, 110)
+WIDTHS: Final = (170, 104, 100, 80, 124, 90, 56, 96, 90, 110)
 
 
 class TransactionsView(StageView):

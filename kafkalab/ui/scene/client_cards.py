@@ -32,9 +32,10 @@ def draw_client(painter: QPainter, place: ClientPlace, theme: Theme) -> None:
         return
     facts = (client.subtitle or client.software or tr("connected")) if client.connections else tr("✕ not connected")
     if client.connections:
-        facts = FACT_SEPARATOR.join(
-            filter(None, (client.exceeded_quota and tr("▲ throttled"), client.principal, client.exceeded_quota, facts))
-        )
+        access = (client.principal, client.exceeded_quota)
+        # The last facts are dropped first, and a group's state and lag matter more than its principal.
+        ranked = (facts, *access) if client.kind == "group" else (*access, facts)
+        facts = FACT_SEPARATOR.join(filter(None, (client.exceeded_quota and tr("▲ throttled"), *ranked)))
     font = ui_font(tokens.FONT_SECONDARY_PX)
     # A fact is shown whole or not at all; the tooltip has them all.
     while text_width(facts, font) > inner and FACT_SEPARATOR in facts:

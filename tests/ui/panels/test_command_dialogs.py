@@ -168,6 +168,7 @@ def test_replicas_are_checked_while_the_user_types(qtbot: QtBot, text: str, faul
 def test_a_command_without_a_dialog_of_its_own_asks_for_its_arguments(qtbot: QtBot) -> None:
     dialog = AnyCommandDialog(None, COMMANDS["alter_topic"], PARTIES, {"name": "orders"})
     qtbot.addWidget(dialog)
+    assert dialog.form.labelForField(dialog.focusWidget()).text() == "Config"
     assert dialog.fault() == "The config is missing." and not dialog.python()
     dialog.set_value("config", "retention.ms=60000\ncleanup.policy=")
     assert dialog.asked().values["config"] == {"retention.ms": "60000", "cleanup.policy": None}

@@ -33,7 +33,7 @@ COLUMNS: Final[tuple[Column[Verdict], ...]] = (
         tone=lambda row: Tone.OK if row.is_allowed_now else Tone.WARN,
     ),
 )
-WIDTHS: Final = (88, 110, 124, 160, 56, 200)
+WIDTHS: Final = (88, 140, 124, 160, 56, 200)
 
 
 class RefusalsPage(StageView):
