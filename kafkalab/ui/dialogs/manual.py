@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from PySide6.QtCore import Qt, QUrl
-from PySide6.QtGui import QDesktopServices, QTextCursor, QTextDocument
+from PySide6.QtGui import QDesktopServices, QTextCursor, QTextDocument, QTextFormat
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QPushButton, QTextBrowser, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
@@ -15,12 +15,24 @@ from kafkalab.ui.resources import resources_dir
 
 FIRST_PAGE: Final = "index.md"
 MARGIN_PX: Final = 16
+PARAGRAPH_GAP_PX: Final = 8
 
 
 def manual_dir() -> Path | None:
     """The folder of the pages; None if this copy was installed without them."""
     folder = resources_dir()
     return folder / "manual" if folder is not None and (folder / "manual" / FIRST_PAGE).exists() else None
+
+
+def _space_out(document: QTextDocument) -> None:
+    """Qt derives the gaps between paragraphs from the font's size in points, which a font in pixels does not have."""
+    document.setDocumentMargin(MARGIN_PX)
+    for block in map(document.findBlockByNumber, range(document.blockCount())):
+        cursor, form = QTextCursor(block), block.blockFormat()
+        if cursor.currentTable() is None and not form.hasProperty(QTextFormat.Property.BlockCodeFence):
+            form.setTopMargin(PARAGRAPH_GAP_PX * (2 if form.headingLevel() else 1))
+            form.setBottomMargin(PARAGRAPH_GAP_PX)
+            cursor.setBlockFormat(form)
 
 
 class ManualDialog(QDialog):
@@ -35,6 +47,7 @@ class ManualDialog(QDialog):
         self.browser.setOpenLinks(False)
         self.browser.setAccessibleName(tr("Manual"))
         self.browser.anchorClicked.connect(self.follow)
+        self.browser.sourceChanged.connect(lambda: _space_out(self.browser.document()))
         contents, back = QPushButton(tr("Contents")), QPushButton(tr("Back"))
         contents.clicked.connect(lambda: self.show_page(FIRST_PAGE))
         back.clicked.connect(self.browser.backward)
@@ -55,7 +68,6 @@ class ManualDialog(QDialog):
         """Show a page, or one of its sections: ``window.md#tables``."""
         name, _, section = name.partition("#")
         self.browser.setSource(QUrl.fromLocalFile(str(self._folder / name)), QTextDocument.ResourceType.MarkdownResource)
-        self.browser.document().setDocumentMargin(MARGIN_PX)
         # Qt makes no anchors for the headings of Markdown.
         document = self.browser.document()
         for block in map(document.findBlockByNumber, range(document.blockCount())):

@@ -117,7 +117,8 @@ class Clients:
             if connection.level.requests and is_of_user(connection.level):
                 # A killed node reports no final state.
                 self.closed.add(key, connection.level, now_ms, connection.client_key)
-            self._leave(connection, change, lost_at_ms=now_ms)
+            # A connection that was last seen before its first request has no name yet, and leaves no card behind.
+            self._leave(connection, change, lost_at_ms=now_ms if connection.level.requests else -1.0)
             self._forget(key, connection.level.client_id)
             change.parts.add(Part.CONNECTIONS)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Sequence
 from typing import Final, Generic
 
-from PySide6.QtCore import QModelIndex, QStringListModel, Qt, Signal
+from PySide6.QtCore import QModelIndex, QStringListModel, Qt, QTimer, Signal
 from PySide6.QtWidgets import QCompleter, QHBoxLayout, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.row_filter import column_name
@@ -108,7 +108,8 @@ class TablePanel(QWidget, Generic[Row]):
         if current is None or self._key(current) != key:
             place = next((place for place, row in enumerate(self.model.rows) if self._key(row) == key), -1)
             self.table.setCurrentIndex(self.model.index(place, 0))
-            self.table.scrollTo(self.table.currentIndex())
+            # A table that is just being shown does not have its height yet.
+            QTimer.singleShot(0, self, lambda: self.table.scrollTo(self.table.currentIndex()))
 
     def row_at(self, index: QModelIndex) -> Row | None:
         """The row at an index of the table."""

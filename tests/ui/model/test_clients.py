@@ -412,6 +412,15 @@ def test_connections_of_the_window_and_of_brokers_are_no_programs(told: Told, cl
     assert list(told.clients.closed) == []
 
 
+def test_a_connection_seen_before_its_first_request_leaves_no_unnamed_client(told: Told) -> None:
+    told.tell(1, 1, "", requests=0)
+    told.close(1, 1)
+    assert not told.clients.clients
+    told.tell(1, 2, "", requests=0)
+    told.tell(1, 2, "shop")
+    assert [client.title for client in told.clients.clients.values()] == ["shop"]
+
+
 def test_a_closed_connection_with_an_error_outlasts_many_without(told: Told) -> None:
     told.tell(1, 1, "refused", last_error="MESSAGE_TOO_LARGE")
     told.close(1, 1)
