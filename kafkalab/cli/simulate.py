@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+from kafkalab.engine.cluster.collector import collect_rarely
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.layout import roles_of_nodes
 from kafkalab.engine.cluster.settings import node_settings
@@ -251,7 +252,7 @@ def _run_all(options: SimulateOptions) -> Iterator[Outcomes]:
 
 def _begin_process() -> None:
     # Imported modules stay, so the garbage collector need not examine them after each run.
-    gc.freeze()
+    collect_rarely()
     logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
 
 

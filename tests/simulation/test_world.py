@@ -51,7 +51,7 @@ def test_collecting_levels_does_not_change_the_run() -> None:
         world.run(2_000.0)
     assert {ConnectionKey, NodeKey, ReplicaKey} <= {type(key) for key in levels}
     assert watched.network.digest == unwatched.network.digest
-    assert watched.scheduler.steps == unwatched.scheduler.steps
+    assert watched.sink.events == unwatched.sink.events
 
 
 def test_commands_take_the_same_arguments_as_those_of_a_lab() -> None:

@@ -43,12 +43,9 @@ class DiskFaults:
     def __init__(self, faults: Iterable[DiskFault] = ()) -> None:
         self._faults: list[tuple[str, DiskFault]] = []
         self._left: dict[DiskFault, int] = {}
-        self.set(faults)
-
-    @property
-    def active(self) -> bool:
+        self.active = False
         """Whether there is any fault."""
-        return bool(self._faults)
+        self.set(faults)
 
     def set(self, faults: Iterable[DiskFault]) -> None:
         """Replace all faults by these."""
@@ -58,6 +55,7 @@ class DiskFaults:
             self._faults.append((f"{fault.directory.rstrip(os.sep)}{os.sep}", fault))
             # A fault that remains keeps the free bytes that it has left.
             self._left[fault] = left.get(fault, fault.free_bytes)
+        self.active = bool(self._faults)
 
     def _of(self, path: str | Path) -> DiskFault | None:
         if not self._faults:

@@ -58,10 +58,10 @@ class ProducerState:
         """The first offset of the oldest transaction that is open or ended above the high watermark; otherwise the high watermark."""
         if not self._open and not self._ended:
             return high_watermark
+        stable = min(next(iter(self._open), high_watermark), high_watermark)
         if self._ended:
             self._ended = [ended for ended in self._ended if ended[1] >= high_watermark]
-        stable = min((first for first, _ in self._ended), default=high_watermark)
-        return min(stable, next(iter(self._open), stable), high_watermark)
+        return min(stable, min(self._ended)[0]) if self._ended else stable
 
     @property
     def oldest_open_producer(self) -> int:

@@ -117,6 +117,12 @@ def _flexible_response_header(api_key: int, version: int) -> bool:
 
 
 @cache
+def _request_parts(api_key: int, version: int) -> tuple[bytes, Writer]:
+    """The end of the header, which says that it has no tags, and the writer of the body."""
+    return b"\x00" if _flexible_request(api_key, version) else b"", _request_writer(api_key, version)
+
+
+@cache
 def _response_parts(api_key: int, version: int) -> tuple[struct.Struct, Writer]:
     """The format of the header, whose padding byte says that it has no tags, and the writer of the body."""
     return struct.Struct(">ix" if _flexible_response_header(api_key, version) else ">i"), _response_writer(api_key, version)
@@ -206,9 +212,9 @@ def encode_response(api_key: int, version: int, correlation_id: int, body: Body)
 def encode_request(api_key: int, version: int, correlation_id: int, client_id: str, body: Body) -> list[Buffer]:
     """A complete request frame, including its size, as chunks to be sent in order."""
     name = client_id.encode()
-    header = _REQUEST_HEADER.pack(api_key, version, correlation_id, len(name)) + name
-    out: list[Any] = [b"", header + b"\x00" if _flexible_request(api_key, version) else header]
-    _request_writer(api_key, version)(out, body)
+    tags, write = _request_parts(api_key, version)
+    out: list[Any] = [b"", _REQUEST_HEADER.pack(api_key, version, correlation_id, len(name)), name, tags]
+    write(out, body)
     return _frame(out)
 
 

@@ -91,14 +91,14 @@ class RaftReporter:
 
     def level_changed(self) -> None:
         """Report the level soon, because an offset has changed."""
-        if self._timer is None and not self._is_stopped:
+        if self._timer is None and not self._is_stopped and self._sink.keeps_levels:
             self._timer = self._clock.call_later(until_sample_ms(self._clock.now_ms()), self._emit_level)
 
     def _emit_level(self) -> None:
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
-        if self._is_stopped:
+        if self._is_stopped or not self._sink.keeps_levels:
             return
         quorum, snapshot = self._quorum, self._log.latest_snapshot_id
         level = QuorumLevel(

@@ -121,7 +121,7 @@ def iter_headers(buf: Buffer, pos: int = 0) -> Iterator[tuple[int, BatchHeader]]
     """
     end = len(buf)
     while pos + HEADER_BYTES <= end:
-        header = read_header(buf, pos)
+        header: BatchHeader = _new_tuple(BatchHeader, _unpack_header(buf, pos))
         if header.batch_length < BATCH_LENGTH_MIN:
             raise ApiError(Errors.CORRUPT_MESSAGE, f"A batch of {header.batch_length} bytes is smaller than its own header")
         size = LENGTH_FIELD_END + header.batch_length
@@ -282,7 +282,7 @@ def records_of(buf: Buffer, pos: int, header: BatchHeader) -> Iterator[Record]:
             if at != end:
                 raise malformed("a record does not end where its length says")
             timestamp = base_timestamp + timestamp_delta if append_time is None else append_time
-            yield Record(base_offset + offset_delta, timestamp, key, value, headers)
+            yield _new_tuple(Record, (base_offset + offset_delta, timestamp, key, value, headers))
     except IndexError:
         raise malformed("the records end early") from None
     if at != len(payload):

@@ -41,7 +41,7 @@ class ReplicaLevels:
             return
         partition.is_changed = True
         self._changed.append(partition)
-        if self._timer is None:
+        if self._timer is None and self._sink.keeps_levels:
             self._timer = self._clock.call_later(until_sample_ms(self._clock.now_ms()), self._sample)
 
     def _sample(self) -> None:
@@ -56,8 +56,6 @@ class ReplicaLevels:
             )
         for partition in changed:
             partition.is_changed = False
-            if not self._sink.keeps_levels:
-                continue
             self._segments_changed[partition] = None
             topic, index = partition.topic_partition
             log = partition.log

@@ -110,7 +110,8 @@ def read(partition: Partition, fetch: FetchOperation, item: FetchItem, max_bytes
     :raises ApiError: if the fetch is refused.
     """
     current_leader_epoch = item.current_leader_epoch
-    partition.check_readable(current_leader_epoch if current_leader_epoch >= 0 else NO_EPOCH, needs_leader=fetch.needs_leader)
+    if current_leader_epoch != partition.leader_epoch or not partition.is_leader:
+        partition.check_readable(current_leader_epoch if current_leader_epoch >= 0 else NO_EPOCH, needs_leader=fetch.needs_leader)
     log = partition.log
     high_watermark = partition.high_watermark
     offset = item.fetch_offset

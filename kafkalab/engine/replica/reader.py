@@ -145,7 +145,7 @@ class ReplicaReader:
             result: PartitionResponse | None
             if partition is None or item.error:
                 result = failed_fetch(item, item.error or self._hosted.why_missing(item.key))
-            elif item.topic_id is not None and item.topic_id != partition.topic_id:
+            elif item.topic_id is not None and item.topic_id.int != partition.topic_id.int:  # UUID's own comparison is in Python.
                 result = failed_fetch(item, Errors.INCONSISTENT_TOPIC_ID)
             else:
                 limit = item.max_bytes

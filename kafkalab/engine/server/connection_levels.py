@@ -71,7 +71,6 @@ class LevelSampler:
 
     def asked_others(self) -> None:
         """Sample soon: the counters of a connection to another node have changed."""
-        # Also where no levels are kept, so that a node behaves the same whether or not it is observed.
         self._arm()
 
     def closed(self, connection: Connection) -> None:
@@ -113,7 +112,7 @@ class LevelSampler:
         return stats.bytes_in, stats.bytes_out, 0, 0, stats.requests
 
     def _arm(self) -> None:
-        if not self._armed and not self._closed:
+        if not self._armed and not self._closed and self._sink.keeps_levels:
             self._armed = True
             self._clock.call_later(until_sample_ms(self._clock.now_ms(), CONNECTION_INTERVAL_MS), self._sample)
 
@@ -124,9 +123,6 @@ class LevelSampler:
         dirty, self._dirty = self._dirty, []
         for connection in dirty:
             connection.is_dirty = False
-        if not self._sink.keeps_levels:
-            return
-        for connection in dirty:
             self._sink.level(ConnectionKey(self._node_id, connection.info.id), self._level(connection))
         totals = list(self._gone)
         for connection in self._live:

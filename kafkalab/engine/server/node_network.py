@@ -86,6 +86,8 @@ class PeerConnection(asyncio.Protocol):
         self._network.bytes_out += codec.frame_size(chunks)
         if self._transport is None:
             self._unsent.extend(chunks)
+        elif len(chunks) == 1:
+            self._transport.write(chunks[0])
         else:
             self._transport.writelines(chunks)
 

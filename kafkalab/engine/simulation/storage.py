@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import errno
 import os
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from random import Random
@@ -124,6 +125,8 @@ class MemoryStorage:
         self.background: Background | None = None
         """Runs work outside the event loop of the current life; None runs it at once."""
         self._rng = rng
+        self._names: defaultdict[str, dict[str, None]] = defaultdict(dict)
+        """The paths of each directory's files, and of some that were removed."""
         self._directories: dict[str, bool] = {os.sep: True}
         """Whether each directory's name is synced."""
 
@@ -157,8 +160,13 @@ class MemoryStorage:
             if not create or os.path.dirname(path) not in self._directories:
                 raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), path)
             self.check_change(path)
-            inode = self.files[path] = _Inode(self.wall_ms())
+            inode = _Inode(self.wall_ms())
+            self._link(path, inode)
         return inode
+
+    def _link(self, path: str, inode: _Inode) -> None:
+        self.files[path] = inode
+        self._names[os.path.dirname(path)][path] = None
 
     def open(self, path: str) -> MemoryFile:
         return MemoryFile(self, path)
@@ -209,7 +217,7 @@ class MemoryStorage:
         if os.path.dirname(name) not in self._directories:
             raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), name)
         new.content += content
-        self.files[name] = new
+        self._link(name, new)
         if sync:
             new.synced = len(content)
             self._sync_names(os.path.dirname(name))
@@ -240,13 +248,13 @@ class MemoryStorage:
         self.check_change(new)
         was, name = str(old), str(new)
         if was in self.files:
-            self.files[name] = self.files.pop(was)
+            self._link(name, self.files.pop(was))
             return
         if was not in self._directories:
             raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), was)
         prefix = f"{was}{os.sep}"
         for one in [one for one in self.files if one.startswith(prefix)]:
-            self.files[f"{name}{os.sep}{one[len(prefix) :]}"] = self.files.pop(one)
+            self._link(f"{name}{os.sep}{one[len(prefix) :]}", self.files.pop(one))
         for one in [one for one in self._directories if one == was or one.startswith(prefix)]:
             self._directories[name + one[len(was) :]] = self._directories.pop(one)
 
@@ -284,11 +292,8 @@ class MemoryStorage:
         """The files and directories in a directory whose names are not synced, so that a power loss would delete them."""
         prefix = directory if directory.endswith(os.sep) else f"{directory}{os.sep}"
         start = len(prefix)
-        inodes = [
-            inode
-            for name, inode in self.files.items()
-            if (not inode.is_name_synced or inode.before is not None) and name.startswith(prefix) and os.sep not in name[start:]
-        ]
+        names = self._names[directory] = {name: None for name in self._names[directory] if name in self.files}
+        inodes = [inode for name in names if not (inode := self.files[name]).is_name_synced or inode.before is not None]
         directories = [
             name
             for name, is_synced in self._directories.items()
