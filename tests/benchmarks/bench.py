@@ -19,6 +19,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from typing import Any, Protocol, Self
 
@@ -27,7 +28,7 @@ import psutil
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT))
 
-from tests.benchmarks import groups, kfake, storage, throughput  # noqa: E402  found once the path is set
+from tests.benchmarks import groups, kfake, native_load, storage, throughput  # noqa: E402  found once the path is set
 from tests.benchmarks.table import Side, Table  # noqa: E402
 from tests.support import apache_kafka  # noqa: E402
 
@@ -124,7 +125,7 @@ def ours(brokers: int, config: Mapping[str, str] | None = None) -> Iterator[tupl
 START = {"ours": ours, "Kafka": theirs}
 
 
-def measure_throughput(table: Table, sides: list[Side], *, runs: int, scale: float) -> None:
+def measure_throughput(table: Table, sides: list[Side], load: storage.Load, *, runs: int, scale: float) -> None:
     """Every side's cluster is up and warm, and they take turns at each row: the machine's speed changes within minutes."""
     for brokers in (1, 3):
         with ExitStack() as stack:
@@ -410,6 +411,7 @@ def main() -> None:
     parser.add_argument("--parts", default="compaction,start,stop,memory", help="of storage")
     parser.add_argument("--no-kafka", action="store_true", help="do not start Apache Kafka beside it")
     parser.add_argument("--no-kfake", action="store_true", help="do not start franz-go's mock beside it")
+    parser.add_argument("--rdkafka-performance", metavar="PROGRAM", help="measure throughput with this example of librdkafka")
     parser.add_argument("--write", type=Path, help="put the table into this file")
     options = parser.parse_args()
     table = Table()
@@ -420,7 +422,8 @@ def main() -> None:
         else:
             sides.append(side)
     if options.only in (None, "throughput"):
-        measure_throughput(table, sides, runs=options.runs, scale=options.scale)
+        client = partial(native_load.run, options.rdkafka_performance, load) if options.rdkafka_performance else load
+        measure_throughput(table, sides, client, runs=options.runs, scale=options.scale)
     for side in [side for side in sides if side in START] * options.runs:
         if options.only in (None, "idle"):
             measure_idle(table, side)

@@ -29,6 +29,26 @@ from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
 CHUNK = 2_000
+BATCH_SETTINGS = {
+    "linger.ms": 5,
+    "batch.size": 1_000_000,
+    "batch.num.messages": 10_000,
+    "queue.buffering.max.messages": 500_000,
+    "queue.buffering.max.kbytes": 262_144,
+}
+CONSUME_SETTINGS = {
+    "queued.min.messages": 1_000_000,
+    "queued.max.messages.kbytes": 65_536,
+    "fetch.message.max.bytes": 4_194_304,
+    "check.crcs": False,
+    # Else the client rests for a second whenever its queue is full: the faster the broker, the more often.
+    "fetch.queue.backoff.ms": 10,
+}
+PIPELINED_SETTINGS = {
+    "linger.ms": 0,
+    "batch.num.messages": 1,
+    "max.in.flight": 5,
+}
 
 
 def say(**values: Any) -> None:
@@ -76,18 +96,7 @@ class Tally:
 
 
 def batch(bootstrap: str, topic: str, records: str, size: str, acks: str) -> None:
-    producer = Producer(
-        {
-            "bootstrap.servers": bootstrap,
-            "acks": acks,
-            "linger.ms": 5,
-            "batch.size": 1_000_000,
-            "batch.num.messages": 10_000,
-            "queue.buffering.max.messages": 500_000,
-            "queue.buffering.max.kbytes": 262_144,
-            "delivery.report.only.error": True,
-        }
-    )
+    producer = Producer({"bootstrap.servers": bootstrap, "acks": acks, **BATCH_SETTINGS, "delivery.report.only.error": True})
     tally = Tally()
     value = bytes(i % 251 for i in range(int(size)))
     messages = [{"value": value} for _ in range(CHUNK)]
@@ -157,19 +166,7 @@ def full(bootstrap: str, topic: str, seconds: str, size: str) -> None:
 
 
 def consume(bootstrap: str, topic: str, records: str) -> None:
-    consumer = Consumer(
-        {
-            "bootstrap.servers": bootstrap,
-            "group.id": "bench",
-            "enable.auto.commit": False,
-            "queued.min.messages": 1_000_000,
-            "queued.max.messages.kbytes": 65_536,
-            "fetch.message.max.bytes": 4_194_304,
-            "check.crcs": False,
-            # Else the client rests for a second whenever its queue is full: the faster the broker, the more often.
-            "fetch.queue.backoff.ms": 10,
-        }
-    )
+    consumer = Consumer({"bootstrap.servers": bootstrap, "group.id": "bench", "enable.auto.commit": False, **CONSUME_SETTINGS})
     low, _ = consumer.get_watermark_offsets(TopicPartition(topic, 0), timeout=30)
     wanted = int(records)
     consumer.assign([TopicPartition(topic, 0, low)])
@@ -211,16 +208,7 @@ def single(bootstrap: str, topic: str, records: str, acks: str) -> None:
 
 
 def pipelined(bootstrap: str, topic: str, records: str, acks: str) -> None:
-    producer = Producer(
-        {
-            "bootstrap.servers": bootstrap,
-            "acks": acks,
-            "linger.ms": 0,
-            "batch.num.messages": 1,
-            "max.in.flight": 5,
-            "delivery.report.only.error": True,
-        }
-    )
+    producer = Producer({"bootstrap.servers": bootstrap, "acks": acks, **PIPELINED_SETTINGS, "delivery.report.only.error": True})
     tally = Tally()
     producer.list_topics(topic)
     started = time.monotonic()

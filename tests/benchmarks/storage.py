@@ -67,7 +67,8 @@ def _theirs_compacting(data_dir: Path) -> Iterator[tuple[str, Callable[[], float
         def rate() -> float | None:
             said = (data_dir / "apache.log").read_text(errors="replace")
             found = re.search(r"cleaned log compact-0 .*?\n.*?of log processed in [\d.,]+ seconds \(([\d.,]+) MB/sec\)", said, re.DOTALL)
-            return float(found[1].replace(",", "")) if found else None
+            # Kafka's "MB" are MiB.
+            return float(found[1].replace(",", "")) * 2**20 / 1e6 if found else None
 
         yield bootstrap, rate
 
