@@ -135,7 +135,7 @@ class Log(LogFiles):
         data = bytes(stamped)
         return self._append_stamped(data, iter_headers(data))
 
-    def append_as_follower(self, data: bytes) -> AppendInfo:
+    def append_as_follower(self, data: bytes | memoryview) -> AppendInfo:
         """Append the leader's batches with their offsets and epochs, without an incomplete one at the end.
 
         :raises ApiError: CORRUPT_MESSAGE for an invalid batch. Nothing was appended then.
@@ -143,7 +143,7 @@ class Log(LogFiles):
         """
         return self._append_stamped(data, check_leader_batches(data, self.log_end_offset, self.topic_partition))
 
-    def _append_stamped(self, data: bytes, batches: Iterable[tuple[int, BatchHeader]]) -> AppendInfo:
+    def _append_stamped(self, data: bytes | memoryview, batches: Iterable[tuple[int, BatchHeader]]) -> AppendInfo:
         """Append batches that have their offsets, with one write for all that fit into a segment.
 
         :param batches: their positions in ``data`` and their headers.
@@ -179,9 +179,8 @@ class Log(LogFiles):
             first_offset = self.log_end_offset
         return AppendInfo(first_offset, self.log_end_offset - 1, -1, self.log_start_offset, False, run_end, record_count)
 
-    def _append_run(self, segment: Segment, data: bytes, start: int, end: int, run: list[tuple[int, BatchHeader]]) -> None:
-        view = memoryview(data)
-        self._write(segment, b"", view[start:end] if end - start != len(data) else data)
+    def _append_run(self, segment: Segment, data: bytes | memoryview, start: int, end: int, run: list[tuple[int, BatchHeader]]) -> None:
+        self._write(segment, b"", memoryview(data)[start:end] if end - start != len(data) else data)
         interval = self.config.index_interval_bytes
         for pos, header in run:
             segment.note_batch(header.last_offset, header.max_timestamp, header.size_bytes, interval)

@@ -163,7 +163,7 @@ def prepare_client_batch(data: bytes, header: BatchHeader, config: LogConfig, no
     return prepared, read_header(prepared)
 
 
-def check_leader_batches(data: bytes, next_offset: int, tp: TopicPartition) -> list[tuple[int, BatchHeader]]:
+def check_leader_batches(data: bytes | memoryview, next_offset: int, tp: TopicPartition) -> list[tuple[int, BatchHeader]]:
     """Positions and headers of the batches that a follower fetched, without an incomplete one at the end.
 
     :raises ApiError: CORRUPT_MESSAGE for an invalid batch.

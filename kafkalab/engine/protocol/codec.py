@@ -15,7 +15,7 @@ from typing import Any, Final, Protocol
 
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.compiler import Reader, Writer, compile_reader, compile_writer, read_with, write_with
-from kafkalab.engine.protocol.layout import layout_of_schema
+from kafkalab.engine.protocol.layout import Layout, layout_of_schema, with_record_views
 from kafkalab.engine.protocol.primitives import DecodeError, bad_length, skip_tags
 from kafkalab.engine.protocol.schemas import request_schema, response_schema
 
@@ -81,10 +81,19 @@ def _request_reader(api_key: int, version: int) -> Reader:
     return compile_reader(layout_of_schema(request_schema(api_key, version), newest))
 
 
+def _response_layout(api_key: int, version: int) -> Layout:
+    newest = response_schema(api_key, API_SPECS[ApiKey(api_key)].max_version)
+    return layout_of_schema(response_schema(api_key, version), newest)
+
+
 @cache
 def _response_reader(api_key: int, version: int) -> Reader:
-    newest = response_schema(api_key, API_SPECS[ApiKey(api_key)].max_version)
-    return compile_reader(layout_of_schema(response_schema(api_key, version), newest))
+    return compile_reader(_response_layout(api_key, version))
+
+
+@cache
+def _viewing_response_reader(api_key: int, version: int) -> Reader:
+    return compile_reader(with_record_views(_response_layout(api_key, version)))
 
 
 @cache
@@ -164,6 +173,11 @@ def decode_request(api_key: int, version: int, data: bytes, offset: int = 0) -> 
 def decode_response(api_key: int, version: int, data: bytes, offset: int = 0) -> Any:
     """Decode a response's body; see :func:`decode_request`."""
     return read_with(_response_reader(api_key, version), data, offset)[0]
+
+
+def decode_response_in_place(api_key: int, version: int, data: bytes, offset: int = 0) -> Any:
+    """As :func:`decode_response`, but ``records`` are views of ``data``, which keep all of it in memory."""
+    return read_with(_viewing_response_reader(api_key, version), data, offset)[0]
 
 
 def read_response_header(api_key: int, version: int, frame: bytes, offset: int = 0) -> tuple[int, int]:

@@ -102,7 +102,8 @@ def _read_value(source: _Source, depth: int, one: FieldLayout, target: str, *, f
         if nullable:
             source.add(depth, f"if n < 0: {target} = None", "else:")
             depth += 1
-        value = "data[pos:pos + n].decode()" if kind == "string" else "data[pos:pos + n]"
+        whole = "memoryview(data)" if one.is_view else "data"
+        value = "data[pos:pos + n].decode()" if kind == "string" else f"{whole}[pos:pos + n]"
         source.add(depth, f"{target} = {value}", "pos += n")
 
 

@@ -8,7 +8,7 @@ whose fields declare their wire type and versions with :func:`kafka_field`.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import MISSING, Field, dataclass, field, fields, is_dataclass
+from dataclasses import MISSING, Field, dataclass, field, fields, is_dataclass, replace
 from datetime import datetime, timedelta
 from enum import IntEnum
 from functools import cache
@@ -53,6 +53,8 @@ class FieldLayout:
     """The layout of an ``entity``."""
     keeps_zero_id: bool = False
     """Whether a zero uuid is kept; in requests and responses it is decoded as None."""
+    is_view: bool = False
+    """Whether bytes are decoded as a view of the message instead of a copy."""
 
     @property
     def fixed(self) -> str | None:
@@ -74,6 +76,15 @@ class Layout:
     """Creates the decoded object: a record from keyword arguments; one of kio's messages empty, for the caller to fill."""
     is_record: bool = False
     """Whether messages to encode are objects with attributes instead of dicts."""
+
+
+def with_record_views(layout: Layout) -> Layout:
+    """The same layout, whose records are not copied when they are decoded."""
+    viewed = (
+        replace(one, is_view=one.kafka_type == "records", message=None if one.message is None else with_record_views(one.message))
+        for one in layout.fields
+    )
+    return replace(layout, fields=tuple(viewed))
 
 
 # --- kio's schemas -------------------------------------------------------------------------------

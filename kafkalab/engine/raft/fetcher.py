@@ -247,7 +247,7 @@ class Fetcher:
             return True
         try:
             # Batches of a later epoch were written after the request was sent, and are not this leader's (KAFKA-18723).
-            data = before_epoch_after(bytes(partition.records), self._quorum.epoch)
+            data = bytes(before_epoch_after(partition.records, self._quorum.epoch))
             self._check_unbroken(data)
             self._log.append_as_follower(data)
         except ApiError as error:

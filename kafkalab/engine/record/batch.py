@@ -131,7 +131,7 @@ def iter_headers(buf: Buffer, pos: int = 0) -> Iterator[tuple[int, BatchHeader]]
         pos += size
 
 
-def before_epoch_after(buf: bytes, leader_epoch: int) -> bytes:
+def before_epoch_after(buf: bytes | memoryview, leader_epoch: int) -> bytes | memoryview:
     """The batches before the first one of a later leader epoch; usually that is all of them."""
     pos, end = 0, len(buf)
     while pos + HEADER_BYTES <= end:

@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.partition import Partition
 
 
-def append_as_follower(partition: Partition, data: bytes, leader_high_watermark: int, leader_epoch: int) -> AppendInfo:
+def append_as_follower(partition: Partition, data: bytes | memoryview, leader_high_watermark: int, leader_epoch: int) -> AppendInfo:
     """Append what the leader of that epoch has sent, and follow its high watermark.
 
     Batches of a later epoch are left out, with everything after them: they have replaced what the leader was

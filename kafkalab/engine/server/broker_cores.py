@@ -27,6 +27,7 @@ from kafkalab.engine.log.cleaner import CleanerConfig
 from kafkalab.engine.log.manager import LogManager
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import served
+from kafkalab.engine.protocol.codec import decode_response_in_place
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.replica.manager import ReplicaManager
 from kafkalab.engine.security.authorizer import authorizer_of
@@ -51,6 +52,9 @@ class BrokerCores:
         self._metadata_dir = metadata_dir
         partition_channel = connections.controller_channel(f"{name}-alter-partition", raft)
         forwarding = connections.controller_channel(f"{name}-forwarding", raft)
+        leaders = connections.network(f"{name}-fetcher-0", self._address_of)
+        # A follower only writes the records to its log. A copy of large ones would cost a fifth of the cluster's processor time.
+        leaders.decode = decode_response_in_place
         self.replica_manager = ReplicaManager(
             node_id=spec.node_id,
             config=config,
@@ -58,7 +62,7 @@ class BrokerCores:
             rng=rng,
             sink=sink,
             log_manager=logs,
-            network=connections.network(f"{name}-fetcher-0", self._address_of),
+            network=leaders,
             controller_channel=partition_channel,
             is_caught_up=self._is_caught_up,
         )

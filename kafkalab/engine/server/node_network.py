@@ -152,7 +152,7 @@ class PeerConnection(asyncio.Protocol):
             correlation_id, at = codec.read_response_header(waiting.api_key, waiting.version, frame, offset)
             if correlation_id != waiting.correlation_id:
                 raise codec.DecodeError(f"answer {correlation_id} came where {waiting.correlation_id} was due")
-            response = codec.decode_response(waiting.api_key, waiting.version, frame, at)
+            response = self._network.decode(waiting.api_key, waiting.version, frame, at)
         except codec.DecodeError as e:
             self.fail(str(e))
             waiting.finish(None)
@@ -200,6 +200,7 @@ class NodeNetwork:
         """Called whenever bytes are received."""
         self.new_connection: Callable[[NodeNetwork, int, tuple[str, int]], PeerConnection] = PeerConnection
         """Replaced where the listener of the other nodes is secured."""
+        self.decode: Callable[[int, int, bytes, int], Any] = codec.decode_response
         self._loop = loop
         # A node's clock has cheaper deadlines than its loop.
         self._call_later: Callable[[float, Callable[[], None]], Timer] = (

@@ -157,6 +157,13 @@ def test_frames_contain_size_header_and_uncopied_large_chunks() -> None:
     assert codec.decode_response(ApiKey.FETCH, 12, frame[4:], at).responses[0].partitions[0].records == records
 
 
+def test_records_are_views_only_for_a_caller_that_asks() -> None:
+    data = codec.encode_response_body(ApiKey.FETCH, 18, {"responses": [{"partitions": [{"records": b"batch"}, {"records": None}]}]})
+    viewed, null = codec.decode_response_in_place(ApiKey.FETCH, 18, data).responses[0].partitions
+    assert viewed.records == b"batch" and viewed.records.obj is data and null.records is None
+    assert type(codec.decode_response(ApiKey.FETCH, 18, data).responses[0].partitions[0].records) is bytes
+
+
 def test_request_headers_round_trip() -> None:
     frame = b"".join(codec.encode_request(ApiKey.METADATA, 13, 42, "me", {"topics": None}))[4:]
     header = codec.read_request_header(frame)
