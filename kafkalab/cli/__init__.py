@@ -202,7 +202,8 @@ def simulate(
     shrink: Annotated[bool, typer.Option(help="Look for the least that makes the first wrong seed go wrong.")] = True,
 ) -> None:
     """The whole cluster from seeds, on virtual time: what may go wrong goes wrong, and nothing may be lost."""
-    from kafkalab.cli.simulate import run
+    with _modules_that_stay():
+        from kafkalab.cli.simulate import run
 
     raise typer.Exit(
         run(

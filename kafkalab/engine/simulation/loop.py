@@ -204,7 +204,11 @@ class SimLoop:
         assert self.network is not None, "this loop has no network"
         connected = self.create_future()
         self.network.connect(self, protocol_factory, (host, port), connected)
-        return await connected
+        try:
+            return await connected
+        finally:
+            # A refusal's traceback holds this frame, and the future holds the refusal: thousands of cycles in a run.
+            del connected
 
     async def create_server(
         self, protocol_factory: Any, host: Any = None, port: Any = None, *, start_serving: bool = True, **_: Any

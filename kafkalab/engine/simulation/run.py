@@ -145,6 +145,7 @@ def settings_of_seed(rng: Random) -> dict[str, str]:
     return config
 
 
+@collecting_rarely()
 def run_seed(seed: int, settings: RunSettings = RunSettings(), episodes: Sequence[Episode] | None = None) -> Outcomes:
     """Run a seed.
 
@@ -177,8 +178,7 @@ def run_seed(seed: int, settings: RunSettings = RunSettings(), episodes: Sequenc
         outcomes.notes.append((world.now_ms, what))
 
     try:
-        with collecting_rarely():
-            _run(world, history, outcomes, settings, rng, for_ms, tell, invariants, topics)
+        _run(world, history, outcomes, settings, rng, for_ms, tell, invariants, topics)
         invariants.check_images()
         invariants.check_logs()
     except SimulationFailed as failure:
