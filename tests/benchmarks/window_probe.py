@@ -69,7 +69,7 @@ class Lateness(QObject):
     def _beat(self) -> None:
         now = time.perf_counter()
         self.late_ms.append(max(now - self._due, 0.0) * 1000)
-        self._due = next_due(self._due, now, BEAT_MS / 1000)
+        self._due = next_due(self._timer)
 
 
 class Frames:
@@ -86,7 +86,7 @@ class Frames:
         self._view.painted.connect(self._painted)
 
     def start(self) -> None:
-        self._due = time.perf_counter() + self._view.interval_ms / 1000
+        self._due = next_due(self._view._timer)
         self._waiting_since = 0.0
         self._watching = True
 
@@ -97,7 +97,7 @@ class Frames:
         if self._watching:
             now = time.perf_counter()
             self._waiting_since = self._waiting_since or min(self._due, now)
-            self._due = next_due(self._due, now, self._view.interval_ms / 1000)
+            self._due = next_due(self._view._timer)
 
     def _painted(self, work_ms: float) -> None:
         if self._watching:
@@ -107,10 +107,9 @@ class Frames:
                 self._waiting_since = 0.0
 
 
-def next_due(due: float, now: float, period_s: float) -> float:
-    """The first moment of the beat after now: beats that fell out are not served later."""
-    missed = max(int((now - due) / period_s), 0)
-    return due + (missed + 1) * period_s
+def next_due(timer: QTimer) -> float:
+    """Only the timer knows: Qt shifts its beat after a late one. The remaining time is rounded up to milliseconds."""
+    return time.perf_counter() + (timer.remainingTime() - 1) / 1000
 
 
 def busy_s() -> float:
