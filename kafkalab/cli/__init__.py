@@ -5,13 +5,10 @@ Each command imports its modules when it runs, so that ``serve`` does not load Q
 
 from __future__ import annotations
 
-import gc
 import io
 import logging
 import os
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -20,6 +17,7 @@ import typer
 from kafkalab import __version__
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_attachment, read_options, takes_cluster_options
 from kafkalab.cli.exec import execute
+from kafkalab.cli.imports import import_qt_without_hook, modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
 
 LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
@@ -36,17 +34,6 @@ commands = typer.Typer(
 
 Config = Annotated[list[str] | None, typer.Option("--config", metavar="KEY=VALUE", help="A broker setting; may be repeated.")]
 LogLevel = Annotated[str, typer.Option("--log-level", help="debug, info, warning or error, on standard error.")]
-
-
-@contextmanager
-def _modules_that_stay() -> Iterator[None]:
-    """Exclude modules that are imported here from garbage collection, which makes full collections a third faster."""
-    gc.disable()
-    try:
-        yield
-    finally:
-        gc.freeze()
-        gc.enable()
 
 
 def _set_up_log(level: str) -> None:
@@ -95,7 +82,8 @@ def app(
 
     # The new process loads the engine while this one loads the window.
     process = start_host_process() if attach is None else None
-    with _modules_that_stay():
+    with modules_that_stay():
+        import_qt_without_hook()
         from kafkalab.app import run as run_window
 
     raise typer.Exit(run_window(options, process=process, log_file=log_file, resets_window=reset_window))
@@ -110,7 +98,7 @@ def serve(
 ) -> None:
     """The cluster without a window. SIGTERM and SIGINT stop it in order."""
     _set_up_log(log_level)
-    with _modules_that_stay():
+    with modules_that_stay():
         from kafkalab.cli.serve import run
 
     raise typer.Exit(run(read_options("serve", given), takes_orders=orders))
@@ -202,7 +190,7 @@ def simulate(
     shrink: Annotated[bool, typer.Option(help="Look for the least that makes the first wrong seed go wrong.")] = True,
 ) -> None:
     """The whole cluster from seeds, on virtual time: what may go wrong goes wrong, and nothing may be lost."""
-    with _modules_that_stay():
+    with modules_that_stay():
         from kafkalab.cli.simulate import run
 
     raise typer.Exit(

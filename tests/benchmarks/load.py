@@ -1,6 +1,6 @@
 """Load by a stranger's client (confluent-kafka), in a process of its own; prints one JSON line.
 
-python load.py create BOOTSTRAP TOPIC PARTITIONS REPLICATION
+python load.py create BOOTSTRAP TOPIC PARTITIONS REPLICATION [KEY=VALUE …]
 python load.py batch BOOTSTRAP TOPIC RECORDS SIZE ACKS       batches as the client makes them
 python load.py keyed BOOTSTRAP TOPIC RECORDS SIZE KEYS      as batch, acks=1, with keys in a fixed random order
 python load.py each BOOTSTRAP TOPIC COUNT                   one record to each of the last so many partitions, acks=all
@@ -55,9 +55,9 @@ def say(**values: Any) -> None:
     print(json.dumps(values), flush=True)
 
 
-def create(bootstrap: str, topic: str, partitions: str, replication: str) -> None:
+def create(bootstrap: str, topic: str, partitions: str, replication: str, *settings: str) -> None:
     admin = AdminClient({"bootstrap.servers": bootstrap})
-    created = admin.create_topics([NewTopic(topic, int(partitions), int(replication))])
+    created = admin.create_topics([NewTopic(topic, int(partitions), int(replication), config=dict(one.split("=") for one in settings))])
     created[topic].result(60)
     # The topic is there when every partition has a leader that the client can see.
     deadline = time.monotonic() + 30

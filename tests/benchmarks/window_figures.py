@@ -38,7 +38,7 @@ WATCH_S = 1.5
 SETTLE_S = 4.0
 """The window imports modules for this long after its start."""
 BEAT_MS = 16
-RUNS = 3
+RUNS = 11
 
 Steps = Iterator[float | None]
 """A measurement in the Qt thread, which yields until the next beat, or the seconds for which it sleeps."""
@@ -57,12 +57,13 @@ def child(*arguments: str) -> Iterator[str]:
 
 def run_program(course: Callable[[DesktopApp], Steps]) -> None:
     """Start as ``kafkalab app`` does, with the sample traffic off."""
-    from kafkalab.cli import _modules_that_stay
+    from kafkalab.cli.imports import import_qt_without_hook, modules_that_stay
     from kafkalab.engine.cluster.options import ClusterOptions
     from kafkalab.engine.cluster.remote_host import start_host_process
 
     process = start_host_process()
-    with _modules_that_stay():
+    with modules_that_stay():
+        import_qt_without_hook()
         from PySide6.QtCore import Qt, QTimer
 
         from kafkalab.app import run
@@ -190,21 +191,21 @@ def start() -> None:
 
 
 def throughput() -> None:
+    """Both clusters stay up and take short turns, because the machine's speed changes within a minute."""
     from tests.benchmarks.bench import Ours, load
 
-    def rate(bootstrap: str) -> float:
-        load("create", bootstrap, "bench", "3", "3")
-        load("batch", bootstrap, "bench", "50000", "1000", "all")
-        return float(load("batch", bootstrap, "bench", "300000", "1000", "all")["mb_per_second"])
+    def rate(bootstrap: str, topic: str) -> float:
+        load("create", bootstrap, topic, "3", "3", "file.delete.delay.ms=0")
+        result = load("batch", bootstrap, topic, "200000", "1000", "all")
+        load("delete", bootstrap, topic)
+        return float(result["mb_per_second"])
 
     shares = []
-    for _ in range(RUNS):
-        with Ours(brokers=3, config={}) as served:
-            alone = rate(served.bootstrap)
-        with child("tell-address") as bootstrap:
-            shown = rate(bootstrap)
-        shares.append(100 * shown / alone)
-        print(f"serve {alone:.0f} MB/s, with the window {shown:.0f} MB/s")
+    with Ours(brokers=3, config={}) as served, child("tell-address") as shown:
+        for run in range(RUNS):
+            rates = {one: rate(one, f"bench-{run}") for one in (served.bootstrap, shown)[:: -1 if run % 2 else 1]}
+            shares.append(100 * rates[shown] / rates[served.bootstrap])
+            print(f"serve {rates[served.bootstrap]:.0f} MB/s, with the window {rates[shown]:.0f} MB/s")
     print(f"median: {statistics.median(shares):.0f} %")
 
 
