@@ -30,6 +30,8 @@ TOPICS = {"100B": (1_000_000, 100, "none"), "100B-lz4": (500_000, 100, "lz4"), "
 FILTERS = ("order-0001234", "key = order-0001234", r"/order-0+12\d4$/", "value.customer = c001234", "value.amount > 9998")
 UNSIEVED_FILTERS = ("offset = 1234", "timestamp < -2h", "size > 5000", 'not "EUR"', "value.currency != EUR")
 FRAMES = 300
+FRAME_S = 1 / 60
+ROWS_PER_FRAME = 6
 
 
 def sample(count: int, size_bytes: int) -> Iterator[dict[str, Any]]:
@@ -71,12 +73,22 @@ def first_page(live: LiveWindow, view: RecordsView) -> None:
 
 
 def scroll(live: LiveWindow, view: RecordsView, reader: psutil.Process) -> None:
-    """Each frame jumps to rows that were not seen before, with all rows selected."""
+    """Scrolls steadily, then jumps to rows that were not seen before; all rows are selected."""
     memory = psutil.Process().memory_info().rss
     view.rest.click()
     live.wait(lambda: not view.records.status.has_more, 180)
     view.table.selectAll()
-    bar, rng, frames, processor = view.table.verticalScrollBar(), random.Random(2), [], []
+    bar, rng, steady, jumps, processor = view.table.verticalScrollBar(), random.Random(2), [], [], []
+    bar.setValue(bar.maximum() // 2)
+    live.wait(lambda: is_filled(view))
+    unfilled = 0
+    for _ in range(FRAMES):
+        began = time.perf_counter()
+        bar.setValue(bar.value() + ROWS_PER_FRAME)
+        QApplication.processEvents()
+        steady.append(time.perf_counter() - began)
+        unfilled += not is_filled(view)
+        time.sleep(max(0.0, FRAME_S - steady[-1]))
     for _ in range(FRAMES):
         began, used = time.perf_counter(), time.thread_time()
         bar.setValue(rng.randrange(bar.maximum()))
@@ -84,10 +96,14 @@ def scroll(live: LiveWindow, view: RecordsView, reader: psutil.Process) -> None:
             time.sleep(0.0002)
             QApplication.processEvents()
         view.table.viewport().repaint()
-        frames.append(time.perf_counter() - began)
+        jumps.append(time.perf_counter() - began)
         processor.append(time.thread_time() - used)
     print(f"{view.records.rowCount():,} rows, listed in {view.records.status.elapsed_ms / 1000:.1f} s")
-    for name, times in (("from a jump until its rows are painted", frames), ("of that, the window's processor time", processor)):
+    for name, times in (
+        (f"a frame of steady scrolling ({unfilled} of {FRAMES} lacked rows)", steady),
+        ("from a jump until its rows are painted", jumps),
+        ("of that, the window's processor time", processor),
+    ):
         print(f"  {name}: median {statistics.median(times) * 1000:.1f} ms, p99 {statistics.quantiles(times, n=100)[98] * 1000:.1f} ms")
     growth = psutil.Process().memory_info().rss - memory
     print(f"  the window grew by {growth / 1e6:.0f} MB; the reader has {reader.memory_info().rss / 1e6:.0f} MB")

@@ -115,11 +115,15 @@ class RecordsModel(QAbstractTableModel):
 
     def need(self, first: int, stop: int) -> None:
         """Fetch these rows and their neighbours. One request is under way at a time, so quick scrolling builds no queue."""
-        if self.listing is not None and not self._is_fetching:
-            near = range(self.number(max(0, first - MARGIN_ROWS)), self.number(min(self.rowCount(), stop + MARGIN_ROWS)))
-            if missing := [number for number in near if number not in self._rows]:
-                self._is_fetching = True
-                self.listing.ask("rows", missing, then=self._take_rows)
+        if self.listing is not None and not self._is_fetching and self._missing(first, stop, MARGIN_ROWS):
+            # After a jump the user waits for the answer. While scrolling steadily, a larger one saves a request in each frame.
+            margin = MARGIN_ROWS if self._missing(first, stop, 0) else 2 * MARGIN_ROWS
+            self._is_fetching = True
+            self.listing.ask("rows", self._missing(first, stop, margin), then=self._take_rows)
+
+    def _missing(self, first: int, stop: int, margin: int) -> list[int]:
+        near = range(self.number(max(0, first - margin)), self.number(min(self.rowCount(), stop + margin)))
+        return [number for number in near if number not in self._rows]
 
     def _take_rows(self, rows: dict[int, Row]) -> None:
         self._is_fetching = False

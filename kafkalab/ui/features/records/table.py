@@ -31,12 +31,16 @@ class RecordsTable(RowTable):
         self._records = records
         self._empty_text = self._fitted_topic = ""
         self._held: list[Line | None] = []
+        self._lacks_lines = False
+        """A paint has found rows missing. Otherwise the rows that arrive are outside the viewport."""
         self._hold = QTimer(self, singleShot=True, interval=HOLD_MS)
         self._hold.timeout.connect(self._drop_held)
         records.modelReset.connect(self._drop_held)
         self._metrics = QFontMetricsF(mono_font())
         self._advance = self._metrics.horizontalAdvance("0")
         self.set_theme(DARK)
+        # Qt then scrolls by moving the picture, and only the new rows are painted.
+        self.viewport().setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
         self.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerItem)
         header = self.horizontalHeader()
@@ -52,6 +56,7 @@ class RecordsTable(RowTable):
         super().set_theme(theme)
         self._colours = {tone: QColor(theme.tone(tone)) for tone in ("text", "muted", "accent", "warn", "error", "selection")}
         self._colours["match"] = self._colours["text"]
+        self._colours["panel"] = QColor(theme.panel)
 
     def set_empty_text(self, text: str) -> None:
         """What to say while there are no rows."""
@@ -83,7 +88,9 @@ class RecordsTable(RowTable):
         for column in (OFFSET, TIME):
             if not self.isColumnHidden(column) and (width := self.sizeHintForColumn(column)) > self.columnWidth(column):
                 self.setColumnWidth(column, width)
-        self.viewport().update()
+        if self._lacks_lines:
+            self._lacks_lines = False
+            self.viewport().update()
 
     def _keep_place(self, _parent: QModelIndex, first: int, last: int) -> None:
         """New rows of the live tail do not move what is being read."""
@@ -91,6 +98,7 @@ class RecordsTable(RowTable):
         if first == 0 and (bar.value() > 0 or self.selected_ranges()):
             self.updateGeometries()
             bar.setValue(bar.value() + last + 1)
+            self.viewport().update()
         rows = self.visible_rows()
         self._records.need(rows.start, rows.stop)
 
@@ -98,15 +106,18 @@ class RecordsTable(RowTable):
         if value and value >= self.verticalScrollBar().maximum() - MARGIN_ROWS:
             self._records.reached_end()
 
-    def _lines(self, rows: range) -> list[Line | None]:
+    def _lines(self, rows: range, *, is_whole: bool) -> list[Line | None]:
         """While rows are on their way the last picture stays for a moment, or each jump and each round of the tail would flicker."""
         lines = list(map(self._records.line, rows))
         if all(lines):
             self._held = lines
             self._hold.stop()
-        elif self._held and not self._hold.isActive():
-            self._hold.start()
-        return self._held or lines
+        else:
+            self._lacks_lines = True
+            if self._held and not self._hold.isActive():
+                self._hold.start()
+        # Beside rows that Qt has moved, the held ones would stand twice.
+        return self._held if self._held and is_whole else lines
 
     def _drop_held(self) -> None:
         self._held = []
@@ -161,6 +172,7 @@ class RecordsTable(RowTable):
         rows, area, colours = self.visible_rows(), self.viewport().rect(), self._colours
         self._records.need(rows.start, rows.stop)
         with QPainter(self.viewport()) as painter:
+            painter.fillRect(event.rect(), colours["panel"])
             if not rows:
                 painter.setFont(ui_font())
                 painter.setPen(colours["muted"])
@@ -170,7 +182,7 @@ class RecordsTable(RowTable):
             columns = [(one, self.columnViewportPosition(one) + PADDING, self.columnWidth(one) - 2 * PADDING) for one in range(len(TITLES))]
             selected, current = self.selected_ranges(), self.currentIndex().row() if self.hasFocus() else -1
             ascent = round((ROW_HEIGHT - self._metrics.height()) / 2 + self._metrics.ascent())
-            for row, line in zip(rows, self._lines(rows), strict=False):
+            for row, line in zip(rows, self._lines(rows, is_whole=event.rect() == area), strict=False):
                 band = QRect(0, self.rowViewportPosition(row), area.width(), ROW_HEIGHT)
                 if not band.intersects(event.rect()):
                     continue

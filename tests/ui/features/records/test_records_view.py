@@ -5,7 +5,7 @@ import threading
 import time
 
 import pytest
-from PySide6.QtCore import QSignalBlocker, Qt
+from PySide6.QtCore import QPoint, QRect, QSignalBlocker, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QInputDialog, QMenu, QTabBar, QTreeView
 
@@ -129,6 +129,22 @@ def test_scrolling_reads_on(live, view):
     view.table.scrollToBottom()
     assert texts(live, view)[-1] == "order-0"
     assert view.records.cached_rows < COUNT / 4
+
+
+def test_scrolling_paints_only_the_new_rows_and_leaves_the_same_picture(live, view, monkeypatch):
+    table, viewport, wholes = view.table, view.table.viewport(), []
+    texts(live, view)
+    QApplication.processEvents()
+    lines = table._lines
+    monkeypatch.setattr(table, "_lines", lambda rows, is_whole: wholes.append(is_whole) or lines(rows, is_whole=is_whole))
+    for row in (2, 5, 4, 120, 123):
+        table.verticalScrollBar().setValue(row)
+        texts(live, view)
+        QApplication.processEvents()
+        area = QRect(viewport.mapTo(table.window(), QPoint()), viewport.size())
+        shown = table.screen().grabWindow(table.window().winId()).copy(area).toImage()
+        assert shown == viewport.grab().toImage().convertToFormat(shown.format()), row
+    assert False in wholes
 
 
 @pytest.mark.parametrize(("typed", "start"), [("500", "From offset"), (str(FIRST_MS + 1_500_000), "From time")], ids=["offset", "time"])
