@@ -15,7 +15,7 @@ from kafkalab.ui.model.entities import Client, ClientLink
 from kafkalab.ui.model.faults import CLIENTS
 from kafkalab.ui.scene.layout import ClientPlace, StageLayout
 from kafkalab.ui.scene.painting import colour
-from kafkalab.ui.scene.wires import DOT_PX, DOT_SPACING_PX, Course, Wire, curve, draw_wire, straight, wire_width
+from kafkalab.ui.scene.wires import DOT_PX, DOT_SPACING_PX, Course, Cover, Wire, curve, draw_wire, straight, wire_width
 from kafkalab.ui.theme.tokens import Theme
 
 EMPTY_FETCHES_MAX: Final = 100.0
@@ -46,7 +46,7 @@ class TrafficWires:
         self.dot_region = QRegion()
         """Where dots run: a frame copies and draws only this."""
         self._flows: list[object] = []
-        self._covers: list[tuple[float, float, float, float]] = []
+        self._covers: list[Cover] = []
 
     def lay(self, layout: StageLayout, model: ClusterModel) -> None:
         """Lay all wires. On a wire that has not moved, the dots continue from where they were."""
@@ -179,7 +179,7 @@ def _gaps(layout: StageLayout) -> list[tuple[float, float]]:
 
 
 @lru_cache(maxsize=16)
-def _dot_region(courses: tuple[Course, ...], covers: tuple[tuple[float, float, float, float], ...]) -> QRegion:
+def _dot_region(courses: tuple[Course, ...], covers: tuple[Cover, ...]) -> QRegion:
     """The boxes around the courses, without the insides of the cards. A dot at a card's edge reaches into the card."""
     region = QRegion()
     for course in courses:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
-from itertools import pairwise
+from itertools import pairwise, starmap
 from math import hypot, log10
 from typing import Final
 
@@ -30,6 +30,7 @@ SPEED_MAX: Final = 150.0
 CROSS_AT: Final = 0.56
 CURVE_PIECES: Final = 48
 PATHS_KEPT_MAX: Final = 512
+SAMPLED_KEPT_MAX: Final = 64
 MOVING_KINDS: Final = frozenset({"produce", "fetch", "peer"})
 
 
@@ -48,6 +49,8 @@ def dot_speed(rate: float) -> float:
 
 
 Point = tuple[float, float]
+Cover = tuple[float, float, float, float]
+"""Left, top, right and bottom of a card."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +98,15 @@ def _path(course: Course) -> QPainterPath:
     return path
 
 
+@lru_cache(maxsize=SAMPLED_KEPT_MAX)
+def _open_points(course: Course, covers: tuple[Cover, ...]) -> list[QPointF]:
+    """Cached: when a client comes or goes, the wires between brokers stay, and the others often return to earlier courses."""
+    points = course.walk(POINT_STEP_PX)
+    for left, top, right, bottom in covers:
+        points = [point for point in points if not (left <= point[0] <= right and top <= point[1] <= bottom)]
+    return list(starmap(QPointF, points))
+
+
 def curve(start: Point, end: Point) -> Course:
     """A curve that is vertical at both ends."""
     bend = (end[1] - start[1]) * 0.62
@@ -120,15 +132,14 @@ class Wire:
     def __post_init__(self) -> None:
         self.speed = dot_speed(self.rate) if self.kind in MOVING_KINDS else 0.0
 
-    def sample(self, covers: Sequence[tuple[float, float, float, float]]) -> None:
-        """Compute the points for the dots, except where cards (left, top, right, bottom) cover the wire."""
+    def sample(self, covers: Sequence[Cover]) -> None:
+        """Compute the points for the dots, except where cards cover the wire."""
         if self.kind not in MOVING_KINDS:
             return
-        self.points = [
-            QPointF(x, y)
-            for x, y in self.course.walk(POINT_STEP_PX)
-            if not any(left <= x <= right and top <= y <= bottom for left, top, right, bottom in covers)
-        ]
+        box = self.course.path().controlPointRect()
+        left, top, right, bottom = box.left(), box.top(), box.right(), box.bottom()
+        near = tuple(one for one in covers if one[0] <= right and left <= one[2] and one[1] <= bottom and top <= one[3])
+        self.points = _open_points(self.course, near)
 
     @property
     def moves(self) -> bool:
