@@ -118,7 +118,8 @@ class Clients:
                 # A killed node reports no final state.
                 self.closed.add(key, connection.level, now_ms, connection.client_key)
             # A connection that was last seen before its first request has no name yet, and leaves no card behind.
-            self._leave(connection, change, lost_at_ms=now_ms if connection.level.requests else -1.0)
+            is_known = connection.level.client_id or connection.level.requests
+            self._leave(connection, change, lost_at_ms=now_ms if is_known else -1.0)
             self._forget(key, connection.level.client_id)
             change.parts.add(Part.CONNECTIONS)
 
