@@ -25,7 +25,7 @@ ASSIGNMENTS = [[1, 2, 3], [2, 3, 1], [3, 1, 2]]
 
 def complaints(process: ApacheProcess) -> list[str]:
     """What Apache Kafka takes for an error. That it is asked before it leads, or loads what it no longer leads, is none."""
-    return [line for line in process.lines(" ERROR ") if not any(known in line for known in EXPECTED)]
+    return process.errors(*EXPECTED)
 
 
 @pytest.mark.parametrize("quorum", ["ours", "theirs", "mixed"])
@@ -58,5 +58,5 @@ def test_either_side_is_killed_under_load_and_nothing_is_lost(tmp_path: Path, qu
         check(cluster.bootstrap_servers, "orders", load)
         assert set(load.acked) == {0, 1, 2}
         # Nor did their broker find anything wrong with ours.
-        assert not complaints(cluster.theirs)
+        assert not (errors := complaints(cluster.theirs)), "\n".join(errors)
     assert_replicas_agree(cluster, "orders", len(ASSIGNMENTS))

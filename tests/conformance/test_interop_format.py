@@ -150,4 +150,4 @@ def test_their_controller_starts_on_our_directory(tools: Tools, tmp_path: Path) 
         features = tools.succeed("features", *words, "describe")
         assert re.search(r"metadata.version.*FinalizedVersionLevel: 4.2-IV1", features), features
         assert re.search(r"kraft.version.*FinalizedVersionLevel: 1", features), features
-        assert not process.lines(" ERROR ")
+        assert not process.errors()

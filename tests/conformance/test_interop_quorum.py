@@ -138,8 +138,7 @@ def mixed_quorum(directory: Path, config: Mapping[str, str] | None = None) -> It
 
 def complaints(process: ApacheProcess) -> list[str]:
     """What Apache Kafka takes for an error. That it is asked before it has come so far, or before it leads, is none."""
-    expected = ("ControllerApis", "EventPerformanceMonitor")
-    return [line for line in process.lines(" ERROR ") if not any(name in line for name in expected)]
+    return process.errors("ControllerApis")
 
 
 def log_of(quorum: MixedQuorum, node_id: int) -> dict[int, bytes]:
@@ -175,7 +174,7 @@ def test_each_kind_leads_and_all_have_the_same_log(tmp_path: Path) -> None:
 
         expected = {f"{prefix}-{number}" for prefix in ("first", "theirs", "ours") for number in range(3)}
         wait_for(lambda: set(quorum.admin.list_topics(timeout=WAIT_S).topics) >= expected or None, "all topics at the broker")
-        assert not complaints(quorum.theirs)
+        assert not (errors := complaints(quorum.theirs)), "\n".join(errors)
         end = int(quorum.status()["HighWatermark"])
     logs = {node_id: log_of(quorum, node_id) for node_id in (*OURS, THEIRS, BROKER)}
     for node_id, log in logs.items():
@@ -231,7 +230,7 @@ def test_snapshots_are_taken_from_each_other(tmp_path: Path) -> None:
         # The loss of the whole disk makes a new directory of a voter, which a quorum of static voters does not mind.
         quorum.create_topics("after-", 6)
         quorum.wait_level()
-        assert not complaints(quorum.theirs)
+        assert not (errors := complaints(quorum.theirs)), "\n".join(errors)
 
 
 def assert_same_image(quorum: MixedQuorum, snapshot: str, nodes: tuple[int, int], directory: Path) -> None:

@@ -161,7 +161,5 @@ def test_a_quorum_moves_from_us_to_apache_kafka_which_joins_by_itself(tmp_path: 
             lab.stop(ours)
             create(admin, "without-ours")
             wait_topics(admin, "under-ours", "under-both", "under-theirs", "without-ours")
-            # On a busy machine it calls its own events exceptionally slow.
-            expected = ("ControllerApis", "EventPerformanceMonitor")
-            assert not [line for line in theirs.lines(" ERROR ") if not any(name in line for name in expected)]
+            assert not theirs.errors("ControllerApis")
             lab.stop(BROKER)

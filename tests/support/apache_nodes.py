@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import time
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,6 +15,9 @@ from typing import IO, Final, Self
 from tests.support.apache_kafka import FOLLOWED_VERSION, classpath, free_port
 
 _STARTED: Final = "NODES STARTED"
+_STARTING: Final = "NODES STARTING"
+_STOPPING: Final = re.compile(rf"^NODES STOPPING$.*?(?:^{_STARTING}$|\Z)", re.MULTILINE | re.DOTALL)
+_ERROR: Final = re.compile(r"^(?P<line>.* ERROR .*)(?:\n(?!\d\d:\d\d:).+)*", re.MULTILINE)
 START_TIMEOUT_S: Final = 150.0
 STOP_TIMEOUT_S: Final = 30.0
 _SOURCE: Final = Path(__file__).with_name("java") / "Nodes.java"
@@ -90,6 +94,16 @@ class ApacheProcess:
     def lines(self, *words: str) -> list[str]:
         """The lines of the log that have all of these words."""
         return [line for line in self.log.splitlines() if all(word in line for word in words)]
+
+    def errors(self, *expected: str) -> list[str]:
+        """The errors that its nodes have logged while they served, with their stack traces, but for those that have one of these words.
+
+        A stopping node discards its raft manager and its request metrics before its handlers have ended, so that any
+        request of that moment can fail. On a busy machine a controller also calls its own events exceptionally slow.
+        """
+        served = _STOPPING.sub("", self.log)
+        ignored = ("EventPerformanceMonitor", *expected)
+        return [found[0] for found in _ERROR.finditer(served) if not any(word in found["line"] for word in ignored)]
 
     def start(self) -> None:
         """Start the process; :meth:`wait_ready` waits for its nodes."""

@@ -19,6 +19,7 @@ import org.apache.kafka.common.utils.Time;
  */
 public class Nodes {
     public static void main(String[] args) throws Exception {
+        System.out.println("NODES STARTING");
         List<String> words = Arrays.asList(args);
         int dashes = words.indexOf("--");
         List<String> files = words.subList(1, dashes < 0 ? words.size() : dashes);
@@ -41,6 +42,7 @@ public class Nodes {
             (properties.getProperty("process.roles").equals("controller") ? controllers : brokers).add(server);
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            System.out.println("NODES STOPPING");
             stop(brokers);
             stop(controllers);
         }));
