@@ -25,7 +25,7 @@ import threading
 import time
 from typing import Any
 
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
 CHUNK = 2_000
@@ -342,7 +342,10 @@ def first(bootstrap: str, topic: str, replication: str) -> None:
         try:
             admin.create_topics([NewTopic(topic, 1, int(replication))], request_timeout=5)[topic].result(10)
             break
-        except KafkaException:
+        except KafkaException as error:
+            # An attempt that timed out may have created it.
+            if error.args[0].code() == KafkaError.TOPIC_ALREADY_EXISTS:
+                break
             time.sleep(0.05)
     tally = Tally()
     producer = Producer({"bootstrap.servers": bootstrap, "acks": "all"})
