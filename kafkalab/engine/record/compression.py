@@ -25,7 +25,8 @@ PIECE_BYTES: Final = 1024 * 1024
 STREAMED_BYTES_MAX: Final = 2**31 - 1
 """The largest payload that Kafka's clients can produce. Reading this much takes about a second, during which other clients
 wait."""
-_GUESS_BYTES_MIN: Final = 256 * 1024
+_GUESS_BYTES_MIN: Final = 32 * 1024
+"""The output buffer is zeroed for each batch: a larger one costs a small batch more than its decompression."""
 _GROWTH: Final = 8
 _TOO_SMALL: Final = "failed to write whole buffer"
 
