@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import struct
+from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final, NamedTuple
@@ -24,12 +25,16 @@ from kafkalab.engine.record.batch import (
     validate,
 )
 from kafkalab.records.record import Standing, TopicRecord
-from kafkalab.records.search.columns import Columns, read_field, read_headers
+from kafkalab.records.search.columns import Batch, Columns, Located, read_field, read_headers
 from kafkalab.records.search.screens import Screen, survivors
 from kafkalab.records.search.sieves import NOWHERE, Finder, Sieve
 
 _OUTLINE: Final = struct.Struct(">qi9xhi8xqq6xi")
 """Base offset, length, attributes, last offset delta, largest timestamp, producer id and record count of a batch."""
+GROUP_BYTES: Final = 512 << 10
+"""Batches are searched in groups of this stored size, because a search of one costs as much as a hundred small records."""
+GROUP_PAYLOAD_BYTES_MAX: Final = 16 << 20
+"""The batches of a group that decompresses to more are searched one by one."""
 
 
 class Fetched(NamedTuple):
@@ -40,14 +45,23 @@ class Fetched(NamedTuple):
     """First offset and producer id of each aborted transaction. None at and after the last stable offset."""
 
 
+_Promising = tuple[int, Standing, list[int] | None]
+"""Position and standing of a batch to be looked into, and the positions of its records where a sieve has found them."""
+_Selected = tuple[Batch, bytes, list[int]]
+"""A batch, bytes that contain its records, and where those begin that are to be built."""
+
+
+class _LargeGroup(Exception):
+    """A group exceeds GROUP_PAYLOAD_BYTES_MAX."""
+
+
 class Chunk:
     """The complete batches of one fetch that begin before ``end_offset``."""
 
     def __init__(self, topic: str, partition: int, fetched: Fetched, end_offset: int, sieve: Sieve | None) -> None:
         self._topic, self._partition, self._sieve = topic, partition, sieve
         self._data = data = fetched.data
-        self._promising: list[tuple[int, Standing, list[int] | None]] = []
-        """Position and standing of each batch to be looked into, and the positions of its records where they are known."""
+        self._promising: list[_Promising] = []
         self.holes: list[tuple[int, int]] = []
         """Ranges of offsets without a record."""
         self.first_offset = next_offset = int.from_bytes(data[:8], "big")
@@ -97,28 +111,92 @@ class Chunk:
 
     def records(self, *, backwards: bool, screen: Screen | None = None) -> Iterator[TopicRecord]:
         """The records that pass the sieve and the screen. A damaged batch is one record with the standing UNREADABLE."""
-        for position, standing, starts in reversed(self._promising) if backwards else self._promising:
-            header = read_header(self._data, position)
+        groups = self._groups() if self._sieve or screen else [[one] for one in self._promising]
+        for group in reversed(groups) if backwards else groups:
+            yield from self._records_of(group, screen, step=-1 if backwards else 1)
+
+    def _groups(self) -> list[list[_Promising]]:
+        groups: list[list[_Promising]] = []
+        for one in self._promising:
+            if groups and one[0] - groups[-1][0][0] < GROUP_BYTES:
+                groups[-1].append(one)
+            else:
+                groups.append([one])
+        return groups
+
+    def _records_of(self, group: list[_Promising], screen: Screen | None, step: int) -> Iterator[TopicRecord]:
+        try:
+            selected = self._select(group, screen)
+        except (ApiError, IndexError, _LargeGroup) as error:
+            if len(group) == 1:
+                yield self._unreadable(read_header(self._data, group[0][0]), error)
+            else:
+                for one in group[::step]:
+                    yield from self._records_of([one], screen, step)
+            return
+        for (header, standing), payload, starts in selected[::step]:
             try:
-                validate(self._data, position, header)
-                locate = partial(self._located, position, header, starts)
-                if screen is None or header.is_control:
-                    payload, starts = locate()
-                else:
-                    payload, starts = survivors(screen, Columns(self._partition, header, standing, locate))
-                for start in reversed(starts) if backwards else starts:
+                for start in starts[::step]:
                     yield self._record(payload, start, header, standing)
             except (ApiError, IndexError) as error:
-                reason = str(error if isinstance(error, ApiError) else malformed("the records end early")).encode()
-                place = (self._topic, self._partition, header.last_offset, header.max_timestamp)
-                yield TopicRecord(*place, None, reason, (), header, Standing.UNREADABLE)
+                yield self._unreadable(header, error)
 
-    def _located(self, position: int, header: BatchHeader, starts: list[int] | None) -> tuple[bytes, list[int]]:
-        if starts is not None:
-            return self._data, starts
-        payload = bytes(records_payload(self._data, position, header))
-        find = None if self._sieve is None or header.is_control else self._sieve(payload)
-        return payload, _locate(payload, 0, len(payload), find)[0]
+    def _unreadable(self, header: BatchHeader, error: Exception) -> TopicRecord:
+        reason = str(error if isinstance(error, ApiError) else malformed("the records end early")).encode()
+        place = (self._topic, self._partition, header.last_offset, header.max_timestamp)
+        return TopicRecord(*place, None, reason, (), header, Standing.UNREADABLE)
+
+    def _select(self, group: list[_Promising], screen: Screen | None) -> list[_Selected]:
+        """What passes the sieve and the screen, in the order of the log. Control records always do."""
+        data = self._data
+        selected: dict[int, _Selected] = {}
+        searched: list[_Promising] = []
+        batches: list[Batch] = []
+        for one in group:
+            position, standing, starts = one
+            header = read_header(data, position)
+            validate(data, position, header)
+            batch = Batch(header, standing)
+            if header.is_control:
+                payload = bytes(records_payload(data, position, header))
+                selected[position] = batch, payload, _locate(payload, 0, len(payload), None)[0]
+            elif starts is not None and screen is None:
+                selected[position] = batch, data, starts
+            else:
+                searched.append(one)
+                batches.append(batch)
+        if batches:
+            columns = Columns(self._partition, batches, partial(self._located, searched, batches))
+            if kept := columns.located.starts if screen is None else survivors(screen, columns):
+                payload, starts, counts = columns.located
+                passed = taken = 0
+                for (position, _, _), batch, count in zip(searched, batches, counts, strict=True):
+                    passed += count
+                    if count and (end := bisect_right(kept, starts[passed - 1], taken)) > taken:
+                        selected[position], taken = (batch, payload, kept[taken:end]), end
+        return [selected[position] for position in sorted(selected)]
+
+    def _located(self, group: list[_Promising], batches: list[Batch]) -> Located:
+        """The records that pass the sieve, in one payload."""
+        parts, size = [], 0
+        for (position, _, _), (header, _) in zip(group, batches, strict=True):
+            parts.append(records_payload(self._data, position, header))
+            size += len(parts[-1])
+            if size > GROUP_PAYLOAD_BYTES_MAX and len(group) > 1:
+                raise _LargeGroup
+        payload = b"".join(parts)
+        located, find, place, begin = Located(payload, [], []), None, -1, 0
+        for (position, _, starts), part in zip(group, parts, strict=True):
+            if starts is None:
+                find = find or (self._sieve(payload) if self._sieve else None)
+                starts, place = _locate(payload, begin, begin + len(part), find, place)
+            else:
+                shift = begin - position - HEADER_BYTES
+                starts = [start + shift for start in starts]
+            located.starts.extend(starts)
+            located.counts.append(len(starts))
+            begin += len(part)
+        return located
 
     def _record(self, payload: bytes, at: int, header: BatchHeader, standing: Standing) -> TopicRecord:
         timestamp_delta, at = read_varint(payload, at + 1, VARLONG_BYTES_MAX)

@@ -1,42 +1,61 @@
-"""The fields of a batch's records as lists, each read when it is first asked for. That is several times quicker than building records."""
+"""The fields of many records as lists, each read when it is first asked for. That is several times quicker than building records."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import cached_property
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.record.batch import VARINT_BYTES_MAX, VARLONG_BYTES_MAX, BatchHeader, read_varint
 from kafkalab.records.record import Headers, Standing, size_of_headers
 
 ARRAY_RECORDS_MIN: Final = 80
-"""From this many records in a batch on, NumPy saves more than its calls cost."""
+"""From this many records on, NumPy saves more than its calls cost."""
+
+
+class Batch(NamedTuple):
+    header: BatchHeader
+    standing: Standing
+
+
+class Located(NamedTuple):
+    """The records of consecutive batches, decompressed."""
+
+    payload: bytes
+    starts: list[int]
+    """Where the records begin, after their lengths."""
+    counts: list[int]
+    """How many of them each batch has."""
 
 
 class Columns:
-    """Damaged bytes raise ``ApiError`` or ``IndexError``.
+    """The records of several batches of a partition. Damaged bytes raise ``ApiError`` or ``IndexError``.
 
-    :param locate: gives the decompressed bytes, and where in them the records begin, after their lengths.
+    :param locate: is not called when the batches' headers tell enough.
     """
 
-    def __init__(self, partition: int, header: BatchHeader, standing: Standing, locate: Callable[[], tuple[bytes, list[int]]]) -> None:
-        self.partition, self.header, self.standing = partition, header, standing
+    def __init__(self, partition: int, batches: Sequence[Batch], locate: Callable[[], Located]) -> None:
+        self.partition, self.batches = partition, batches
         self._locate = locate
-        self._located: tuple[bytes, list[int]] | None = None
         self._contents: dict[str, list[bytes | None]] = {}
 
-    def located(self) -> tuple[bytes, list[int]]:
-        self._located = self._located or self._locate()
-        return self._located
+    @cached_property
+    def located(self) -> Located:
+        return self._locate()
 
     def timestamps(self) -> list[int]:
-        payload, starts = self.located()
-        if self.header.is_log_append_time:
-            return [self.header.max_timestamp] * len(starts)
-        base = self.header.base_timestamp
-        return [
-            base + (read_varint(payload, at + 1, VARLONG_BYTES_MAX)[0] if (byte := payload[at + 1]) & 0x81 else byte >> 1) for at in starts
-        ]
+        payload, starts, counts = self.located
+        found: list[int] = []
+        for (header, _), count in zip(self.batches, counts, strict=True):
+            if header.is_log_append_time:
+                found += [header.max_timestamp] * count
+                continue
+            base = header.base_timestamp
+            found += [
+                base + (read_varint(payload, at + 1, VARLONG_BYTES_MAX)[0] if (byte := payload[at + 1]) & 0x81 else byte >> 1)
+                for at in starts[len(found) : len(found) + count]
+            ]
+        return found
 
     def spans(self, side: str) -> tuple[Sequence[int], Sequence[int]]:
         """Where the keys or the values begin and end. A null ends before it begins."""
@@ -46,20 +65,20 @@ class Columns:
     def contents(self, side: str) -> list[bytes | None]:
         """The keys or the values."""
         if side not in self._contents:
-            payload, _ = self.located()
+            payload = self.located.payload
             self._contents[side] = [payload[begin:end] if begin <= end else None for begin, end in zip(*self.spans(side), strict=True)]
         return self._contents[side]
 
     def sizes(self) -> Sequence[int]:
         """As ``TopicRecord.size_bytes`` counts them."""
-        payload, _ = self.located()
+        payload = self.located.payload
         *_, sizes, header_starts = self._layout
         return [size + _headers_size(payload, at) if payload[at] else size for size, at in zip(sizes, header_starts, strict=True)]
 
     @cached_property
     def _layout(self) -> list[Sequence[int]]:
         """A column for each result of :func:`_lay_out`."""
-        payload, starts = self.located()
+        payload, starts, _ = self.located
         if len(starts) < ARRAY_RECORDS_MIN:
             return list(zip(*[_lay_out(payload, at, read_varint) for at in starts], strict=True)) or [()] * 6
         # Imported late, because NumPy takes a tenth of a second to load and most filters do without.

@@ -1,4 +1,4 @@
-"""Screens judge the records of a batch together, by its header or by columns, so that those which fail are never built.
+"""Screens judge the records of several batches together, by headers or by columns, so that those which fail are never built.
 
 A screen is slower than a sieve, but it also knows for which records a condition surely holds, so it can be negated.
 """
@@ -12,7 +12,7 @@ from itertools import compress, repeat
 from typing import Any, Final
 
 from kafkalab.records.formats.schema import schema_id_of
-from kafkalab.records.search.columns import Columns
+from kafkalab.records.search.columns import Batch, Columns
 from kafkalab.records.search.members import UNREAD, MemberReader
 from kafkalab.records.search.sieves import NOWHERE, Sieve
 
@@ -27,38 +27,51 @@ ALL: Final = -1
 HOLDS: Final = (ALL, 0)
 FAILS: Final = (0, ALL)
 UNKNOWN: Final = (0, 0)
+OPEN_SHARE_MAX: Final = 0.05
+"""A short cut may leave this share of the records to the filter's test, which takes ten times as long as a screen."""
 
 
-def survivors(screen: Screen, columns: Columns) -> tuple[bytes, list[int]]:
-    """The batch's bytes, and where the records begin that may match."""
+def survivors(screen: Screen, columns: Columns) -> list[int]:
+    """Where the records begin that may match."""
     _, fails = screen(columns)
     if fails == ALL:
-        return b"", []
-    payload, starts = columns.located()
+        return []
+    starts = columns.located.starts
     kept = ~fails & int.from_bytes(b"\1" * len(starts))
-    return payload, list(compress(starts, kept.to_bytes(len(starts), "little")))
+    return list(compress(starts, kept.to_bytes(len(starts), "little")))
 
 
-def of_batch(fits: Callable[[Columns], bool]) -> Screen:
+def of_batch(fits: Callable[[Batch], bool]) -> Screen:
     """For what all records of a batch share."""
-    return lambda columns: HOLDS if fits(columns) else FAILS
+    return lambda columns: _by_batch(columns, [HOLDS if fits(batch) else FAILS for batch in columns.batches])
+
+
+def _by_batch(columns: Columns, verdicts: Sequence[Verdict]) -> Verdict:
+    """Joins one verdict for each batch: HOLDS, FAILS or UNKNOWN."""
+    if verdicts.count(verdicts[0]) == len(verdicts):
+        return verdicts[0]
+
+    def where(wanted: Verdict) -> int:
+        return _mask(b"".join(bytes((one == wanted,)) * count for one, count in zip(verdicts, columns.located.counts, strict=True)))
+
+    return where(HOLDS), where(FAILS)
 
 
 def of_number(field: str, holds: Callable[[float, float], bool], limit: float) -> Screen:
-    def by_offsets(columns: Columns) -> Verdict:
-        first, last = columns.header.base_offset, columns.header.last_offset
+    def by_offsets(batch: Batch) -> Verdict:
+        first, last = batch.header.base_offset, batch.header.last_offset
         return UNKNOWN if first <= limit <= last else HOLDS if holds(first, limit) else FAILS
 
     def by_timestamps(columns: Columns) -> Verdict:
         # A header has the largest timestamp, but not the smallest. Some old producers leave it at -1.
-        if 0 <= (largest := columns.header.max_timestamp) < limit:
-            return HOLDS if holds(largest, limit) else FAILS
+        if all(0 <= header.max_timestamp < limit for header, _ in columns.batches):
+            return HOLDS if holds(0, limit) else FAILS
         return _decided(map(holds, columns.timestamps(), repeat(limit)))
 
     by_field: dict[str, Screen] = {
-        "partition": of_batch(lambda columns: holds(columns.partition, limit)),
-        "producer": of_batch(lambda columns: holds(columns.header.producer_id, limit)),
-        "offset": by_offsets,
+        "partition": lambda columns: HOLDS if holds(columns.partition, limit) else FAILS,
+        "producer": of_batch(lambda batch: holds(batch.header.producer_id, limit)),
+        "offset": lambda columns: _by_batch(columns, list(map(by_offsets, columns.batches))),
         "timestamp": by_timestamps,
         "size": lambda columns: _decided(map(holds, columns.sizes(), repeat(limit))),
     }
@@ -73,11 +86,13 @@ def of_contents(field: str, fits: Callable[[bytes | None], bool]) -> Screen | No
 
 
 def of_text(side: str, text: bytes, otherwise: Screen) -> Screen:
-    """A short cut for batches in which each key, or each value, contains a text in any case of its ASCII letters."""
+    """A short cut for records of which nearly each key, or each value, contains a text in any case of its ASCII letters."""
 
     def screen(columns: Columns) -> Verdict:
-        payload, _ = columns.located()
-        return otherwise(columns) if -1 in map(payload.lower().find, repeat(text.lower()), *columns.spans(side)) else HOLDS
+        places = list(map(columns.located.payload.lower().find, repeat(text.lower()), *columns.spans(side)))
+        if not (missing := places.count(-1)):
+            return HOLDS
+        return otherwise(columns) if missing > OPEN_SHARE_MAX * len(places) else (_mask(map(operator.ge, places, repeat(0))), 0)
 
     return screen
 
@@ -96,9 +111,9 @@ def of_member(side: str, names: Sequence[str], fits: Callable[[Any], bool]) -> S
     reader = MemberReader(names[0])
 
     def screen(columns: Columns) -> Verdict:
-        payload, _ = columns.located()
+        payload = columns.located.payload
         found = reader.read([payload[begin:end] for begin, end in zip(*columns.spans(side), strict=True)])
-        # A field such as a state or a currency tends to repeat its texts, often for a whole batch.
+        # A field such as a state or a currency tends to repeat its texts, often for thousands of records.
         if len(names) == 1 and found and type(found[0]) is str and found.count(found[0]) == len(found):
             return HOLDS if fits(found[0]) else FAILS
         unknown = _mask(map(operator.is_, found, repeat(UNREAD)))
@@ -111,10 +126,10 @@ def of_member(side: str, names: Sequence[str], fits: Callable[[Any], bool]) -> S
 
 
 def of_sieve(sieve: Sieve) -> Screen:
-    """For columns that have all records of their batch."""
+    """For columns that have all records of their batches."""
 
     def screen(columns: Columns) -> Verdict:
-        payload, starts = columns.located()
+        payload, starts, _ = columns.located
         find, found, index = sieve(payload), [False] * len(starts), 0
         while index < len(starts) and (place := find(starts[index])) != NOWHERE:
             index = bisect_right(starts, place)
@@ -159,7 +174,7 @@ def any_of(parts: Sequence[Screen | None]) -> Screen | None:
     return negated(all_of([negated(part) for part in parts]))
 
 
-def _mask(flags: Iterable[bool]) -> int:
+def _mask(flags: Iterable[int]) -> int:
     packed = bytes(flags)
     return int.from_bytes(packed, "little") if 0 in packed else ALL
 

@@ -1,4 +1,4 @@
-"""Reads one varint of each record of a batch at once."""
+"""Reads one varint of each of many records at once."""
 
 from __future__ import annotations
 

@@ -8,9 +8,11 @@ from hypothesis import strategies as st
 
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.compression import Codec
+from kafkalab.engine.record.control import end_transaction_batch
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice, Kind
 from kafkalab.records.reading.batches import Chunk, Fetched
+from kafkalab.records.record import Standing
 from kafkalab.records.search.columns import ARRAY_RECORDS_MIN
 from kafkalab.records.search.filters import compile_filter
 from kafkalab.records.search.syntax import FilterError, begun_field, narrowed, quote
@@ -216,6 +218,42 @@ def test_one_odd_record_in_a_large_batch_is_judged_as_in_a_small_one(odd, kind):
     assert found("key = null", records) == [70]
     for text in (*SCREENED, "value.city != Paris", "value.city.name = null", 'not "paris"', "not key:eu", "size < 30"):
         found(text, records, Decoder("t", value_format=FormatChoice(kind)))
+
+
+def mixed_batches():
+    """Small batches of several producers, codecs and kinds of timestamp; the first transaction of producer 8 is aborted."""
+    batches, offset = [], 0
+    for number in range(24):
+        records = RECORDS[number % 4 :][: 1 + number % 3]
+        producer_id = (-1, 7, 8)[number % 3]
+        kind = {"codec": number % 5, "timestamp_type": number % 7 == 0, "producer_id": producer_id, "transactional": producer_id == 8}
+        batches.append(build_batch(records, base_offset=offset, **kind))
+        offset += len(records)
+        if number == 11:
+            marker = end_transaction_batch(8, 0, is_commit=False, coordinator_epoch=0, timestamp_ms=NOW_MS)
+            batches.append(offset.to_bytes(8) + marker[8:])
+            offset += 1
+    return batches
+
+
+@pytest.mark.parametrize("text", [*SCREENED, "lamp", "key:eu and producer = 7", "value.amount = 7 or offset = 20"])
+@pytest.mark.parametrize("limits", [{}, {"GROUP_BYTES": 900}, {"GROUP_PAYLOAD_BYTES_MAX": 300}], ids=["whole", "groups", "too large"])
+def test_batches_searched_together_give_the_matches_of_each(text, limits, monkeypatch):
+    for name, limit in limits.items():
+        monkeypatch.setattr(f"kafkalab.records.reading.batches.{name}", limit)
+    wanted, fetched = compile_filter(text, Decoder("t"), NOW_MS), Fetched(b"".join(mixed_batches()), [(0, 8)])
+    expected = list(filter(wanted.test, Chunk("t", 0, fetched, 99, None).records(backwards=False)))
+    chunk = Chunk("t", 0, fetched, 99, wanted.sieve)
+    assert list(filter(wanted.test, chunk.records(backwards=False, screen=wanted.screen))) == expected
+    assert list(filter(wanted.test, chunk.records(backwards=True, screen=wanted.screen))) == expected[::-1]
+
+
+def test_a_damaged_batch_hides_no_match_of_its_group():
+    batches = [build_batch(RECORDS[:1], base_offset=offset, codec=Codec.LZ4) for offset in range(3)]
+    batches[1] = batches[1][:-1] + b"!"
+    wanted = compile_filter("size > 5", Decoder("t"), NOW_MS)
+    records = Chunk("t", 0, Fetched(b"".join(batches)), 99, None).records(backwards=True, screen=wanted.screen)
+    assert [(one.offset, one.standing) for one in records] == [(2, Standing.PLAIN), (1, Standing.UNREADABLE), (0, Standing.PLAIN)]
 
 
 def test_with_a_registry_only_its_own_records_are_all_decoded(registry):
