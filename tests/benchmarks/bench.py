@@ -395,6 +395,7 @@ def measure_window(table: Table) -> None:
     result = json.loads(done.stdout.splitlines()[-1])
     table.add("resident when idle, with window", "MB", "≤ 400 MB", result["idle_resident_mb"])
     table.add("Qt frame time under load, p99", "ms", "≤ 16.7 ms", result["frame_p99_ms"])
+    table.add("  of the frames that no hypervisor interrupted", "ms", "≤ 16.7 ms", result["undisturbed_frame_p99_ms"])
 
 
 def machine() -> str:

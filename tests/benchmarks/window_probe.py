@@ -10,7 +10,8 @@ acks=all).
 A frame's time runs from the moment it was due to the end of its painting: it contains the wait for the interpreter's
 lock and for whatever else kept the Qt thread, and a frame that came so late that others fell out counts from the first
 of these. Beside it stand how late an unrelated timer of the same thread was, and the window's own figure (the status
-bar's), which counts the work of drawing alone.
+bar's), which counts the work of drawing alone. A hypervisor can stop a virtual machine for longer than a frame, so the
+frames during which it took no time are also counted by themselves.
 """
 
 from __future__ import annotations
@@ -77,7 +78,9 @@ class Frames:
 
     def __init__(self, program: DesktopApp) -> None:
         self.took_ms: list[float] = []
+        self.undisturbed_ms: list[float] = []
         self.work_ms: list[float] = []
+        self._stolen_s = 0.0
         self._view = program.window.cluster_view
         self._due = 0.0
         self._waiting_since = 0.0
@@ -88,6 +91,7 @@ class Frames:
     def start(self) -> None:
         self._due = next_due(self._view._timer)
         self._waiting_since = 0.0
+        self._stolen_s = stolen_s()
         self._watching = True
 
     def stop(self) -> None:
@@ -105,11 +109,19 @@ class Frames:
             if self._waiting_since:
                 self.took_ms.append((time.perf_counter() - self._waiting_since) * 1000)
                 self._waiting_since = 0.0
+                before_s, self._stolen_s = self._stolen_s, stolen_s()
+                if self._stolen_s == before_s:
+                    self.undisturbed_ms.append(self.took_ms[-1])
 
 
 def next_due(timer: QTimer) -> float:
     """Only the timer knows: Qt shifts its beat after a late one. The remaining time is rounded up to milliseconds."""
     return time.perf_counter() + (timer.remainingTime() - 1) / 1000
+
+
+def stolen_s() -> float:
+    """Seconds for which the hypervisor has kept the processors from running; only Linux tells."""
+    return float(getattr(psutil.cpu_times(), "steal", 0.0))
 
 
 def busy_s() -> float:
@@ -222,6 +234,8 @@ class Probe(QObject):
             "frame_p99_ms": percentile(self._frames.took_ms),
             "frame_p50_ms": percentile(self._frames.took_ms, 0.5),
             "frame_max_ms": percentile(self._frames.took_ms, 1.0),
+            "undisturbed_frame_p99_ms": percentile(self._frames.undisturbed_ms),
+            "undisturbed_frames": len(self._frames.undisturbed_ms),
             "frames": len(self._frames.took_ms),
             "frames_per_second": round(len(self._frames.took_ms) / seconds, 1),
             "timer_lateness_p99_ms": percentile(self._lateness.late_ms),
