@@ -2,6 +2,9 @@
 
 Every node writes its own snapshots. The image is copied at once, which is cheap, and its records are written a few at a
 time, so that other work of the node is not delayed.
+
+Unlike Kafka, a node also writes one when partitions have changed often. A restart of the cluster changes each partition up to six
+times, and replaying the 20 MB that Kafka allows between snapshots would add a minute to a start here.
 """
 
 from __future__ import annotations
@@ -21,6 +24,13 @@ from kafkalab.engine.raft.snapshot_records import RECORDS_PER_BATCH_MAX, Snapsho
 from kafkalab.engine.raft.snapshot_store import SnapshotId
 
 log = logging.getLogger(__name__)
+
+PARTITION_CHANGES_MIN: Final = 2_000
+"""Fewer changes are replayed in some hundredths of a second."""
+CHANGES_PER_PARTITION: Final = 5
+"""From this many on, a snapshot is much shorter than the log that it stands for."""
+SETTLED_MS: Final = 1_000
+"""No partition has changed for this long: the snapshot competes neither with a failover nor with the replay at a start."""
 
 
 class SnapshotTarget(Protocol):
@@ -53,6 +63,8 @@ class SnapshotGenerator:
         self._max_interval_ms: Final = max_interval_ms
         self._last_ms = clock.now_ms()
         self._snapshots_read = loader.snapshots_read
+        self._partition_changes = 0
+        self._partition_changed_ms = self._last_ms
         self._writer: SnapshotWriter | None = None
         self._timer: Timer | None = None
 
@@ -81,17 +93,30 @@ class SnapshotGenerator:
             # A newer snapshot was fetched from the leader.
             self._snapshots_read = self._loader.snapshots_read
             self._last_ms = self._clock.now_ms()
+            self._partition_changes = 0
             self.stop()
             return
+        if delta.changed_partitions:
+            self._partition_changes += len(delta.changed_partitions)
+            self._partition_changed_ms = self._clock.now_ms()
         if self._writer is not None or self._loader.in_transaction or METADATA_VERSION_FEATURE not in image.features:
             return
         if self._loader.bytes_since_snapshot >= self._max_bytes:
             self._begin(image, f"the metadata log grew by {self._loader.bytes_since_snapshot} bytes")
         elif self._max_interval_ms and self._clock.now_ms() - self._last_ms >= self._max_interval_ms:
             self._begin(image, f"{self._max_interval_ms} ms have passed since the last one")
+        elif self._have_partitions_changed_often(image):
+            self._begin(image, f"partitions changed {self._partition_changes} times since the last one")
+
+    def _have_partitions_changed_often(self, image: MetadataImage) -> bool:
+        return (
+            self._partition_changes >= PARTITION_CHANGES_MIN
+            and self._clock.now_ms() - self._partition_changed_ms >= SETTLED_MS
+            and self._partition_changes >= CHANGES_PER_PARTITION * sum(len(topic.partitions) for topic in image.topics_by_id.values())
+        )
 
     def _begin(self, image: MetadataImage, why: str) -> None:
-        self._loader.bytes_since_snapshot = 0
+        self._loader.bytes_since_snapshot = self._partition_changes = 0
         self._last_ms = self._clock.now_ms()
         snapshot_id = SnapshotId(epoch=image.epoch, end_offset=image.offset + 1)
         try:

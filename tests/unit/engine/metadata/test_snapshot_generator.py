@@ -12,13 +12,15 @@ from kafkalab.engine.log.storage import DataFile, FileStorage
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.metadata.image_writer import image_records
 from kafkalab.engine.metadata.loader import MetadataLoader
-from kafkalab.engine.metadata.snapshot_generator import SnapshotGenerator
+from kafkalab.engine.metadata.snapshot_generator import SETTLED_MS, SnapshotGenerator
 from kafkalab.engine.protocol.metadata_records import (
     BeginTransactionRecord,
     EndTransactionRecord,
     FeatureLevelRecord,
     MetadataRecord,
     NoOpRecord,
+    PartitionChangeRecord,
+    PartitionRecord,
     TopicRecord,
     decode_record,
     encode_record,
@@ -94,6 +96,26 @@ def test_a_snapshot_is_written_after_enough_time(fixture: Fixture) -> None:
     fixture.clock.advance(1_000)
     fixture.commit(NoOpRecord())
     assert len(fixture.asked) == 1
+
+
+@pytest.mark.parametrize(("partitions", "rounds", "is_written"), [(500, 4, True), (1_000, 3, False), (10, 100, False)])
+def test_a_snapshot_is_written_when_many_changes_of_partitions_have_ended(
+    fixture: Fixture, partitions: int, rounds: int, is_written: bool
+) -> None:
+    topic_id = uuid.UUID(int=1_000)
+    created = [PartitionRecord(partition_id=n, topic_id=topic_id, replicas=(1, 2), isr=(1, 2), leader=1) for n in range(partitions)]
+    fixture.commit(*topics(1), *created, size_bytes=0)
+    for round_ in range(rounds):
+        fixture.clock.advance(100)
+        changes = [PartitionChangeRecord(partition_id=n, topic_id=topic_id, leader=1 + round_ % 2) for n in range(partitions)]
+        fixture.commit(*changes, size_bytes=0)
+    fixture.clock.advance(SETTLED_MS - 1)
+    fixture.commit(NoOpRecord())
+    assert not fixture.asked, "the failover may not be over"
+    for _ in range(3):
+        fixture.clock.advance(SETTLED_MS)
+        fixture.commit(NoOpRecord())
+    assert [fixture.read(one) for one in fixture.asked] == ([list(image_records(fixture.loader.image))] if is_written else [])
 
 
 def test_a_large_snapshot_is_written_in_steps_with_the_state_at_its_start(fixture: Fixture) -> None:
