@@ -73,14 +73,16 @@ class LogLoader:
         self._events = events
         self._open = open_log
 
-    def load(self, begin: Callable[[LogWork, int], LogProgress]) -> None:
+    def load(self, begin: Callable[[LogWork, int], LogProgress], turn: Callable[[], contextlib.AbstractContextManager[object]]) -> None:
         """Open all logs.
 
         :param begin: makes the progress report for a number of logs.
+        :param turn: entered after a clean shutdown. A recovery may take minutes, for which no other broker should wait.
         :raises DuplicateReplica: when two directories contain the same partition.
         :raises StorageError: when no log directory can be used.
         """
-        with begin(*self._work()) as progress:
+        work, total = self._work()
+        with begin(work, total) as progress, turn() if work == "opening" else contextlib.nullcontext():
             for directory in self._directories.live:
                 try:
                     self._storage.make_dirs(directory)

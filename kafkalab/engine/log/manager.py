@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import uuid
 from collections.abc import Callable, Collection, Mapping
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -117,9 +118,10 @@ class LogManager:
 
     # --- start ----------------------------------------------------------------------------------------
 
-    def load(self) -> None:
+    def load(self, turn: Callable[[], AbstractContextManager[object]] = nullcontext) -> None:
         """Open every partition that is on the disk.
 
+        :param turn: entered meanwhile, unless logs have to be recovered.
         :raises StorageError: when the broker cannot start, naming the file that prevents it.
         """
 
@@ -127,7 +129,7 @@ class LogManager:
             return self._open(closed, self.defaults, clean=clean, compacted_to=compacted_to, future_name=future_name)
 
         loader = LogLoader(self._storage, self.directories, self._logs, self._checkpoints, self._failures, self._events, open_log)
-        loader.load(self._progress)
+        loader.load(self._progress, turn)
         self.clean_shutdown_epoch = loader.clean_shutdown_epoch
 
     def _progress(self, work: LogWork, total: int) -> LogProgress:

@@ -9,8 +9,10 @@ import asyncio
 import ctypes
 import os
 import sys
+import threading
 import time
 from collections.abc import Callable, Collection, Iterable
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -35,6 +37,10 @@ PATH_LENGTH_MAX: Final = 259
 """``MAX_PATH`` of Windows without the final zero."""
 LONGEST_REST: Final = f"\\-99999.{'0' * 32}-delete\\{'0' * 20}.timeindex.deleted"
 """What stands around a topic's name in the path of a file."""
+
+_OPENING_LOGS: Final = threading.Lock()
+"""Opening a log is some thirty short system calls. Brokers that do it at once pass Python's global lock on at each of them, which
+takes longer than one broker after the other."""
 
 
 class MachineClock(Clock, Protocol):
@@ -85,6 +91,8 @@ class Machine:
     """Returns which file names the file system of a log directory does not allow."""
     has_room_for_connection: Callable[[], bool] | None = None
     """Says whether the process has a descriptor for one more connection; None where connections and files do not share a limit."""
+    turn_to_open_logs: Callable[[], AbstractContextManager[object]] = nullcontext
+    """Entered while a broker opens the logs that it has closed cleanly."""
 
 
 def file_names_of(directory: Path) -> FileNames:
@@ -131,4 +139,5 @@ def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop, on_traffic: Ca
         file_names=file_names_of,
         # Windows limits files only.
         has_room_for_connection=None if sys.platform == "win32" else descriptors.has_room_for_connection,
+        turn_to_open_logs=lambda: _OPENING_LOGS,
     )

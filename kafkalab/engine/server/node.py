@@ -212,7 +212,7 @@ class Node:
             directory_ids=directories.ids,
             failures=directories.failures,
         )
-        self._log_manager.load()
+        self._log_manager.load(self._machine.turn_to_open_logs)
 
     def set_disk_faults(self, faults: tuple[DiskFault, ...]) -> None:
         """Replace all faults of the node's disks by these."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 import uuid
 from pathlib import Path
 
@@ -71,6 +72,27 @@ def test_a_start_tells_how_many_logs_are_open_and_whether_they_are_checked(tmp_p
     manager, sink = start(dirs)
     assert sink.told == [*(LogsLevel(work="recovering", done=done, total=4) for done in range(5)), None]
     manager.abandon()
+
+
+@pytest.mark.parametrize("is_clean", [True, False])
+def test_a_broker_keeps_others_waiting_while_it_opens_logs_but_not_while_it_recovers_them(tmp_path: Path, is_clean: bool) -> None:
+    manager, _ = start([tmp_path])
+    fill(manager, 2)
+    if is_clean:
+        manager.close(7)
+    else:
+        manager.abandon()
+    turn, held = threading.Lock(), []
+
+    class Watching(FileStorage):
+        def make_dirs(self, path: Path) -> None:
+            held.append(turn.locked())
+            super().make_dirs(path)
+
+    manager = LogManager([tmp_path], LogConfig(), ManualClock(), Watching(), ToldOneByOne(), NODE)
+    manager.load(lambda: turn)
+    manager.abandon()
+    assert set(held) == {is_clean} and not turn.locked()
 
 
 def test_a_start_that_fails_is_under_way_no_longer(tmp_path: Path) -> None:
