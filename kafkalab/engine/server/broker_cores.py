@@ -207,6 +207,7 @@ class BrokerCores:
             self._authorizer.publish(delta, image)
         self.replica_manager.apply(delta, image)
         self.group_coordinator.on_image(delta, image)
+        self.transactions.on_image(delta)
         self._throttling.publish(delta, image)
         self._client_metrics.publish(delta, image)
         self.lifecycle.publish(delta, image)

@@ -25,11 +25,12 @@ from kafkalab.engine.coordinator.transaction.markers import NO_LEADER, MarkerSen
 from kafkalab.engine.coordinator.transaction.shard import AddedPartitions, ProducerAnswer, TransactionShard
 from kafkalab.engine.coordinator.transaction.states import TransactionState
 from kafkalab.engine.coordinator.transaction.transitions import Producer, partitions_of
-from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS, TransactionLogValue
 from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.levels import TransactionKey
 
 NextProducerId = Callable[[Callable[[int | None], None]], None]
 """Passes a new producer id to the callback, or None when the controller did not answer in time."""
@@ -66,6 +67,8 @@ class TransactionCoordinator:
         self._abort_timer: Timer | None = None
         self._forget_timer: Timer | None = None
         """Both run from the first partition on that this broker leads."""
+        self._given_up: list[str] = []
+        """The transactional ids of the shards that were closed since the last image."""
         self._markers = MarkerSender(clock, leader_of=self._leader_of, send=self._send_markers, on_written=self._markers_written)
         self.runtime: Final = CoordinatorRuntime(
             TRANSACTIONS_TOPIC,
@@ -80,12 +83,16 @@ class TransactionCoordinator:
         def write_markers(transactional_id: str, value: TransactionLogValue) -> None:
             self._markers.write(transactional_id, value, coordinator_epoch=context.leader_epoch)
 
+        def give_up(transactional_id: str) -> None:
+            self._markers.cancel(transactional_id)
+            self._given_up.append(transactional_id)
+
         return TransactionShard(
             context,
             clock=self._clock,
             transaction_version=lambda: self._image.features.get("transaction.version", 0),
             on_prepared=write_markers,
-            on_closed=self._markers.cancel,
+            on_closed=give_up,
             node_id=self._node_id,
             sink=self._sink,
         )
@@ -110,6 +117,14 @@ class TransactionCoordinator:
     def on_resigned(self, partition: int) -> None:
         """This broker is no longer the leader of a partition."""
         self.runtime.on_resigned(partition)
+
+    def on_image(self, delta: MetadataDelta) -> None:
+        """The metadata has changed, and the shards of partitions that this broker no longer leads are closed."""
+        if self._given_up and any(topic.name == TRANSACTIONS_TOPIC for topic in delta.deleted_topics.values()):
+            # No other coordinator will report these transactional ids.
+            for transactional_id in self._given_up:
+                self._sink.level(TransactionKey(transactional_id), None)
+        self._given_up.clear()
 
     def partition_for(self, transactional_id: str) -> int:
         """The partition of ``__transaction_state`` for a transactional id."""

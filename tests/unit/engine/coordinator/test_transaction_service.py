@@ -14,6 +14,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC, TopicPartition
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.transaction import Producer, TransactionCoordinator
+from kafkalab.engine.metadata.image import MetadataDelta
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.record_parts import encode_key
@@ -304,6 +305,19 @@ def test_the_window_is_told_of_each_transactional_id() -> None:
     lab.start()
     lab.clock.advance(LEVEL_INTERVAL_MS)
     assert lab.sink.levels[TransactionKey("t")] == level, "the next coordinator reports what it has loaded"
+
+
+@pytest.mark.parametrize("is_deleted", [False, True])
+def test_transactional_ids_leave_the_window_with_their_topic_but_not_with_a_failover(is_deleted: bool) -> None:
+    lab = Lab()
+    lab.init()
+    lab.clock.advance(LEVEL_INTERVAL_MS)
+    delta, topic = MetadataDelta(), lab.image.topics_by_name[TRANSACTIONS_TOPIC]
+    if is_deleted:
+        delta.deleted_topics[topic.topic_id] = topic
+    lab.coordinator.on_resigned(lab.coordinator.partition_for("t"))
+    lab.coordinator.on_image(delta)
+    assert (lab.sink.levels.get(TransactionKey("t")) is None) == is_deleted
 
 
 def test_unused_transactional_ids_expire() -> None:
