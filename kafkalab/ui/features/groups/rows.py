@@ -20,14 +20,19 @@ NOISE_SHARE: Final = 0.25
 def trend_per_minute(history: TimeSeries) -> int | None:
     """How fast a lag has grown in the last minute; 0 if it is steady, None if it is too early to tell.
 
-    Lag is a sawtooth that falls at each commit, so the lowest values of the first and the last third are compared.
+    Lag is a sawtooth that falls at each commit, so the lowest values of the first and the last third are compared. A rise
+    within the last third counts as soon as the lag is further above the earlier teeth than they are high.
     """
     values = list(history.values)[-TREND_SAMPLES_MAX:]
     third = len(values) // 3
     if not third or (span_ms := history.times_ms[-1] - history.times_ms[-len(values)]) < TREND_FROM_MS:
         return None
     growth = min(values[-third:]) - min(values[:third])
-    return 0 if abs(growth) <= NOISE_SHARE * (max(values) - min(values)) else round(growth * 60_000 / (span_ms * 2 / 3))
+    if abs(growth) > NOISE_SHARE * (max(values) - min(values)):
+        return round(growth * 60_000 / (span_ms * 2 / 3))
+    earlier = values[:-third]
+    rise = values[-1] - max(earlier)
+    return round(rise * 60_000 / span_ms) if rise > max(earlier) - min(earlier) else 0
 
 
 def signed(number: int) -> str:

@@ -98,3 +98,15 @@ def test_the_trend_ignores_the_sawtooth_of_commits(per_second: int) -> None:
     for sample in range(307):
         history.add(sample * 250, 10_000 + per_second * sample / 4 + sample % 20 * 50)
     assert trend_per_minute(history) == pytest.approx(per_second * 60, rel=0.05)
+
+
+def test_the_trend_rises_soon_after_the_commits_end() -> None:
+    history = TimeSeries()
+    for sample in range(260):
+        history.add(sample * 250, sample % 20 * 50)
+    trends = []
+    for sample in range(260, 308):
+        history.add(sample * 250, (sample - 260) * 50)
+        trends.append(trend_per_minute(history))
+    assert set(trends[:20]) == {0}, "the next commit is not due yet"
+    assert trends[-1] == pytest.approx(2_350 - 950, rel=0.05)
