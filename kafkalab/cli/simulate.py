@@ -10,6 +10,7 @@ import logging
 import math
 import multiprocessing
 import os
+import threading
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -254,6 +255,14 @@ def _begin_process() -> None:
     # Imported modules stay, so the garbage collector need not examine them after each run.
     collect_rarely()
     logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
+    threading.Thread(target=_end_with_parent, name="kafkalab-parent", daemon=True).start()
+
+
+def _end_with_parent() -> None:
+    """A parent that is killed cannot end its workers, which would keep every core busy until their seeds end."""
+    if (parent := multiprocessing.parent_process()) is not None:
+        parent.join()
+        os._exit(EXIT_WRONG)
 
 
 def _run_one(task: tuple[int, RunSettings]) -> Outcomes:

@@ -15,7 +15,7 @@ Answer = TypeVar("Answer")
 
 
 def wait_for(ask: Callable[[], Answer | None], what: str, timeout: float = WAIT_S) -> Answer:
-    """Ask until there is an answer other than None and False; who has no answer yet, or hangs up, is asked again."""
+    """Ask until there is an answer other than None and False; a node that has no answer yet, or hangs up, is asked again."""
     deadline = time.monotonic() + timeout
     problem: object = ""
     while True:

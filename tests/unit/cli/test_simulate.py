@@ -1,13 +1,21 @@
-"""Options that ``kafkalab simulate`` rejects."""
+"""Options that ``kafkalab simulate`` rejects, and the end of its workers."""
 
 from __future__ import annotations
 
+import subprocess
+import sys
+from contextlib import suppress
 from pathlib import Path
 
+import psutil
 import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
+from tests.support.waiting import wait_for
+
+BUSY_S = 2.5
+"""A worker that has computed for this long has loaded its modules and runs a seed."""
 
 
 @pytest.mark.parametrize(
@@ -36,3 +44,24 @@ def test_a_usage_error_leaves_no_trace_file(tmp_path: Path) -> None:
     path = tmp_path / "wrong.json"
     assert CliRunner().invoke(commands, ["simulate", "--trace", str(path), "--faults", "nonsense"]).exit_code == 2
     assert not path.exists()
+
+
+def test_workers_end_when_the_program_is_killed() -> None:
+    command = [sys.executable, "-m", "kafkalab", "simulate", "--seeds", "2", "--jobs", "2", "--minutes", "600"]
+    # The workers inherit the pipe, so it ends when the last of them does.
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as program:
+        workers: list[psutil.Process] = []
+
+        def both_are_busy() -> bool:
+            workers[:] = [one for one in psutil.Process(program.pid).children(recursive=True) if one.cpu_times().user > BUSY_S]
+            return len(workers) >= 2
+
+        try:
+            wait_for(both_are_busy, "two busy workers")
+            program.kill()
+            program.communicate(timeout=30)
+        finally:
+            program.kill()
+            for worker in workers:
+                with suppress(psutil.NoSuchProcess):
+                    worker.kill()
