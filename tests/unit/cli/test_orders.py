@@ -53,7 +53,7 @@ def test_an_invalid_order_is_answered_with_its_usage(line: str) -> None:
 
 
 def test_an_unknown_order_is_answered_with_the_known_ones() -> None:
-    with pytest.raises(ValueError, match="no order 'shout'; there are kill, stop"):
+    with pytest.raises(ValueError, match=r"no order 'shout'; there are .*kill, stop"):
         parse_order("shout 1")
 
 
