@@ -32,3 +32,4 @@ class RebalanceStepped(Event):
     members: tuple[MemberStep, ...]  # those that have changed
     cause: str = ""
     is_settled: bool = False  # the group is Stable or Empty, and ``members`` includes all that it has
+    is_delayed: bool = False  # a group that was empty now waits for group.initial.rebalance.delay.ms

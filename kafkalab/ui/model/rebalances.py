@@ -28,6 +28,8 @@ class Rebalance:
     ended_ms: float | None = None
     is_cut_short: bool = False
     """Its end was not seen, for example because another coordinator took over."""
+    is_delayed: bool = False
+    """The group was empty, and its coordinator has waited for more members."""
 
 
 class RebalanceLog:
@@ -85,6 +87,7 @@ class RebalanceLog:
         at_ms = max(event.at_ms, rebalance.steps[-1][0] if rebalance.steps else rebalance.began_ms)
         rebalance.steps += [(at_ms, step) for step in steps]
         rebalance.generation, rebalance.cause = event.generation, rebalance.cause or event.cause
+        rebalance.is_delayed |= event.is_delayed
         rebalance.ended_ms = at_ms if event.is_settled else None
         if event.is_settled:
             owned = {partition for step in event.members for partition in step.owned}

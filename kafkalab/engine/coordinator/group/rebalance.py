@@ -369,6 +369,8 @@ class ClassicGroups:
         if is_initial:
             # For a new group: give other members some time to join before the first assignment.
             delay_ms = self._config.get_int("group.initial.rebalance.delay.ms")
+            if delay_ms:
+                self.telemetry.stepped(group.group_id, group.generation, (), is_delayed=True)
             remaining_ms = max(group.rebalance_timeout_ms - delay_ms, 0)
             self._schedule_join(group, delay_ms, lambda: self._end_initial_delay(group, delay_ms, remaining_ms))
         elif group.has_all_members_joined:

@@ -93,7 +93,16 @@ class GroupTelemetry:
         """Report that a member has left or was removed."""
         self.stepped(group.group_id, group.generation, [MemberStep(member_id, "gone", silent_ms=silent_ms)])
 
-    def stepped(self, group_id: str, generation: int, members: Iterable[MemberStep], cause: str = "", *, is_settled: bool = False) -> None:
+    def stepped(
+        self,
+        group_id: str,
+        generation: int,
+        members: Iterable[MemberStep],
+        cause: str = "",
+        *,
+        is_settled: bool = False,
+        is_delayed: bool = False,
+    ) -> None:
         """Report a step in the rebalance of any group."""
         self._sink.emit(
             RebalanceStepped(
@@ -105,6 +114,7 @@ class GroupTelemetry:
                 members=tuple(members),
                 cause=cause,
                 is_settled=is_settled,
+                is_delayed=is_delayed,
             )
         )
 

@@ -112,7 +112,7 @@ class _Analysis:
         for start_ms, end_ms, is_joining in self._stretches(member_id, lambda step: step.phase == "joining"):
             if not is_joining:
                 continue
-            if not self._rebalance.before:
+            if self._rebalance.is_delayed:
                 yield Span(name, "waits", start_ms, end_ms, tr("waits for the first assignment (group.initial.rebalance.delay.ms)"))
             elif end_ms == inf and (late := [one for one, steps in self._steps.items() if steps[-1][1].phase == "active"]):
                 yield Span(name, "waits", start_ms, end_ms, self._waits_for(late))

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from math import inf
 
+import pytest
+
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
@@ -54,6 +56,16 @@ def test_a_classic_member_dies() -> None:
         ("", 1700, 1720, "orders 1"),
     ]
     assert "c2: no heartbeat" in cause_of(log_of(lab).rebalances[-1])
+
+
+@pytest.mark.parametrize(
+    ("delay_ms", "words"), [(0, "waits for the assignment"), (3000, "waits for the first assignment (group.initial.rebalance.delay.ms)")]
+)
+def test_the_initial_delay_is_named_only_where_it_is_set(delay_ms: int, words: str) -> None:
+    lab = Lab(group_initial_rebalance_delay_ms=str(delay_ms))
+    lab.join_twice()
+    lab.clock.advance(20)
+    assert [said for member, *_, said in lanes(lab) if member] == [words]
 
 
 def test_a_partition_is_handed_over_with_the_consumer_protocol() -> None:
