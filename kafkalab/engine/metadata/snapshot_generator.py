@@ -4,7 +4,7 @@ Every node writes its own snapshots. The image is copied at once, which is cheap
 time, so that other work of the node is not delayed.
 
 Unlike Kafka, a node also writes one when partitions have changed often. A restart of the cluster changes each partition up to six
-times, and replaying the 20 MB that Kafka allows between snapshots would add a minute to a start here.
+times, and replaying the 20 MB that Kafka allows between snapshots would make each start slower than the last.
 """
 
 from __future__ import annotations

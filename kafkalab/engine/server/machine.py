@@ -39,7 +39,7 @@ LONGEST_REST: Final = f"\\-99999.{'0' * 32}-delete\\{'0' * 20}.timeindex.deleted
 """What stands around a topic's name in the path of a file."""
 
 _OPENING_LOGS: Final = threading.Lock()
-"""Opening a log is some thirty short system calls. Brokers that do it at once pass Python's global lock on at each of them, which
+"""Opening a log is many short system calls. Brokers that do it at once pass Python's global lock on at each of them, which
 takes longer than one broker after the other."""
 
 
