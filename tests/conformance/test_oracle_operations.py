@@ -97,7 +97,6 @@ HARMLESS = {
     "log-dirs": """
         --describe | --describe --broker-list 3,2 --topic-list orders | --describe --topic-list absent | --describe --broker-list 9
         --describe --broker-list x | --topic-list orders""",
-    "broker-api-versions": "--",
     "leader-election": """
         --election-type preferred --all-topic-partitions | --election-type UNCLEAN --topic orders --partition 1
         --election-type preferred --topic absent --partition 0 | --election-type preferred --topic orders --partition 99
@@ -118,6 +117,11 @@ HARMLESS = {
 )
 def test_lines_that_change_nothing(same: Same, name: str, line: str) -> None:
     same(name, line)
+
+
+def test_the_api_versions_of_each_broker(same: Same) -> None:
+    """Kafka's tool shuffles the brokers before it puts them into a HashMap: two that share a bucket come in either order."""
+    same("broker-api-versions", "--", any_order=True)
 
 
 @pytest.mark.parametrize("protocols", [("range", "range"), ("consumer", "consumer"), ("consumer", "range")], ids="-".join)
