@@ -38,6 +38,8 @@ class RebalanceLog:
     def __init__(self) -> None:
         self.rebalances: deque[Rebalance] = deque(maxlen=REBALANCES_KEPT_MAX)
         self._members: dict[str, MemberStep] = {}
+        self._stored: set[str] = set()
+        """The members when the group last settled. A classic group stores no others, so a new coordinator knows only these."""
         self._generation = 0
         self._coordinator_epoch = -1
         self._open: Rebalance | None = None
@@ -58,12 +60,15 @@ class RebalanceLog:
                 one.member_id: MemberStep(one.member_id, "active", one.instance_id or one.client_id, one.assignment, one.target)
                 for one in level.members
             }
+            self._stored = set(self._members)
 
     def step(self, event: RebalanceStepped) -> None:
         """Add a step to the rebalance under way, or begin one."""
         if event.coordinator_epoch < self._coordinator_epoch:
             return
         steps = [step for step in event.members if step != self._members.get(step.member_id)]
+        if event.coordinator_epoch > self._coordinator_epoch and not event.is_settled:
+            steps = [*self._forgotten(), *steps]
         if event.is_settled:
             absent = self._members.keys() - {step.member_id for step in event.members}
             steps += [MemberStep(member_id, "gone") for member_id in sorted(absent)]
@@ -76,6 +81,12 @@ class RebalanceLog:
                 self._members[step.member_id] = step
         self._generation, self._coordinator_epoch = event.generation, event.coordinator_epoch
         self._missed_beginning &= not event.is_settled
+        if event.is_settled:
+            self._stored = set(self._members)
+
+    def _forgotten(self) -> list[MemberStep]:
+        """The members whose first JoinGroup waited at the former coordinator. Their clients join again with new ids."""
+        return [MemberStep(key, "gone") for key, one in self._members.items() if one.phase == "joining" and key not in self._stored]
 
     def _record(self, event: RebalanceStepped, steps: list[MemberStep]) -> None:
         if self._open is None:

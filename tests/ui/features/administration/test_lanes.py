@@ -9,7 +9,7 @@ import pytest
 
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
-from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.engine.telemetry.rebalances import MemberStep, Phase, RebalanceStepped
 from kafkalab.ui.features.groups.lanes import cause_of, member_names, partition_words, spans_of
 from kafkalab.ui.model.rebalances import RebalanceLog
 from tests.unit.engine.coordinator.lab import Lab, assignment
@@ -112,3 +112,26 @@ def test_a_new_coordinator_cuts_a_rebalance_short() -> None:
 def test_names() -> None:
     assert partition_words([("b", 1), *(("a", number) for number in (7, 0, 1, 2))]) == "a 0–2, 7 · b 1"
     assert list(member_names({"x-111111": "x", "x-222222": "x", "y-3": "y"}).values()) == ["x …111111", "x …222222", "y"]
+
+
+def test_a_member_that_only_the_former_coordinator_knew_keeps_no_other_waiting() -> None:
+    def stepped(at_ms: float, epoch: int, *members: MemberStep, is_settled: bool = False) -> None:
+        log.step(
+            RebalanceStepped(
+                node_id=epoch, at_ms=at_ms, group_id="g", coordinator_epoch=epoch, generation=1, members=members, is_settled=is_settled
+            )
+        )
+
+    def member(name: str, phase: Phase) -> MemberStep:
+        return MemberStep(name, phase, name)
+
+    log = RebalanceLog()
+    stepped(0, 1, member("quick", "active"), member("slow", "active"), is_settled=True)
+    stepped(1000, 1, member("lost", "joining"))
+    stepped(1100, 1, member("quick", "joining"))
+    stepped(2000, 2, member("new", "joining"))
+    stepped(5000, 2, member("slow", "joining"))
+    stepped(5020, 2, *(member(name, "active") for name in ("quick", "slow", "new")), is_settled=True)
+    waits = [(span.member, span.start_ms, span.end_ms, span.words) for span in spans_of(log.rebalances[-1]) if span.kind == "waits"]
+    assert ("quick", 1100, 5000, "waits for slow") in waits
+    assert [(start_ms, end_ms) for name, start_ms, end_ms, _ in waits if name == "lost"] == [(1000, 2000)]
