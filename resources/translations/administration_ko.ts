@@ -1383,8 +1383,8 @@
       <translation>하이 워터마크</translation>
     </message>
     <message>
-      <source>log end · broker {id}</source>
-      <translation>로그 끝 · 브로커 {id}</translation>
+      <source>log end of {id}</source>
+      <translation>{id}의 로그 끝</translation>
     </message>
     <message>
       <source>starting</source>

@@ -104,7 +104,7 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
         *stable_offset_facts(model, partition, now_ms),
     ]
     for replica in sorted(partition.replicas.values(), key=lambda one: (one.node_id != leader, one.role is ReplicaRole.OFFLINE)):
-        name = tr("log end · broker {id}").format(id=replica.node_id)
+        name = tr("log end of {id}").format(id=replica.node_id)
         end = format_offset(replica.log_end_offset)
         link = Link.node(replica.node_id)
         if replica.role is ReplicaRole.OFFLINE and model.no_leader is NO_LEADER_YET:
