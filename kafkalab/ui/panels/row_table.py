@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QByteArray, QEvent, QModelIndex, QPoint, Qt, Signal
-from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QKeyEvent, QKeySequence
+from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QKeyEvent, QKeySequence, QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLineEdit, QMenu, QStyleOptionHeader, QTableView, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.tables import SortedTable
@@ -20,6 +20,8 @@ from kafkalab.ui.widgets.basic import set_role
 from kafkalab.ui.widgets.filter_field import FilterField, type_into
 
 FILTER_WIDTH: Final = 200
+SPARE_WIDTH_MAX: Final = 240
+"""What a column of names may gain, in pixels. More would only part the names from their figures."""
 
 
 class SortHeader(QHeaderView):
@@ -66,6 +68,9 @@ class RowTable(QTableView):
         """Receives what is typed on the rows."""
         self._kept: tuple[WindowSettings, str] | None = None
         self._original_columns = QByteArray()
+        self._growing: tuple[int, int] | None = None
+        self._spare = 0
+        self._is_fitting = False
         self.setHorizontalHeader(SortHeader())
         self.setModel(model)
         self._delegate = RowDelegate(self, padding=padding, edge=edge)
@@ -98,6 +103,26 @@ class RowTable(QTableView):
 
     # --- columns -------------------------------------------------------------------------------
 
+    def let_grow(self, column: int) -> None:
+        """Give the room that all columns leave to one of them, until the user sets its width. Call before :meth:`keep_columns`."""
+        self._growing = column, self.columnWidth(column)
+        self.horizontalHeader().sectionResized.connect(self._column_resized)
+
+    def _column_resized(self, column: int) -> None:
+        if not self._is_fitting and self._growing is not None and column == self._growing[0]:
+            self._spare = 0
+
+    def _share_spare_room(self) -> None:
+        if self._growing is not None and self.columnWidth(self._growing[0]) - self._spare == self._growing[1]:
+            room = self.viewport().width() - self.horizontalHeader().length() + self._spare
+            self._set_spare(max(0, min(room, SPARE_WIDTH_MAX)))
+
+    def _set_spare(self, spare: int) -> None:
+        if self._growing is not None and spare != self._spare:
+            self._spare, self._is_fitting = spare, True
+            self.setColumnWidth(self._growing[0], self._growing[1] + spare)
+            self._is_fitting = False
+
     def keep_columns(self, settings: WindowSettings, key: str) -> None:
         """Restore the columns and the sort order that were saved under ``key``, and save them when they change."""
         if self._kept is not None:
@@ -112,17 +137,23 @@ class RowTable(QTableView):
 
     def reset_columns(self) -> None:
         """Restore the original columns and sort order."""
+        self._set_spare(0)
         self._restore_columns(self._original_columns)
         self._save_columns()
+        self._share_spare_room()
 
     def _restore_columns(self, state: QByteArray) -> None:
         if self.horizontalHeader().restoreState(state):
             self.doItemsLayout()
 
     def _save_columns(self) -> None:
-        if self._kept is not None:
+        if self._kept is not None and not self._is_fitting:
             settings, key = self._kept
+            # The spare room is not saved: the next window may be narrower.
+            spare = self._spare
+            self._set_spare(0)
             settings.put(key, self.horizontalHeader().saveState())
+            self._set_spare(spare)
 
     def _show_column(self, column: int, shown: bool) -> None:
         self.setColumnHidden(column, not shown)
@@ -215,6 +246,10 @@ class RowTable(QTableView):
         menu.popup(self.viewport().mapToGlobal(position))
 
     # --- Qt ------------------------------------------------------------------------------------
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._share_spare_room()
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
         by_key = event.reason() is QContextMenuEvent.Reason.Keyboard

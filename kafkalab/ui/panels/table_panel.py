@@ -26,6 +26,7 @@ class TablePanel(QWidget, Generic[Row]):
 
     :param settings_key: the name under which columns and sort order are kept.
     :param kind: the kind of the rows' links, if the table shares the window's selection and context menus.
+    :param growing: the column that gets the room which all columns leave; -1 for none.
     :param sort: the column to sort by at first; -1 keeps the order of the rows.
     :param empty: shown instead of a table without rows.
     """
@@ -44,6 +45,7 @@ class TablePanel(QWidget, Generic[Row]):
         link: Callable[[Row], Link | None] = lambda _: None,
         kind: LinkKind | None = None,
         widths: Sequence[int] = (),
+        growing: int = -1,
         sort: int = -1,
         descending: bool = False,
         empty: QWidget | None = None,
@@ -55,6 +57,8 @@ class TablePanel(QWidget, Generic[Row]):
         self.table = RowTable(self.model, name, widths=widths, edge=DOCK_PADDING)
         self.table.sortByColumn(sort, Qt.SortOrder.DescendingOrder if descending else Qt.SortOrder.AscendingOrder)
         self.table.setSortingEnabled(True)
+        if growing >= 0:
+            self.table.let_grow(growing)
         self.table.keep_columns(context.settings, settings_key)
         self.table.selectionModel().currentRowChanged.connect(self._current_changed)
         self.table.activated.connect(self._activated)

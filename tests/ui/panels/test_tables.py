@@ -20,7 +20,7 @@ from kafkalab.ui.itemmodels.export import as_csv, as_json, as_markdown
 from kafkalab.ui.itemmodels.row_filter import parse_filter, term_for
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.panels.row_table import RowTable
+from kafkalab.ui.panels.row_table import SPARE_WIDTH_MAX, RowTable
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.panels.settings import WindowSettings
 from kafkalab.ui.panels.table_selection import TableSelection
@@ -154,6 +154,32 @@ def test_columns_are_kept_and_reset(qtbot: QtBot, table: Table, tmp_path: Path) 
     assert again.isColumnHidden(2) and again.names()[0] == "t-10"
     again.choose(0, 0, "Reset columns", "Columns")
     assert not again.isColumnHidden(2) and again.names()[0] == "t-2"
+
+
+def test_names_get_the_spare_room_until_the_user_sets_their_width(qtbot: QtBot, tmp_path: Path) -> None:
+    store = WindowSettings(QSettings(str(tmp_path / "window.ini"), QSettings.Format.IniFormat))
+
+    def opened() -> Table:
+        table = Table(qtbot)
+        table.let_grow(0)
+        table.keep_columns(store, "topics")
+        table.show()
+        return table
+
+    def width_with(table: Table, spare: int) -> int:
+        table.resize(table.width() - table.viewport().width() + needed + spare, 300)
+        return table.columnWidth(0)
+
+    plain = Table(qtbot)
+    needed, usual = plain.horizontalHeader().length(), plain.columnWidth(0)
+    table = opened()
+    assert [width_with(table, spare) - usual for spare in (2000, -50, 90)] == [SPARE_WIDTH_MAX, 0, 90]
+    table.sortByColumn(1, Qt.SortOrder.DescendingOrder)
+    assert table.columnWidth(0) == usual + 90 and width_with(opened(), 0) == usual
+    table.setColumnWidth(0, 77)
+    assert width_with(table, 200) == width_with(opened(), 200) == 77
+    table.reset_columns()
+    assert table.columnWidth(0) == usual + 200
 
 
 def test_copies_have_the_columns_as_shown(table: Table) -> None:

@@ -73,6 +73,7 @@ class GroupsOverview(StageView):
             link=lambda row: row.link,
             kind=LinkKind.GROUP,
             widths=WIDTHS,
+            growing=0,
             sort=LAG_COLUMN,
             descending=True,
         )

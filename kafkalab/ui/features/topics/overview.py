@@ -56,6 +56,7 @@ class TopicsOverview(StageView):
             link=lambda row: row.topic.link,
             kind=LinkKind.TOPIC,
             widths=WIDTHS,
+            growing=0,
             sort=0,
         )
         self.internal = QCheckBox(tr("Internal topics"))
