@@ -13,10 +13,12 @@ from confluent_kafka import KafkaError, KafkaException, Producer
 from kafkalab import Lab
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.levels import TransactionKey
 from tests.support import apache_kafka
 from tests.support.apache_tools import Tools
 from tests.support.consuming import read_to_end
 from tests.support.raw_client import RawClient
+from tests.support.waiting import wait_for
 
 WAIT_S = 60
 SAFE_DOWNGRADE = 2
@@ -57,6 +59,14 @@ def test_a_second_producer_fences_the_first(lab: Lab, topic: str) -> None:
     second.produce(topic, "committed", partition=0)
     second.commit_transaction(WAIT_S)
     assert read_to_end(lab.bootstrap_servers, topic) == [b"committed"]
+
+
+def test_transactional_ids_leave_the_telemetry_with_their_topic() -> None:
+    with Lab(brokers=1, controllers=1, config={"transaction.state.log.num.partitions": 1}) as lab:
+        producer(lab, "t")
+        wait_for(lambda: TransactionKey("t") in lab.hub.levels(), "the transactional id")
+        lab.delete_topic("__transaction_state")
+        wait_for(lambda: TransactionKey("t") not in lab.hub.levels(), "the transactional id to be forgotten")
 
 
 # --- the Java client -----------------------------------------------------------------------------
