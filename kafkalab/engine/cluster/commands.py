@@ -29,7 +29,7 @@ from kafkalab.engine.cluster.command import (
     commands_of,
 )
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.wire_commands import WireCommands
+from kafkalab.engine.cluster.wire_commands import TOPIC, WireCommands
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
 
@@ -110,7 +110,7 @@ class ClientCommands(WireCommands, AclCommands):
         """Wait until the hub's levels meet a condition; False after the timeout."""
         raise NotImplementedError
 
-    @command("Create topic {name}", tip="Empty fields mean the broker's defaults.")
+    @command("Create topic {name}", tip="Empty fields mean the broker's defaults.", menu=TOPIC)
     def create_topic(
         self,
         name: str,
@@ -132,13 +132,13 @@ class ClientCommands(WireCommands, AclCommands):
             raise HostError(f"Topic {name!r} was created, but within {timeout:g} s not all of its partitions were led.")
         return self.describe().topics[name]
 
-    @command("Change settings of topic {name}", tip="Takes effect while the topic is in use.")
+    @command("Change settings of topic {name}", tip="Takes effect while the topic is in use.", menu=TOPIC)
     def alter_topic(self, name: str, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Change settings of a topic, and wait until the brokers have applied them; None removes a setting."""
         settings = {key: None if value is None else setting_text(value) for key, value in config.items()}
         self._admin.alter_topic(name, settings, timeout_s=timeout)
 
-    @command("Delete topic {name}", tip="Also deletes its records and the offsets that groups committed.")
+    @command("Delete topic {name}", tip="Also deletes its records and the offsets that groups committed.", menu=TOPIC)
     def delete_topic(self, name: str, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Delete a topic, and wait until the controller has deleted it."""
         self._admin.delete_topic(name, timeout_s=timeout)
@@ -162,7 +162,7 @@ class ClientCommands(WireCommands, AclCommands):
             partitions = [(topic, number) for number in numbers]
         self._admin.elect_leaders(partitions, unclean=unclean, timeout_s=timeout)
 
-    @command(_says_reassign, tip="New replicas copy the log, then the old ones are removed.")
+    @command(_says_reassign, tip="New replicas copy the log, then the old ones are removed.", menu=TOPIC)
     def reassign(self, topic: str, partition: int, replicas: Brokers | None, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Move a partition's replicas to these brokers, the preferred leader first, and wait until the move is complete.
 

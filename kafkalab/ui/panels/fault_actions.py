@@ -165,7 +165,7 @@ class FaultActions(QObject):
                 "partition.elect_unclean" if unclean else "partition.elect",
                 tr("Elect any leader (unclean)") if unclean else tr("Elect preferred leader"),
                 lambda unclean=unclean: self._elect_selected(unclean),  # type: ignore[misc]
-                menu="Cluster",
+                menu="Topic",
                 tip=lambda unclean=unclean: self._election_tip(unclean),  # type: ignore[misc]
                 why_not=lambda unclean=unclean: self._why_no_election(unclean),  # type: ignore[misc]
                 label=lambda unclean=unclean: self._election_label(unclean),  # type: ignore[misc]
@@ -174,7 +174,7 @@ class FaultActions(QObject):
             "partition.reassign",
             tr("Move replicas…"),
             self.ask_for_replicas,
-            menu="Cluster",
+            menu="Topic",
             tip=lambda: _tip("reassign", self._move_code()),
             why_not=lambda: "" if self._partition() is not None else tr(SELECT_PARTITION),
             label=lambda: tr("Move replicas of {partition}…").format(partition=self._partition_name()),
@@ -183,7 +183,7 @@ class FaultActions(QObject):
             "partition.reassign_back",
             tr("Cancel move"),
             self._take_back,
-            menu="Cluster",
+            menu="Topic",
             tip=tr("Removes the replicas that were being added, and keeps those that were being removed."),
             why_not=self._why_not_back,
         )

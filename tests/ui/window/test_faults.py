@@ -238,6 +238,18 @@ def test_every_command_of_the_cluster_has_an_action(window: MainWindow) -> None:
     assert all(f"command.{name}" in window.registry for name in others)
 
 
+@pytest.mark.parametrize(
+    ("name", "action"),
+    [
+        *((name, f"command.{name}") for name in sorted(COMMANDS.keys() - OFFERED)),
+        *{"create_topic": "topic.create", "delete_topic": "topic.delete", "reassign": "partition.reassign"}.items(),
+        *{"elect_leaders": "cluster.elect", "add_acl": "access.add", "power_loss": "node.power_loss"}.items(),
+    ],
+)
+def test_a_command_is_in_the_menu_that_the_manual_names(window: MainWindow, name: str, action: str) -> None:
+    assert window.registry[action] in window.menus.by_title[COMMANDS[name].marks.menu].actions()
+
+
 def test_settings_of_the_selected_topic_are_changed(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
     window.selection.select(Link.topic("orders"))
     window.registry["command.alter_topic"].trigger()
