@@ -46,7 +46,8 @@ def inspect_transaction(model: ClusterModel, transaction: Transaction, now_ms: f
     shown.more_title = tr("Partitions") if listed else ""
     for tp in list(listed)[:ROWS_LISTED_MAX]:
         waits = _waiting(held[tp]) if tp in held else ""
-        shown.more.append(Fact(str(tp), waits or tr("nothing waits"), Tone.WARN if waits else Tone.MUTED, Link.of_partition(*tp)))
+        tone = Tone.WARN if waits else Tone.MUTED
+        shown.more.append(Fact(str(tp), waits or tr("nothing waits"), tone, Link.of_partition(*tp), prose=True))
     if len(listed) > ROWS_LISTED_MAX:
         shown.more.append(Fact(tr("and {count} more").format(count=format_count(len(listed) - ROWS_LISTED_MAX)), "", Tone.MUTED))
     shown.actions = [("transactions.show", tr("Transactions"))]

@@ -32,6 +32,8 @@ ROW_GAP: Final = 14
 AXIS_HEIGHT: Final = 30
 MARGIN: Final = 16
 LABEL_WIDTH: Final = 44
+TAG_OVERHANG: Final = 10
+"""A replica's tag reaches this far into the column of names."""
 FIGURES_HEIGHT: Final = 50
 """Three lines of figures are drawn beside the bars, however few replicas there are."""
 TAIL_SPAN: Final = 1_000
@@ -182,7 +184,7 @@ class ReplicaBars(QWidget):
         leader = partition.serving_leader
         painter.setFont(ui_font(12, semibold=True))
         painter.setPen(QColor(theme.text))
-        name = fit_name(str(partition.topic_partition), painter.fontMetrics(), NAME_WIDTH - MARGIN)
+        name = fit_name(str(partition.topic_partition), painter.fontMetrics(), NAME_WIDTH - MARGIN - TAG_OVERHANG)
         painter.drawText(QRectF(MARGIN, top, NAME_WIDTH - MARGIN, 18), int(Qt.AlignmentFlag.AlignVCenter), name)
         painter.setFont(ui_font(11))
         painter.setPen(QColor(theme.error if leader < 0 else theme.muted))
@@ -265,7 +267,7 @@ class ReplicaBars(QWidget):
     def _paint_tag(self, painter: QPainter, tag: str, x: float, y: float) -> None:
         """Paint the same tag as on the replicas in the cluster view."""
         tone = QColor(self._theme.accent if tag in "+−" else self._theme.warn)
-        box = QRectF(x - 10, y + 1, 12, 12)
+        box = QRectF(x - TAG_OVERHANG, y + 1, 12, 12)
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(tone)
         painter.drawRoundedRect(box, 3, 3)

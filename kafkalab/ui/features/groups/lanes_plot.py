@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QToolTip, QWidget
 from kafkalab.ui.features.groups.lanes import Span
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.theme.eliding import fit_name
+from kafkalab.ui.theme.eliding import fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.formats import format_clock, format_ms
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_SECONDARY_PX, RADIUS_FIELD, ink_on, topic_colour
@@ -148,4 +148,6 @@ class LanesPlot(QWidget):
             after = QRectF(area.right() + 6, area.top(), self.width() - area.right() - 6, area.height())
             place, side = max((place, _LEFT), (before, _RIGHT), (after, _LEFT), key=lambda one: one[0].width())
         painter.setPen(QColor(ink))
-        painter.drawText(place, side, metrics.elidedText(words, Qt.TextElideMode.ElideRight, int(place.width())))
+        # The numbers of partitions stand at the end.
+        fit = fit_name if span.kind in ("holds", "unowned") and span.partitions else fit_sentence
+        painter.drawText(place, side, fit(words, metrics, place.width()))
