@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from PySide6.QtCore import QAbstractItemModel, QModelIndex, QObject, Qt
 
-from kafkalab.ui.itemmodels.roles import NO_PARENT, ColourRole, GlyphRole, Index, LinkRole, NameRole, ToneRole
+from kafkalab.ui.itemmodels.roles import NO_PARENT, ColourRole, GlyphRole, Index, LinkRole, NameRole, RemarkRole, ToneRole
 from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
@@ -45,6 +45,7 @@ class _Face:
     tone: Tone = Tone.TEXT
     colour: int | None = None
     tip: str = ""
+    remark: str = ""  # the end of the text, after a name
 
 
 @dataclass(slots=True, eq=False)
@@ -167,9 +168,8 @@ class ExplorerModel(QAbstractItemModel):
             members = len(group.members)
             sign = group.sign
             tone = Tone.TEXT if sign.tone is Tone.OK else sign.tone
-            faces.append(
-                _Face(group.link, f"{group.group_id} {sign.word} · {format_count(members)}", tone=tone, tip=tr_message(group.cause))
-            )
+            remark = f" {sign.word} · {format_count(members)}"
+            faces.append(_Face(group.link, group.group_id + remark, tone=tone, tip=tr_message(group.cause), remark=remark))
         self._sync(self._root.children[GROUPS], faces)
 
     def _sync_clients(self) -> None:
@@ -177,9 +177,9 @@ class ExplorerModel(QAbstractItemModel):
         for _, client in sorted(self._cluster.clients.items(), key=lambda entry: (entry[1].kind == "group", entry[1].title)):
             if not any(map(self._matches, (client.title, *client.client_ids))):
                 continue
-            faces.append(
-                _Face(Link.client(client.key), client.title, tone=Tone.TEXT if client.connections else Tone.MUTED, tip=client.subtitle)
-            )
+            tone = Tone.TEXT if client.connections else Tone.MUTED
+            members = "".join(client.title.rpartition(" (")[1:]) if client.kind == "group" else ""
+            faces.append(_Face(Link.client(client.key), client.title, tone=tone, tip=client.subtitle, remark=members))
         self._sync(self._root.children[CLIENTS], faces)
 
     def _controller_face(self, node: Node, now_ms: float) -> _Face:
@@ -301,6 +301,8 @@ class ExplorerModel(QAbstractItemModel):
             return face.tone
         if role == NameRole:
             return face.key.kind in _NAMED
+        if role == RemarkRole:
+            return face.remark
         if role == GlyphRole:
             return face.glyph
         if role == ColourRole:

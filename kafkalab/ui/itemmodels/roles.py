@@ -21,6 +21,8 @@ ColourRole: Final = int(Qt.ItemDataRole.UserRole) + 14
 """The index of a topic's colour, drawn as a small square before the text."""
 NameRole: Final = int(Qt.ItemDataRole.UserRole) + 16
 """Whether the text is a name, which is elided in the middle."""
+RemarkRole: Final = int(Qt.ItemDataRole.UserRole) + 17
+"""The end of the text that follows a name, such as its state. It is left out before the name is shortened."""
 SortRole: Final = int(Qt.ItemDataRole.UserRole) + 15
 """The value by which a column sorts."""
 
@@ -35,6 +37,7 @@ class Cell(NamedTuple):
     alignment: int
     colour: int | None = None
     glyph: str = ""
+    remark: str = ""
 
 
 LEFT: Final = Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft

@@ -9,9 +9,9 @@ from PySide6.QtCore import QAbstractItemModel, QModelIndex, QObject, QPersistent
 from PySide6.QtGui import QColor, QFontMetrics, QPainter
 from PySide6.QtWidgets import QAbstractItemView, QStyle, QStyledItemDelegate, QStyleOptionViewItem
 
-from kafkalab.ui.itemmodels.roles import LEFT, Cell, ColourRole, GlyphRole, MonoRole, NameRole, ToneRole
+from kafkalab.ui.itemmodels.roles import LEFT, Cell, ColourRole, GlyphRole, MonoRole, NameRole, RemarkRole, ToneRole
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.eliding import fit_name, fit_sentence
+from kafkalab.ui.theme.eliding import fit_remarked_name, fit_sentence
 from kafkalab.ui.theme.fonts import mono_font, symbol_font, ui_font
 from kafkalab.ui.theme.style import applied_theme
 from kafkalab.ui.theme.tokens import RADIUS_FIELD, ROW_HEIGHT, Theme, topic_colour
@@ -39,12 +39,14 @@ def _cell_of(model: QAbstractItemModel, index: _Index) -> Cell:
         LEFT if alignment is None else alignment | Qt.AlignmentFlag.AlignVCenter,
         data(index, ColourRole),
         data(index, GlyphRole) or "",
+        data(index, RemarkRole) or "",
     )
 
 
 @lru_cache(maxsize=4_096)
-def _fitted(text: str, is_mono: bool, is_name: bool, width: int) -> str:
-    return (fit_name if is_name else fit_sentence)(text, QFontMetrics(mono_font() if is_mono else ui_font()), width)
+def _fitted(text: str, remark: str, is_mono: bool, is_name: bool, width: int) -> str:
+    metrics = QFontMetrics(mono_font() if is_mono else ui_font())
+    return fit_remarked_name(text, remark, metrics, width) if is_name else fit_sentence(text, metrics, width)
 
 
 _colour = lru_cache(maxsize=None)(QColor.fromString)
@@ -85,7 +87,7 @@ class RowDelegate(QStyledItemDelegate):
         if self._bands and _SELECTED in state:
             self._paint_band(painter, area, index, view)
         inner = area.adjusted(self._padding if index.column() else self._edge, 0, -self._padding, 0)
-        text, tone, is_mono, is_name, alignment, topic, glyph = _cell_of(view.model(), index)
+        text, tone, is_mono, is_name, alignment, topic, glyph, remark = _cell_of(view.model(), index)
         # Tone.OFF is too faint for text.
         colour = _colour(theme.muted if tone == Tone.OFF else theme.tone(tone))
         if topic is not None:
@@ -101,7 +103,7 @@ class RowDelegate(QStyledItemDelegate):
         if text:
             painter.setFont(mono_font() if is_mono else ui_font())
             painter.setPen(colour)
-            painter.drawText(inner, alignment, _fitted(text, is_mono, is_name, inner.width()))
+            painter.drawText(inner, alignment, _fitted(text, remark, is_mono, is_name, inner.width()))
         if _KEYBOARD_FOCUS in state:
             painter.setPen(QColor(theme.accent))
             painter.setBrush(Qt.BrushStyle.NoBrush)

@@ -33,6 +33,11 @@ def fit_name(name: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> 
     return metrics.elidedText(name, Qt.TextElideMode.ElideLeft, room)
 
 
+def fit_remarked_name(text: str, remark: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
+    """Drop the remark at the end of a text before cutting the name: a cut through both would read as another name."""
+    return text if metrics.horizontalAdvance(text) <= width else fit_name(text.removesuffix(remark), metrics, width)
+
+
 def fit_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
     """Drop the last of several facts, separated by dots, rather than cut one."""
     shown = text

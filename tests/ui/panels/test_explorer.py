@@ -9,7 +9,7 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.itemmodels.explorer import BROKERS, CLIENTS, CONTROLLERS, GROUPS, TOPICS, ExplorerModel
 from kafkalab.ui.itemmodels.inspection import inspect
-from kafkalab.ui.itemmodels.roles import LinkRole, ToneRole
+from kafkalab.ui.itemmodels.roles import LinkRole, RemarkRole, ToneRole
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.panels.explorer import ExplorerPanel
@@ -32,6 +32,8 @@ def test_everything_is_listed(qtbot: QtBot, model: ClusterModel, broken: SampleC
     assert _texts(tree, orders)[0].startswith("0 ★1 isr")
     assert _texts(tree, tree.section_index(GROUPS)) == ["billing stable · 3"]
     assert _texts(tree, tree.section_index(CLIENTS)) == ["order-producer", "billing (3 members)"]
+    assert tree.index(0, 0, tree.section_index(GROUPS)).data(RemarkRole) == " stable · 3"
+    assert [tree.index(row, 0, tree.section_index(CLIENTS)).data(RemarkRole) for row in (0, 1)] == ["", " (3 members)"]
     killed = tree.index(1, 0, tree.section_index(BROKERS))
     assert killed.data(ToneRole) == "error"
     assert killed.data(LinkRole) == Link.node(2)

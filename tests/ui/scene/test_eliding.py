@@ -8,7 +8,7 @@ from PySide6.QtGui import QFontMetrics, QImage, QPainter
 from pytestqt.qtbot import QtBot
 
 from kafkalab.ui.scene.painting import draw_name
-from kafkalab.ui.theme.eliding import fit_facts, fit_name, fit_sentence
+from kafkalab.ui.theme.eliding import fit_facts, fit_name, fit_remarked_name, fit_sentence
 from kafkalab.ui.theme.fonts import ui_font
 
 TOPIC = "shop.checkout.order-events.v2"
@@ -17,6 +17,13 @@ TOPIC = "shop.checkout.order-events.v2"
 @pytest.fixture
 def metrics(qtbot: QtBot) -> QFontMetrics:
     return QFontMetrics(ui_font())
+
+
+def test_a_remark_goes_before_the_name_is_cut(metrics: QFontMetrics) -> None:
+    text, remark = "invoices stable · 2", " stable · 2"
+    whole = metrics.horizontalAdvance(text)
+    shown = [fit_remarked_name(text, remark, metrics, width) for width in (whole, whole - 1, 40)]
+    assert shown == [text, "invoices", fit_name("invoices", metrics, 40)]
 
 
 def test_shortened_partition_names_keep_their_number(metrics: QFontMetrics) -> None:
