@@ -64,6 +64,8 @@ class ConnectDialog(QDialog):
         buttons.button(QDialogButtonBox.StandardButton.Close).setIcon(QIcon())
         buttons.rejected.connect(self.reject)
         page.addWidget(buttons)
+        # Qt's own choice is at most two thirds of the screen, which cuts off wrapped lines.
+        self.resize(self.minimumWidth(), page.totalHeightForWidth(self.minimumWidth()))
 
     def _box(self, words: str, name: str, tip: str, theme: Theme) -> CopyBox:
         made = CopyBox()
