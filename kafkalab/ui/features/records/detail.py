@@ -48,6 +48,9 @@ class RecordDetail(QWidget):
         self.format = ElidedLabel("", "muted", fit_name)
         self.parts, parts = self._choices("segment", tr("Value"), tr("Key"), tr("Headers"), tr("Batch"))
         self.forms, forms = self._choices("quiet", tr("Tree"), tr("Pretty"), tr("Text"), tr("Hex"))
+        for part in self.parts.buttons():
+            # All four must fit into the inspector of a small screen. In a wider one they stretch.
+            part.setStyleSheet("padding: 0 2px;")
         forms.insertWidget(0, self.format, 1)
         self.parts.idClicked.connect(self._show_part)
         self.forms.idClicked.connect(self._choose_form)

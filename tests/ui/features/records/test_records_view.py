@@ -97,6 +97,9 @@ def test_a_key_is_found_in_three_clicks_from_the_start(qapp, lab, tmp_path):
         live.wait(lambda: view.selected.detail and view.records.listing.query.filter == "order-1234")
         assert texts(live, view) == ["order-1234"]
         assert view.selected.pane.isVisible() and view.selected.pane.title.whole_text() == "orders-1 @ 411"
+        view.selected.pane.setFixedWidth(240)
+        qapp.processEvents()
+        assert [part.text() for part in view.selected.pane.parts.buttons() if part.width() < part.sizeHint().width()] == []
         assert view.summary.whole_text().startswith("1 match · all 3\u2009000 offsets searched")
 
         RecordReader.of(live.context).process.kill()
