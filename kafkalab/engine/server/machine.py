@@ -93,6 +93,8 @@ class Machine:
     """Says whether the process has a descriptor for one more connection; None where connections and files do not share a limit."""
     turn_to_open_logs: Callable[[], AbstractContextManager[object]] = nullcontext
     """Entered while a broker opens the logs that it has closed cleanly."""
+    are_others_serving: Callable[[], bool] = lambda: False
+    """Says whether other nodes that share the interpreter are busy with requests."""
 
 
 def file_names_of(directory: Path) -> FileNames:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Callable
+from typing import Final
 
 from kafkalab.engine.broker.dynamic_config import DynamicConfig
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
@@ -44,6 +45,11 @@ from kafkalab.engine.telemetry.events import NodeStarted
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
 log = logging.getLogger(__name__)
+
+GIVE_WAY_MS_PER_LOG: Final = 2.0
+"""About what closing a log costs the other nodes of the process."""
+GIVE_WAY_MS_MAX: Final = 2_000.0
+GIVE_WAY_STEP_MS: Final = 50.0
 
 
 class Node:
@@ -319,7 +325,18 @@ class Node:
         if self._snapshots is not None:
             self._snapshots.stop()
         self._connections.close()
-        self._clock.call_later(0.0, lambda: self._close_files(on_stopped))
+        logs = len(self._log_manager.logs()) if self._hands_over and self._log_manager is not None else 0
+        self._clock.call_later(0.0, lambda: self._give_way(min(logs * GIVE_WAY_MS_PER_LOG, GIVE_WAY_MS_MAX), on_stopped))
+
+    def _give_way(self, patience_ms: float, on_stopped: Callable[[], None]) -> None:
+        """Let the new leaders answer the requests that have waited for them, and close the files then.
+
+        Closing takes Python's global lock from those brokers, which a broker on another machine would not do.
+        """
+        if patience_ms >= GIVE_WAY_STEP_MS and not self._is_ended and self._machine.are_others_serving():
+            self._clock.call_later(GIVE_WAY_STEP_MS, lambda: self._give_way(patience_ms - GIVE_WAY_STEP_MS, on_stopped))
+        else:
+            self._close_files(on_stopped)
 
     def _close_files(self, on_stopped: Callable[[], None]) -> None:
         """Sync and close all files. The event loop continues meanwhile, so that the node can still be killed."""

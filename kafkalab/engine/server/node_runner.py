@@ -11,6 +11,7 @@ import sys
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future
+from dataclasses import replace
 from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -225,6 +226,7 @@ class NodeRunner:
     async def _boot(self) -> None:
         try:
             machine = this_machine(self.spec, self._loop, self._lendable.report_traffic)
+            machine = replace(machine, are_others_serving=self._lendable.are_others_serving)
             self._node = Node(self.spec, self._sink, self._loop, self._give_up, machine)
             for command in self._early_commands:
                 command(self._node)

@@ -39,6 +39,8 @@ LOOK_S: Final = 0.04
 LONG_TURN_S: Final = 0.025
 STAY_HOME_S: Final = 0.5
 """How long a node keeps its loop after a long turn."""
+SERVING_S: Final = 1.0
+"""A node that was busy still counts as serving for this long: it reports no traffic while it takes over leaderships."""
 
 
 class LendableLoop:
@@ -56,7 +58,7 @@ class LendableLoop:
         self._lent: Embedding | None = None
         """Set while the shared thread may run turns."""
         self._is_stopped = False
-        self._reported_at = self._home_until = self.busy_until = -math.inf
+        self._reported_at = self._busy_at = self._home_until = self.busy_until = -math.inf
         self._reported_bytes = 0
         self.due_at = math.inf
         """When the lent loop needs its next turn at the latest."""
@@ -96,6 +98,8 @@ class LendableLoop:
         now = monotonic()
         is_busy = now - self._reported_at <= BUSY_S and appended_bytes - self._reported_bytes <= REPORT_BYTES_MAX
         self._reported_at, self._reported_bytes = now, appended_bytes
+        if is_busy:
+            self._busy_at = now
         if not is_busy or self._embedding is None or now < self._home_until:
             return
         self.busy_until = now + BUSY_S
@@ -103,6 +107,11 @@ class LendableLoop:
             self._is_away = True
             self._recalled.clear()
             self._loop.stop()
+
+    def are_others_serving(self) -> bool:
+        """Whether another node of this process is busy with requests."""
+        since = monotonic() - SERVING_S
+        return any(other is not self and other._busy_at >= since for other in tuple(self._shared.candidates))
 
     def _run_command(self) -> None:
         if self._is_away:

@@ -87,6 +87,14 @@ def test_a_single_busy_node_keeps_its_loop(owners: Owners) -> None:
     assert report(owners[:1]) == ["first"]
 
 
+def test_a_node_knows_whether_others_are_serving(owners: Owners, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(shared_thread, "SERVING_S", NEVER_S)
+    report(owners[:1])
+    assert [owner.call(owner.lendable.are_others_serving) for owner in owners] == [False, True]
+    monkeypatch.setattr(shared_thread, "SERVING_S", 0.0)
+    assert not owners[1].call(owners[1].lendable.are_others_serving)
+
+
 def test_nodes_with_large_batches_keep_their_loops(owners: Owners) -> None:
     assert report(owners, REPORT_BYTES_MAX + 1) == ["first", "second"]
 
