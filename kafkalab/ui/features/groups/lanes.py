@@ -114,13 +114,20 @@ class _Analysis:
                 continue
             if self._rebalance.is_delayed:
                 yield Span(name, "waits", start_ms, end_ms, tr("waits for the first assignment (group.initial.rebalance.delay.ms)"))
-            elif end_ms == inf and (late := [one for one, steps in self._steps.items() if steps[-1][1].phase == "active"]):
+            elif not self._is_assigned_at(member_id, end_ms) and (late := self._not_joined_before(end_ms)):
                 yield Span(name, "waits", start_ms, end_ms, self._waits_for(late))
             else:
                 others = (one for one in reversed(self._arrivals) if start_ms <= one[0] <= end_ms and one[1] != member_id)
                 last_ms, last = next(others, (start_ms, member_id))
                 yield Span(name, "waits", start_ms, last_ms, self._waits_for([last]))
                 yield Span(name, "waits", last_ms, end_ms, tr("waits for the assignment"))
+
+    def _is_assigned_at(self, member_id: str, at_ms: float) -> bool:
+        return any(step_ms == at_ms and step.phase == "active" for step_ms, step in self._steps[member_id])
+
+    def _not_joined_before(self, at_ms: float) -> list[str]:
+        phases = {step.member_id: step.phase for steps in self._steps.values() for step_ms, step in steps if step_ms < at_ms}
+        return [member_id for member_id, phase in phases.items() if phase == "active"]
 
     def _handovers(self, member_id: str) -> Iterator[Span]:
         """KIP-848: a member waits until the owners give up what it shall own, and gets that with its next heartbeat."""

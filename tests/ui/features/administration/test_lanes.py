@@ -134,4 +134,4 @@ def test_a_member_that_only_the_former_coordinator_knew_keeps_no_other_waiting()
     stepped(5020, 2, *(member(name, "active") for name in ("quick", "slow", "new")), is_settled=True)
     waits = [(span.member, span.start_ms, span.end_ms, span.words) for span in spans_of(log.rebalances[-1]) if span.kind == "waits"]
     assert ("quick", 1100, 5000, "waits for slow") in waits
-    assert [(start_ms, end_ms) for name, start_ms, end_ms, _ in waits if name == "lost"] == [(1000, 2000)]
+    assert [wait for wait in waits if wait[0] == "lost"] == [("lost", 1000, 2000, "waits for slow")]
