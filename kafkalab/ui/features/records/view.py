@@ -172,6 +172,8 @@ class RecordsView(StageView):
             or records.is_live
             or records.status.problems
             or records.status.error
+            # Stopped before the logs' ends were known.
+            or (records.status.has_more and not records.status.total)
         ):
             return 0
         ends = (max(0, one.high_watermark) for one in topic.partitions.values() if self.bar.partition in (None, one.partition))

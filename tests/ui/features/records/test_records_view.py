@@ -264,6 +264,7 @@ def test_a_search_that_waits_for_a_broker_can_be_stopped_and_continued(live, vie
         live.wait(lambda: view.stop.isVisible() and view.records.listing.query.filter == "key = order-5")
         view.stop.click()
         live.wait(view.rest.isVisible)
+        view.refresh()
         assert view.table.accessibleDescription() == "Reading was stopped before a record was found."
     finally:
         live.lab.resume(1)
