@@ -1,0 +1,173 @@
+"""Reads and writes JSON so that each number keeps its digits and its spelling: 10.50, 1e400, -0.
+
+Python's ``json`` alone would pass a number through a float, which turns 99999999999999.99 into 99999999999999.98.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from decimal import Decimal
+from itertools import chain, repeat
+from typing import Any, Final, Self
+
+from kafkalab.engine.common.texts import translatable
+
+_NEGATIVE_ZERO: Final = re.compile(r"-0(?![.\d])")
+_REASONS: Final = (
+    ("Expecting property name", translatable("a name in double quotes is expected")),
+    ("Expecting ':'", translatable("a colon is expected")),
+    ("Expecting ','", translatable("a comma or a closing bracket is expected")),
+    ("Unterminated string", translatable("this text has no closing quote")),
+    ("Invalid control", translatable("a line break or a tab inside quotes must be written as \\n or \\t")),
+    ("Invalid \\", translatable("this backslash begins no escape; write \\\\ for a backslash")),
+    ("Extra data", translatable("more follows after the end of the JSON")),
+)
+
+
+class Number(Decimal):
+    """A number with a fraction or an exponent, or -0. It compares by its value, and ``str`` gives its spelling.
+
+    Other whole numbers are read as ``int``. An exponent can be huge, so look at ``adjusted()`` before ``int(number)``.
+    """
+
+    __slots__ = ("_spelling",)
+    _spelling: str
+
+    def __new__(cls, spelling: str) -> Self:
+        number = super().__new__(cls, spelling)
+        number._spelling = spelling
+        return number
+
+    def __str__(self) -> str:
+        return self._spelling
+
+    __repr__ = __str__
+
+    def __reduce__(self) -> tuple[type[Self], tuple[str]]:
+        return type(self), (self._spelling,)
+
+    def __format__(self, specifier: str, /) -> str:  # type: ignore[override]
+        return super().__format__(specifier) if specifier else self._spelling
+
+
+class JsonError(ValueError):
+    """The text is no JSON that can be read. The message and ``reason``, its part without the place, are for the user."""
+
+    def __init__(self, text: str, position: int, reason: str) -> None:
+        self.position, self.reason = position, reason
+        self.line, self.column = text.count("\n", 0, position) + 1, position - text.rfind("\n", 0, position)
+        message = translatable("Not JSON at line {line}, column {column}: {reason}")
+        super().__init__(message.format(line=self.line, column=self.column, reason=reason))
+
+
+class _ConstantError(Exception):
+    pass
+
+
+def _refuse_constant(name: str) -> None:
+    raise _ConstantError(name)
+
+
+def _integer(spelling: str) -> int | Number:
+    return Number(spelling) if spelling == "-0" else int(spelling)
+
+
+# A hook for whole numbers makes reading several times slower, so it is used only for a text that may need it.
+_DECODERS: Final = {
+    (has_negative_zero, allow_nan): json.JSONDecoder(
+        parse_float=Number, parse_int=_integer if has_negative_zero else None, parse_constant=None if allow_nan else _refuse_constant
+    )
+    for has_negative_zero in (False, True)
+    for allow_nan in (False, True)
+}
+_BLANKS: Final = re.compile(r"[ \t\n\r]*")
+
+
+def read_json(text: str, *, allow_nan: bool = True) -> Any:
+    """NaN and Infinity, which JSON lacks but some writers use, become floats.
+
+    :raises JsonError:
+    """
+    data, end = _read(text, 0, _DECODERS[_NEGATIVE_ZERO.search(text) is not None, allow_nan])
+    if end < len(text):
+        raise JsonError(text, end, _reason("Extra data"))
+    return data
+
+
+def read_json_at(text: str, position: int, *, allow_nan: bool = True) -> tuple[Any, int]:
+    """The value that begins at a position, and the position after it. Blanks on both sides are skipped.
+
+    :raises JsonError:
+    """
+    return _read(text, position, _DECODERS[True, allow_nan])
+
+
+def _read(text: str, position: int, decoder: json.JSONDecoder) -> tuple[Any, int]:
+    position = _after_blanks(text, position)
+    try:
+        data, end = decoder.raw_decode(text, position)
+    except json.JSONDecodeError as error:
+        raise JsonError(text, error.pos, _reason(error.msg)) from None
+    except _ConstantError as error:
+        reason = translatable("JSON has no {name}. Put it in quotes, or write null.").format(name=error)
+        raise JsonError(text, text.find(str(error), position), reason) from None
+    except RecursionError:
+        raise JsonError(text, position, translatable("it is nested too deeply")) from None
+    except (ValueError, ArithmeticError):
+        raise JsonError(text, position, translatable("it has a number with thousands of digits")) from None
+    return data, _after_blanks(text, end)
+
+
+def _after_blanks(text: str, position: int) -> int:
+    blanks = _BLANKS.match(text, position)
+    return blanks.end() if blanks else position
+
+
+def _reason(pythons: str) -> str:
+    return next((ours for start, ours in _REASONS if pythons.startswith(start)), translatable("a value is expected"))
+
+
+_SPACED: Final = json.JSONEncoder(ensure_ascii=False, check_circular=False).encode
+_COMPACT: Final = json.JSONEncoder(ensure_ascii=False, check_circular=False, separators=(",", ":")).encode
+
+
+def write_json(data: Any, *, compact: bool = False, indent: int | None = None) -> str:
+    """``{"a": 1, "b": 2}``; without the blanks if ``compact``; over several lines with ``indent``.
+
+    Besides the types of JSON, the data may hold any finite ``Decimal``, and may be nested to any depth.
+    """
+    if indent is None:
+        try:
+            return (_COMPACT if compact else _SPACED)(data)
+        except (TypeError, RecursionError):
+            pass  # The compiled writer is quicker, but knows no Decimal.
+    return "".join(json_pieces(data, compact=compact, indent=indent))
+
+
+def json_pieces(data: Any, *, compact: bool = False, indent: int | None = None) -> Iterator[str]:
+    """What :func:`write_json` joins, for a caller that needs only the beginning."""
+    comma, colon = "," if compact or indent is not None else ", ", ":" if compact else ": "
+
+    def new_line(depth: int) -> str:
+        return "" if indent is None else "\n" + " " * (indent * depth)
+
+    # For each open object or array: its remaining members, each with the text before it, and the text that closes it.
+    unfinished: list[tuple[Iterator[tuple[str, Any]], str]] = [(iter([("", data)]), "")]
+    while unfinished:
+        for before, member in unfinished[-1][0]:
+            if not member or not isinstance(member, dict | list | tuple):
+                yield before + (str(member) if isinstance(member, Decimal) else _SPACED(member))
+                continue
+            inside, outside = new_line(len(unfinished)), new_line(len(unfinished) - 1)
+            leads = chain([inside], repeat(comma + inside))
+            if isinstance(member, dict):
+                named = ((lead + _SPACED(str(name)) + colon, one) for lead, (name, one) in zip(leads, member.items(), strict=False))
+                unfinished.append((named, outside + "}"))
+            else:
+                unfinished.append((zip(leads, member, strict=False), outside + "]"))
+            yield before + ("{" if isinstance(member, dict) else "[")
+            break
+        else:
+            yield unfinished.pop()[1]
