@@ -7,12 +7,14 @@ from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QModelIndex, QObject, QPersistentModelIndex, QPoint, QRect, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QFontMetrics, QPainter
-from PySide6.QtWidgets import QAbstractItemView, QStyle, QStyledItemDelegate, QStyleOptionViewItem
+from PySide6.QtWidgets import QAbstractItemView, QStyle, QStyleOptionViewItem
 
 from kafkalab.ui.itemmodels.roles import LEFT, Cell, ColourRole, GlyphRole, MonoRole, NameRole, RemarkRole, ToneRole
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.eliding import fit_remarked_name, fit_sentence
 from kafkalab.ui.theme.fonts import mono_font, symbol_font, ui_font
+from kafkalab.ui.theme.painter import TextDelegate
+from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.style import applied_theme
 from kafkalab.ui.theme.tokens import RADIUS_FIELD, ROW_HEIGHT, Theme, topic_colour
 
@@ -52,7 +54,7 @@ def _fitted(text: str, remark: str, is_mono: bool, is_name: bool, width: int) ->
 _colour = lru_cache(maxsize=None)(QColor.fromString)
 
 
-class RowDelegate(QStyledItemDelegate):
+class RowDelegate(TextDelegate):
     """Draws one cell. The selection is one rounded band across the cells of its row."""
 
     def __init__(
@@ -73,7 +75,7 @@ class RowDelegate(QStyledItemDelegate):
 
     def sizeHint(self, option: QStyleOptionViewItem, index: _Index) -> QSize:
         font = mono_font() if index.data(MonoRole) else ui_font()
-        width = QFontMetrics(font).horizontalAdvance(str(index.data() or "")) + self._padding * 2
+        width = QFontMetrics(font).horizontalAdvance(visible(str(index.data() or ""))) + self._padding * 2
         return QSize(width, self._height)
 
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: _Index) -> None:

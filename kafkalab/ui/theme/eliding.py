@@ -1,4 +1,4 @@
-"""Shortens texts to a width, each kind of text in its own way."""
+"""Shortens texts to a width, each kind of text in its own way. The results are ready for the screen: see :func:`visible`."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QFontMetrics, QFontMetricsF
 
+from kafkalab.ui.theme.plain_text import visible
+
 Fit = Callable[[str, QFontMetrics | QFontMetricsF, float], str]
 FACT_SEPARATOR: Final = " · "
 _NUMBER: Final = re.compile(r"-\d+$")
@@ -16,7 +18,7 @@ _NUMBER: Final = re.compile(r"-\d+$")
 
 def fit_sentence(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
     """Cut the end of a sentence."""
-    return metrics.elidedText(text, Qt.TextElideMode.ElideRight, max(int(width), 0))
+    return metrics.elidedText(visible(text), Qt.TextElideMode.ElideRight, max(int(width), 0))
 
 
 def fit_name(name: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
@@ -24,7 +26,7 @@ def fit_name(name: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> 
 
     A partition keeps its number.
     """
-    room = max(int(width), 0)
+    name, room = visible(name), max(int(width), 0)
     shown = metrics.elidedText(name, Qt.TextElideMode.ElideMiddle, room)
     number = _NUMBER.search(name)
     if number is None or shown.endswith(number[0]):
@@ -35,12 +37,13 @@ def fit_name(name: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> 
 
 def fit_remarked_name(text: str, remark: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
     """Drop the remark at the end of a text before cutting the name: a cut through both would read as another name."""
-    return text if metrics.horizontalAdvance(text) <= width else fit_name(text.removesuffix(remark), metrics, width)
+    whole = visible(text)
+    return whole if metrics.horizontalAdvance(whole) <= width else fit_name(text.removesuffix(remark), metrics, width)
 
 
 def fit_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
     """Drop the last of several facts, separated by dots, rather than cut one."""
-    shown = text
+    shown = visible(text)
     while metrics.horizontalAdvance(shown) > width:
         facts, separator, _ = shown.removesuffix(" …").rpartition(FACT_SEPARATOR)
         if not separator:

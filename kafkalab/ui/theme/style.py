@@ -74,6 +74,8 @@ def build_style_sheet(theme: Theme) -> str:
     t = theme
     return f"""
 * {{ outline: none; }}
+/* Qt would take a name such as <img src=…> for markup, also in the labels that it makes itself. */
+QLabel, QToolTip {{ qproperty-textFormat: PlainText; }}
 QDialogButtonBox {{ dialogbuttonbox-buttons-have-icons: 0; }}
 QMainWindow, QDialog {{ background: {t.panel}; color: {t.text}; }}
 QMainWindow::separator {{ background: {t.line}; width: 1px; height: 1px; }}

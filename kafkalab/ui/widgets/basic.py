@@ -4,22 +4,42 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QEvent, QPointF, QRect, QSignalBlocker, QSize, Qt, Signal
+from PySide6.QtCore import QAbstractItemModel, QEvent, QPointF, QRect, QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleAnnouncementEvent,
     QAction,
+    QContextMenuEvent,
     QGuiApplication,
+    QKeyEvent,
+    QKeySequence,
     QPainter,
     QPaintEvent,
     QPalette,
     QPolygonF,
     QResizeEvent,
 )
-from PySide6.QtWidgets import QComboBox, QFrame, QHBoxLayout, QLabel, QLayout, QLayoutItem, QPushButton, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import (
+    QComboBox,
+    QCompleter,
+    QFrame,
+    QHBoxLayout,
+    QLabel,
+    QLayout,
+    QLayoutItem,
+    QMenu,
+    QMessageBox,
+    QPushButton,
+    QSizePolicy,
+    QStyleOptionComboBox,
+    QVBoxLayout,
+    QWidget,
+)
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.eliding import Fit, fit_sentence
+from kafkalab.ui.theme.painter import Painter, TextDelegate
+from kafkalab.ui.theme.plain_text import caption, original_part, visible, visible_lines
 from kafkalab.ui.widgets.actions import ActionButton
 
 DOCK_PADDING = 14
@@ -28,16 +48,73 @@ PRESS_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space)
 """The keys that do what a click does."""
 
 
+class Label(QLabel):
+    """Shows any text as text. With word wrap it keeps the text's lines. :meth:`text` and copying give the original."""
+
+    def __init__(self, text: str = "", *, wrap: bool = False) -> None:
+        super().__init__()
+        self._text = ""
+        self.setTextFormat(Qt.TextFormat.PlainText)
+        self.setWordWrap(wrap)
+        self.setText(text)
+
+    def setText(self, text: str) -> None:
+        self._text = text
+        super().setText(visible_lines(text) if self.wordWrap() else visible(text))
+
+    def text(self) -> str:
+        return self._text
+
+    def clear(self) -> None:
+        self.setText("")
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.matches(QKeySequence.StandardKey.Copy) and self.hasSelectedText():
+            QGuiApplication.clipboard().setText(self._selected_original())
+        else:
+            super().keyPressEvent(event)
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        if super().text() == self._text or not self.textInteractionFlags() & Qt.TextInteractionFlag.TextSelectableByMouse:
+            super().contextMenuEvent(event)
+            return
+        # Qt's own menu would copy the escapes.
+        menu, text = QMenu(self), self._selected_original() if self.hasSelectedText() else self._text
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.addAction(tr("Copy"), lambda: QGuiApplication.clipboard().setText(text))
+        menu.popup(event.globalPos())
+
+    def _selected_original(self) -> str:
+        # Qt counts in units of UTF-16.
+        start = len(super().text().encode("utf-16-le")[: 2 * self.selectionStart()].decode("utf-16-le", "ignore"))
+        return original_part(self._text, start, start + len(self.selectedText()), has_lines=self.wordWrap())
+
+
 def label(text: str = "", role: str = "", *, selectable: bool = False, wrap: bool = False) -> QLabel:
     """A label in a role of the style sheet: muted, title, heading, dock, mono, value, ok, warn, error or small."""
-    made = QLabel(text)
-    # Names chosen by clients must not be read as markup.
-    made.setTextFormat(Qt.TextFormat.PlainText)
+    made = Label(text, wrap=wrap)
     if role:
         made.setProperty("role", role)
-    made.setWordWrap(wrap)
     if selectable:
         made.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse | Qt.TextInteractionFlag.TextSelectableByKeyboard)
+    return made
+
+
+def warning_box(parent: QWidget, text: str, details: str = "") -> QMessageBox:
+    """A message box that is deleted when it closes. The caller adds buttons other than OK, and opens it."""
+    box = QMessageBox(QMessageBox.Icon.Warning, "KafkaLab", visible_lines(text), parent=parent)
+    box.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    box.setTextFormat(Qt.TextFormat.PlainText)
+    box.setInformativeText(visible_lines(details))
+    return box
+
+
+def completer(words: Sequence[str] | QAbstractItemModel, parent: QWidget) -> QCompleter:
+    """Offers words while the user types."""
+    made = QCompleter(words, parent)
+    popup = made.popup()
+    assert popup is not None, "a completer makes its popup when it is asked for it"
+    popup.setItemDelegate(TextDelegate(popup))
     return made
 
 
@@ -111,10 +188,10 @@ class ElidedLabel(QLabel):
 
     def sizeHint(self) -> QSize:
         metrics = self.fontMetrics()
-        return QSize(metrics.horizontalAdvance(self._whole) + 2, metrics.height())
+        return QSize(metrics.horizontalAdvance(visible(self._whole)) + 2, metrics.height())
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.setPen(self.palette().color(self.foregroundRole()))
         painter.drawText(self.contentsRect(), int(self.alignment()) | int(Qt.TextFlag.TextSingleLine), self._shown)
 
@@ -123,9 +200,10 @@ class ElidedLabel(QLabel):
         if shown != self._shown:
             self._shown = shown
             self.update()
-        tip = "\n".join(filter(None, (self._whole if shown != self._whole else "", self._tip)))
+        whole = visible(self._whole)
+        tip = "\n".join(filter(None, (whole if shown != whole else "", self._tip)))
         if tip != self.toolTip():
-            self.setToolTip(tip)
+            self.setToolTip(visible_lines(tip))
 
 
 class Chooser(QComboBox):
@@ -136,6 +214,7 @@ class Chooser(QComboBox):
         self._names: tuple[str, ...] = ()
         self.setAccessibleName(name)
         self.setMinimumWidth(110)
+        self.setItemDelegate(TextDelegate(self))
 
     def offer(self, names: Sequence[str], chosen: str) -> None:
         """Replace the names and select ``chosen``, if it is one of them. Emits no signal: that is for choices of the user."""
@@ -147,9 +226,13 @@ class Chooser(QComboBox):
             if chosen in self._names and self.currentText() != chosen:
                 self.setCurrentIndex(self._names.index(chosen))
 
+    def initStyleOption(self, option: QStyleOptionComboBox) -> None:
+        super().initStyleOption(option)
+        option.currentText = visible(option.currentText)
+
     def paintEvent(self, event: QPaintEvent) -> None:
         super().paintEvent(event)
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(self.palette().color(QPalette.ColorRole.PlaceholderText))
@@ -161,7 +244,7 @@ def segment_button(text: str, tip: str = "") -> QPushButton:
     """One of several buttons in a row of which exactly one is checked."""
     made = QPushButton(text)
     made.setCheckable(True)
-    made.setToolTip(tip)
+    made.setToolTip(visible_lines(tip))
     made.setProperty("role", "segment")
     return made
 
@@ -170,7 +253,7 @@ class LinkLabel(QPushButton):
     """A link: a flat button in the accent colour."""
 
     def __init__(self, text: str, parent: QWidget | None = None) -> None:
-        super().__init__(text, parent)
+        super().__init__(caption(text), parent)
         self.setProperty("role", "link")
         self.setFlat(True)
         self.setCursor(Qt.CursorShape.PointingHandCursor)

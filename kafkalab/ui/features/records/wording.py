@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from html import escape
 from typing import Final, NamedTuple
 
 from kafkalab.records.reading.query import Query, Start, Status
@@ -40,8 +39,8 @@ STANDINGS: Final = {
 
 
 def plain_tip(*lines: str) -> str:
-    """A tooltip in which a record's text is not read as markup."""
-    return "".join(f"<p>{escape(line)}</p>" for line in lines if line)
+    """A tooltip of the lines that are not empty."""
+    return "\n".join(filter(None, lines))
 
 
 def summary(query: Query, status: Status) -> str:

@@ -1,0 +1,47 @@
+"""The painter, the delegate and the tooltip through which views show text from outside."""
+
+from __future__ import annotations
+
+import textwrap
+from typing import Any, Final
+
+from PySide6.QtCore import QEvent, QLocale, QModelIndex, QPersistentModelIndex, QPoint, QRect, Qt
+from PySide6.QtGui import QHelpEvent, QPainter
+from PySide6.QtWidgets import QAbstractItemView, QStyledItemDelegate, QStyleOptionViewItem, QToolTip, QWidget
+
+from kafkalab.ui.theme.plain_text import visible, visible_lines
+
+TIP_CHARACTERS_MAX: Final = 3_000
+TIP_COLUMNS: Final = 120
+
+
+class Painter(QPainter):
+    """Draws every text as :func:`visible` gives it."""
+
+    def drawText(self, *arguments: Any) -> Any:
+        """As in Qt, with the text as the last argument."""
+        return QPainter.drawText(self, *arguments[:-1], visible(arguments[-1]))  # type: ignore[call-overload]
+
+
+def show_tip(position: QPoint, text: str, widget: QWidget, area: QRect | None = None) -> None:
+    """Show a tooltip until the pointer leaves an area of the widget. An empty text hides the tooltip."""
+    lines = visible_lines(text[:TIP_CHARACTERS_MAX] + ("…" if len(text) > TIP_CHARACTERS_MAX else "")).split("\n")
+    # Qt wraps a plain tooltip only at the width of the screen.
+    QToolTip.showText(position, "\n".join(textwrap.fill(line, TIP_COLUMNS) for line in lines), widget, area or QRect())
+
+
+class TextDelegate(QStyledItemDelegate):
+    """The base of all delegates: the text and the tooltip of an item are shown as text."""
+
+    def displayText(self, value: Any, locale: QLocale | QLocale.Language) -> str:
+        return visible(value) if isinstance(value, str) else super().displayText(value, locale)
+
+    def helpEvent(
+        self, event: QHelpEvent, view: QAbstractItemView, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> bool:
+        if event.type() != QEvent.Type.ToolTip:
+            return super().helpEvent(event, view, option, index)
+        text = str(index.data(Qt.ItemDataRole.ToolTipRole) or "")
+        show_tip(event.globalPos(), text, view.viewport(), option.rect)
+        event.setAccepted(bool(text))
+        return bool(text)

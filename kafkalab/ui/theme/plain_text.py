@@ -1,0 +1,63 @@
+"""Keeps text from outside (names, keys, values, paths) from acting on the window: as a line break, a change of direction or a mnemonic.
+
+Models hold the original text, which is what gets copied, exported and sent. :func:`visible` is applied where a text reaches the
+screen: by the labels, delegates and painter of the house, and through the functions below for the widgets of Qt. Markup is off for
+all labels and tooltips by the application's style sheet.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left
+from typing import Final
+
+LINES_MAX: Final = 40
+"""Further line breaks are shown as escapes, so that a name cannot make a dialog taller than the screen."""
+_LEFT_TO_RIGHT_MARK: Final = "\u200e"
+_CONTROLS: Final = r"\x00-\x1f\x7f-\x9f\u061c\u200f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufeff\ufff9-\ufffc"
+"""Control characters, separators of lines, the controls of direction (UAX #9), lone surrogates, and placeholders without a glyph."""
+_ACCENTS: Final = r"\u0300-\u036f\u1ab0-\u1aff\u1dc0-\u1dff\u20d0-\u20ff"
+"""A pile of these reaches into the rows above and below. No language needs more than three on a letter."""
+_RIGHT_TO_LEFT: Final = r"\u0590-\u061b\u061d-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\U00010800-\U00010fff\U0001e800-\U0001efff"
+_SUSPECT: Final = re.compile(f"[{_CONTROLS}{_ACCENTS}{_RIGHT_TO_LEFT}]")
+_ESCAPED: Final = re.compile(f"[{_CONTROLS}]|(?<=[{_ACCENTS}]{{3}})[{_ACCENTS}]")
+_RIGHT_TO_LEFT_RUN: Final = re.compile(rf"\u200e?([{_RIGHT_TO_LEFT}](?:[ 0-9.,:!?_\u200b-\u200d-]*[{_RIGHT_TO_LEFT}])*)\u200e?")
+
+
+def visible(text: str) -> str:
+    r"""The text for one line of the screen. Applying this again changes nothing.
+
+    A character that acts on its neighbours is written as its escape (``\n``, ``\u202e``). Hebrew or Arabic words keep their
+    direction, between marks that keep them from reordering the words and figures around them.
+    """
+    if _SUSPECT.search(text) is None:
+        return text
+    escaped = _ESCAPED.sub(lambda found: found[0].encode("unicode_escape").decode(), text)
+    return _RIGHT_TO_LEFT_RUN.sub(rf"{_LEFT_TO_RIGHT_MARK}\1{_LEFT_TO_RIGHT_MARK}", escaped)
+
+
+def visible_lines(text: str) -> str:
+    """The text for a tooltip or a paragraph, which grow with their lines."""
+    return "\n".join(map(visible, text.split("\n", LINES_MAX - 1)))
+
+
+def caption(text: str) -> str:
+    """The text for a menu entry, a button, a check box or a tab, in which Qt takes ``&`` for a mnemonic."""
+    return visible(text).replace("&", "&&")
+
+
+def without_mnemonic(text: str) -> str:
+    """A caption as it is read."""
+    return re.sub("&(.?)", r"\1", text)
+
+
+def window_title(text: str) -> str:
+    """The text for a title bar, in which Qt takes ``[*]`` for the mark of unsaved changes."""
+    return visible(text).replace("[*]", "[*][*]")
+
+
+def original_part(text: str, start: int, end: int, *, has_lines: bool) -> str:
+    """The part of a text that is shown from ``start`` to ``end``."""
+    show = visible_lines if has_lines else visible
+    first, last = (bisect_left(range(len(text)), place, key=lambda length: len(show(text[:length]))) for place in (start, end))
+    return text[first:last]
