@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import logging
 import os
+import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
@@ -19,7 +20,7 @@ from kafkalab.engine.cluster.errors import HostError, PortInUse
 from kafkalab.engine.cluster.listeners import OWN_LISTENER, OWN_TLS_LISTENER, ListenerPlans, plan_listeners
 from kafkalab.engine.cluster.ports import PORT_MAX, busy_address, free_ports, is_port_free, propose_port
 from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENER, LOOPBACK, Address, Endpoint, address_text
-from kafkalab.engine.common.ids import random_uuid, uuid_from_text, uuid_to_text
+from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, log_directories
 
 _log = logging.getLogger(__name__)
@@ -34,6 +35,8 @@ OWN_LISTENER_ABOVE: Final = 10_000
 """The preferred distance of the listener for clients on this machine from the configured port."""
 
 THIS_DIRECTORY: Final = "."
+_CLUSTER_ID: Final = re.compile(r"[\w.+/=-]{1,255}", re.ASCII)
+"""Kafka 4 takes any text. These characters need no escapes in ``meta.properties``."""
 
 BROKER: Final = "broker"
 CONTROLLER: Final = "controller"
@@ -188,6 +191,17 @@ def roles_in_folder(data_dir: Path, brokers: int, controllers: int, *, combined:
     return roles
 
 
+def check_cluster_id(cluster_id: str) -> None:
+    """Check an id that the user chose.
+
+    :raises HostError: when it is not allowed.
+    """
+    if not _CLUSTER_ID.fullmatch(cluster_id):
+        raise HostError(
+            f"The cluster id was {cluster_id!r}; it can have 1 to 255 letters, digits and ._-+/=. kafkalab random-uuid makes one."
+        )
+
+
 def check_options(brokers: int, controllers: int, *, combined: bool, log_dirs: int, listeners: ListenerPlans) -> None:
     """Check the options as far as that is possible without the data folder.
 
@@ -214,12 +228,14 @@ def plan(
     log_dirs: int = 1,
     racks: Sequence[str] = (),
     left_by_kafka: ClusterPlan | None = None,
+    cluster_id: str | None = None,
 ) -> ClusterPlan:
     """The cluster of a folder, as it ran there before or a new one. Writes ``cluster.json``.
 
     :param racks: the racks of the brokers in the order of their ids, used in turn. An empty string is no rack. Without any,
         brokers keep their racks.
     :param left_by_kafka: the node of Apache Kafka in the folder, which is started as it is, whatever the other options.
+    :param cluster_id: the id that the cluster must have. None takes that of the folder, or a new one.
     :raises PortInUse: when another program uses a configured port.
     :raises HostError: when the folder has a cluster that does not match the options, or ``cluster.json`` is invalid.
     """
@@ -233,6 +249,11 @@ def plan(
     places = {node_id: place for place, node_id in enumerate(sorted(node_id for node_id, names in roles.items() if BROKER in names))}
     gone: set[int] = set()
     if known is not None:
+        if cluster_id not in (None, known.cluster_id):
+            raise HostError(
+                f"The data folder {data_dir} holds cluster {known.cluster_id}; asked for was {cluster_id}. "
+                f"A cluster keeps its id: start it with --cluster-id {known.cluster_id}, or choose another folder."
+            )
         roles |= {node.node_id: node.roles for node in known.nodes if node.has_joined}
         gone = {node.node_id for node in known.nodes if node.has_left}
         _check_log_dirs(data_dir, known, log_dirs)
@@ -258,7 +279,7 @@ def plan(
             node = replace(node, rack=racks[place % len(racks)] or None)
         nodes.append(node)
     # Brokers that are not started this time stay in the file, with their ports and folders.
-    cluster_id = known.cluster_id if known is not None else uuid_to_text(random_uuid(rng))
+    cluster_id = known.cluster_id if known is not None else cluster_id or uuid_to_text(random_uuid(rng))
     result = ClusterPlan(cluster_id, tuple(nodes), listeners.inter_broker)
     absent = tuple(node for node_id, node in remembered.items() if node_id not in roles or node_id in gone)
     remember_plan(data_dir, replace(result, nodes=tuple(sorted((*result.nodes, *absent), key=lambda node: node.node_id))))
@@ -496,8 +517,10 @@ def _parse(data: Any) -> ClusterPlan:
             )
         )
     found = ClusterPlan(str(data["cluster_id"]), tuple(sorted(nodes, key=lambda node: node.node_id)))
-    if not found.is_left_by_kafka:
-        uuid_from_text(found.cluster_id)
+    if not found.nodes:
+        raise ValueError("there are no nodes")
+    if not found.is_left_by_kafka and not _CLUSTER_ID.fullmatch(found.cluster_id):
+        raise ValueError(f"{found.cluster_id!r} is no cluster id")
     return found
 
 

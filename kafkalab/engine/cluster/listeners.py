@@ -13,7 +13,7 @@ too, unless the settings name other listeners for them.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
@@ -21,7 +21,16 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.own_addresses import is_own_address, network_address
 from kafkalab.engine.cluster.ports import PORT_MAX
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENER, LOCALHOST, LOOPBACK, Address, Endpoint, is_wildcard
+from kafkalab.engine.common.endpoints import (
+    BROKER_LISTENER,
+    CONTROLLER_LISTENER,
+    LOCALHOST,
+    LOOPBACK,
+    Address,
+    Endpoint,
+    address_text,
+    is_wildcard,
+)
 
 LISTENERS: Final = "listeners"
 ADVERTISED: Final = "advertised.listeners"
@@ -78,7 +87,7 @@ class ListenerPlans:
 
 
 @dataclass(frozen=True, slots=True)
-class _Named:
+class Named:
     """``NAME://HOST:PORT`` in a setting."""
 
     name: str
@@ -91,7 +100,7 @@ def default_port(config: Mapping[str, str]) -> int | None:
 
     :raises ConfigError: when the listener settings are invalid.
     """
-    return None if _configured(config)[0] else DEFAULT_PORT
+    return None if configured_listeners(config)[0] else DEFAULT_PORT
 
 
 def plan_listeners(
@@ -104,17 +113,17 @@ def plan_listeners(
     :raises ConfigError: when a setting is invalid.
     :raises HostError: when an option is invalid.
     """
-    named, controller = _configured(config)
-    brokers = named or [_Named(SASL_SSL if secure else BROKER_LISTENER, LOCALHOST, 0)]
-    protocols = _protocols_of(config, named, controller, secure=secure)
+    named, controller = configured_listeners(config)
+    brokers = named or [Named(SASL_SSL if secure else BROKER_LISTENER, LOCALHOST, 0)]
+    protocols = protocols_of(config, named, controller, secure=secure)
     if not named:
         protocols[brokers[0].name] = SASL_SSL if secure else PLAINTEXT
-    told = _configured_addresses(config, [*brokers, *controller])
+    told = advertised_addresses(config, [*brokers, *controller])
     if not named and host is None and told is None:
         told = {brokers[0].name: (LOOPBACK, 0)}
     if host is not None or advertised_host is not None:
         brokers, told = _with_options(brokers, told, host=host, advertised_host=advertised_host)
-    plans = [_planned(one, told) for one in brokers]
+    plans = [planned(one, told) for one in brokers]
     if port is not None:
         main = min(plans, key=_preference)
         plans = [plan.moved_to(port) if plan is main or not port else plan for plan in plans]
@@ -128,7 +137,7 @@ def plan_listeners(
     if here is None or is_guarded:
         here = Endpoint.at(OWN_TLS_LISTENER, LOOPBACK, 0)
         plans.append(here)
-    quorum = _planned(controller[0] if controller else _Named(CONTROLLER_LISTENER, LOOPBACK, 0), None)
+    quorum = planned(controller[0] if controller else Named(CONTROLLER_LISTENER, LOOPBACK, 0), None)
     return ListenerPlans(
         brokers=tuple(sorted(plans, key=_preference)),
         controller=replace(quorum, name=CONTROLLER_LISTENER),
@@ -140,17 +149,17 @@ def plan_listeners(
 
 
 def _with_options(
-    brokers: Sequence[_Named], told: dict[str, Address] | None, *, host: str | None, advertised_host: str | None
-) -> tuple[list[_Named], dict[str, Address] | None]:
+    brokers: Sequence[Named], told: dict[str, Address] | None, *, host: str | None, advertised_host: str | None
+) -> tuple[list[Named], dict[str, Address] | None]:
     """The only listener, changed by the options."""
     if len(brokers) > 1:
         names = " and ".join(one.name for one in brokers)
         raise HostError(f"--host and --advertised-host are for one listener, and {LISTENERS} names {names}: say there what each has.")
     (only,) = brokers
     if host is not None:
-        only = replace(only, host=_checked_host("host", host))
+        only = replace(only, host=checked_host("host", host))
     if advertised_host is not None:
-        address = _checked_host("advertised host", advertised_host)
+        address = checked_host("advertised host", advertised_host)
         if is_wildcard(address):
             raise HostError(f"The advertised host was {advertised_host!r}, to which no client can connect: name one that they reach.")
         port = told[only.name][1] if told is not None and only.name in told else only.port
@@ -169,7 +178,7 @@ def _preference(plan: Endpoint) -> int:
     return 1 if is_reached else 3
 
 
-def _planned(one: _Named, told: Mapping[str, Address] | None) -> Endpoint:
+def planned(one: Named, told: Mapping[str, Address] | None) -> Endpoint:
     """A listener with its advertised address: the configured one, or else the bound one, or for a wildcard this machine's."""
     advertised = (one.host, one.port) if told is None else told.get(one.name)
     if advertised is not None and is_wildcard(advertised[0]):
@@ -181,105 +190,138 @@ def _planned(one: _Named, told: Mapping[str, Address] | None) -> Endpoint:
 # --- settings --------------------------------------------------------------------------------------
 
 
-def _configured(config: Mapping[str, str]) -> tuple[list[_Named], list[_Named]]:
+def controller_names(config: Mapping[str, str]) -> list[str]:
+    """The names of the listeners of controllers; brokers connect to the first."""
+    return [name.strip().upper() for name in config.get(OF_CONTROLLERS, CONTROLLER_LISTENER).split(",")]
+
+
+def listener_prefix(name: str) -> str:
+    """What the names of the settings of one listener begin with."""
+    return f"listener.name.{name.lower()}."
+
+
+def with_controller_prefix(config: Mapping[str, str], alias: str) -> dict[str, str]:
+    """The settings, with those for the controllers' listener under the one name that it has in KafkaLab."""
+    old, new = listener_prefix(alias or CONTROLLER_LISTENER), listener_prefix(CONTROLLER_LISTENER)
+    return {new + key.removeprefix(old) if key.startswith(old) else key: value for key, value in config.items()}
+
+
+def configured_listeners(config: Mapping[str, str]) -> tuple[list[Named], list[Named]]:
     """The listeners of brokers and those of controllers in ``listeners``."""
     if LISTENERS not in config:
         return [], []
-    named = _endpoints(config, LISTENERS)
-    of_controllers = {name.strip().upper() for name in config.get(OF_CONTROLLERS, CONTROLLER_LISTENER).split(",")}
+    named = endpoints_in(config, LISTENERS)
+    of_controllers = controller_names(config)
     brokers = [one for one in named if one.name not in of_controllers]
     controllers = [one for one in named if one.name in of_controllers]
     for one in brokers:
         if one.name in (OWN_LISTENER, OWN_TLS_LISTENER, CONTROLLER_LISTENER):
-            raise _refusal(config, LISTENERS, f"{one.name} is the name of a listener of KafkaLab's own: call it something else")
+            raise refusal(config, LISTENERS, f"{one.name} is the name of a listener of KafkaLab's own: call it something else")
     if len(controllers) > 1:
         names = " and ".join(one.name for one in controllers)
-        raise _refusal(config, LISTENERS, f"{names} are listeners of controllers, which have one in KafkaLab: leave the others out")
+        raise refusal(config, LISTENERS, f"{names} are listeners of controllers, which have one in KafkaLab: leave the others out")
     _check_apart(config, named)
     return brokers, controllers
 
 
-def _protocols_of(config: Mapping[str, str], brokers: Sequence[_Named], controllers: Sequence[_Named], *, secure: bool) -> dict[str, str]:
+def protocols_of(config: Mapping[str, str], brokers: Sequence[Named], controllers: Sequence[Named], *, secure: bool) -> dict[str, str]:
     """The protocols of the configured listeners, by the names that they have in KafkaLab."""
     found = {}
     for one in (*brokers, *controllers):
         default = (SSL if secure else PLAINTEXT) if one in controllers else (SASL_SSL if secure else "")
-        protocol = _protocols(config).get(one.name, default)
+        protocol = protocol_map(config).get(one.name, default)
         if not protocol:
-            raise _refusal(config, LISTENERS, f"no protocol is known for listener {one.name}: add {PROTOCOLS}={one.name}:PLAINTEXT")
+            raise refusal(config, LISTENERS, f"no protocol is known for listener {one.name}: add {PROTOCOLS}={one.name}:PLAINTEXT")
         if secure and protocol == PLAINTEXT:
             way_out = f"map it to SASL_SSL or SSL in {PROTOCOLS}, or start with --no-secure"
-            raise _refusal(config, LISTENERS, f"listener {one.name} would leave a secure cluster open: {way_out}")
+            raise refusal(config, LISTENERS, f"listener {one.name} would leave a secure cluster open: {way_out}")
         found[CONTROLLER_LISTENER if one in controllers else one.name] = protocol
     return found
 
 
-def _check_apart(config: Mapping[str, str], named: Sequence[_Named]) -> None:
+def _check_apart(config: Mapping[str, str], named: Sequence[Named]) -> None:
     for i, one in enumerate(named):
         for other in named[:i]:
             if one.name == other.name:
-                raise _refusal(config, LISTENERS, f"two listeners are called {one.name}: each needs a name of its own")
+                raise refusal(config, LISTENERS, f"two listeners are called {one.name}: each needs a name of its own")
             same_host = one.host == other.host or is_wildcard(one.host) or is_wildcard(other.host)
             if one.port and one.port == other.port and same_host:
-                raise _refusal(config, LISTENERS, f"{other.name} and {one.name} are both on port {one.port}: each needs one of its own")
+                raise refusal(config, LISTENERS, f"{other.name} and {one.name} are both on port {one.port}: each needs one of its own")
 
 
-def _configured_addresses(config: Mapping[str, str], listeners: Sequence[_Named]) -> dict[str, Address] | None:
+def advertised_addresses(config: Mapping[str, str], listeners: Sequence[Named]) -> dict[str, Address] | None:
     """The addresses in ``advertised.listeners`` by listener; None if it is not set."""
     if not config.get(ADVERTISED, "").strip():
         return None
-    told = _endpoints(config, ADVERTISED)
+    told = endpoints_in(config, ADVERTISED)
     names = [one.name for one in listeners]
     for one in told:
         if one.name not in names:
-            raise _refusal(config, ADVERTISED, f"{one.name} is no listener; {LISTENERS} names {', '.join(names)}")
+            line = listeners_text(replace(each, host=LOCALHOST) for each in told)
+            remedy = "" if LISTENERS in config else f" by default. Add {LISTENERS}={line}"
+            raise refusal(config, ADVERTISED, f"{one.name} is no listener; {LISTENERS} names {', '.join(names)}{remedy}")
         if one.host and is_wildcard(one.host):
-            raise _refusal(config, ADVERTISED, f"no client can connect to {one.host}: name an address that clients reach")
+            raise refusal(config, ADVERTISED, f"no client can connect to {one.host}: name an address that clients reach")
     return {one.name: (one.host, one.port) for one in told}
 
 
 def _inter_broker_name(config: Mapping[str, str], plans: Sequence[Endpoint], *, default: str) -> str:
     name, protocol = config.get(BETWEEN_BROKERS, "").strip().upper(), config.get(PROTOCOL_BETWEEN_BROKERS, "").strip()
     if name and protocol:
-        raise _refusal(config, BETWEEN_BROKERS, f"only one of it and {PROTOCOL_BETWEEN_BROKERS} can be set")
+        raise refusal(config, BETWEEN_BROKERS, f"only one of it and {PROTOCOL_BETWEEN_BROKERS} can be set")
     key = BETWEEN_BROKERS
     if protocol and protocol != PLAINTEXT:
         key, name = PROTOCOL_BETWEEN_BROKERS, protocol.upper()
     names = [plan.name for plan in plans if plan.advertised is not None]
     if name and name not in names:
-        raise _refusal(config, key, f"brokers advertise no such listener; there are {', '.join(names)}")
+        raise refusal(config, key, f"brokers advertise no such listener; there are {', '.join(names)}")
     return name or default
 
 
-def _endpoints(config: Mapping[str, str], key: str) -> list[_Named]:
+def listeners_text(listeners: Iterable[Named]) -> str:
+    """A value for ``listeners`` or ``advertised.listeners``."""
+    return ",".join(f"{one.name}://{address_text(one.host, one.port)}" for one in listeners)
+
+
+def endpoints_in(config: Mapping[str, str], key: str) -> list[Named]:
+    """The entries of ``listeners`` or ``advertised.listeners``.
+
+    :raises ConfigError: when one has another form.
+    """
     found = []
     for text in config[key].split(","):
         name, separator, address = text.strip().partition("://")
         host, colon, port = address.rpartition(":")
         host = host.removeprefix("[").removesuffix("]")
         if not (name and separator and colon and port.isascii() and port.isdigit() and int(port) <= PORT_MAX and _HOST.fullmatch(host)):
-            raise _refusal(config, key, f"{text.strip()!r} is not of the form NAME://HOST:PORT, as PLAINTEXT://127.0.0.1:9092 is")
-        found.append(_Named(name.upper(), host, int(port)))
+            raise refusal(config, key, f"{text.strip()!r} is not of the form NAME://HOST:PORT, as PLAINTEXT://127.0.0.1:9092 is")
+        found.append(Named(name.upper(), host, int(port)))
     return found
 
 
-def _protocols(config: Mapping[str, str]) -> dict[str, str]:
+def protocol_map(config: Mapping[str, str]) -> dict[str, str]:
+    """The protocols by listener name; by default each protocol is that of a listener with its name."""
     if not config.get(PROTOCOLS, "").strip():
         return {name: name for name in KNOWN_PROTOCOLS}
     protocols = {}
     for text in config[PROTOCOLS].split(","):
         name, _, protocol = (part.strip() for part in text.partition(":"))
         if not name or protocol.upper() not in KNOWN_PROTOCOLS:
-            raise _refusal(config, PROTOCOLS, f"{text.strip()!r} is not of the form NAME:PROTOCOL with one of {', '.join(KNOWN_PROTOCOLS)}")
+            raise refusal(config, PROTOCOLS, f"{text.strip()!r} is not of the form NAME:PROTOCOL with one of {', '.join(KNOWN_PROTOCOLS)}")
         protocols[name.upper()] = protocol.upper()
     return protocols
 
 
-def _refusal(config: Mapping[str, str], key: str, why: str) -> ConfigError:
+def refusal(config: Mapping[str, str], key: str, why: str) -> ConfigError:
+    """The error for a setting, which shows its value."""
     return ConfigError(key, config[key], f"{key}={config[key]}: {why}.")
 
 
-def _checked_host(what: str, host: str) -> str:
+def checked_host(what: str, host: str) -> str:
+    """The host of an option, without brackets.
+
+    :raises HostError: when it is neither a name nor an address.
+    """
     bare = host.strip().removeprefix("[").removesuffix("]")
     if not _HOST.fullmatch(bare) or re.fullmatch(r"[\w.-]+:\d+", bare):
         raise HostError(f"The {what} was {host!r}; it can be a name or an address, without a port.")

@@ -1,0 +1,65 @@
+"""The topics that a cluster has from its start on: their form on a command line, and their creation."""
+
+from __future__ import annotations
+
+import logging
+import re
+from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING, Final, NamedTuple
+
+from kafkalab.engine.cluster.errors import RequestRefused
+from kafkalab.engine.common.config.topic_config import validate_topic_configs
+from kafkalab.engine.common.errors import ApiError, Errors
+
+if TYPE_CHECKING:
+    from kafkalab.engine.cluster.commands import ClusterCommands
+
+_log = logging.getLogger(__name__)
+
+_TOPIC: Final = re.compile(
+    r"(?P<name>[\w.-]+)(?P<numbers>(?::[1-9]\d{0,3}){0,2})(?::(?:(?P<policy>compact|delete)|(?P<settings>[a-z][\w.]*=.*)))?", re.ASCII
+)
+_BETWEEN_SETTINGS: Final = re.compile(r",\s*(?=[\w.]+=)")
+"""A comma before another key. Other commas belong to a value, as in ``cleanup.policy=compact,delete``."""
+
+
+class NewTopic(NamedTuple):
+    """The arguments of ``create_topic``; -1 takes the broker's default."""
+
+    name: str
+    partitions: int = -1
+    replication_factor: int = -1
+    config: Mapping[str, str] | None = None
+
+
+def parse_topic(text: str) -> NewTopic:
+    """Read ``NAME[:PARTITIONS[:REPLICAS]][:KEY=VALUE,…]``. In place of the settings, ``compact`` or ``delete`` is a cleanup policy.
+
+    :raises ValueError: when the text has another form, or a setting is not allowed.
+    """
+    match = _TOPIC.fullmatch(text)
+    if match is None:
+        forms = "NAME, NAME:PARTITIONS or NAME:PARTITIONS:REPLICAS, such as orders:3"
+        raise ValueError(f"{text!r} is no topic. Write {forms}. Settings come last: orders:3:cleanup.policy=compact,retention.ms=60000.")
+    settings = f"cleanup.policy={match['policy']}" if match["policy"] else match["settings"]
+    config = dict(pair.partition("=")[::2] for pair in _BETWEEN_SETTINGS.split(settings)) if settings else None
+    try:
+        validate_topic_configs(config or {})
+    except ApiError as e:
+        raise ValueError(f"Topic {match['name']}: {e.message}") from None
+    partitions, replication_factor, *_ = (*map(int, match["numbers"].split(":")[1:]), -1, -1)
+    return NewTopic(match["name"], partitions, replication_factor, config)
+
+
+def create_missing(cluster: ClusterCommands, topics: Iterable[NewTopic]) -> None:
+    """Create the topics that the cluster lacks. The others stay as they are, with their records and settings.
+
+    :raises HostError: when the cluster refuses one.
+    """
+    for topic in topics:
+        try:
+            cluster.create_topic(*topic)
+        except RequestRefused as e:
+            if e.error is not Errors.TOPIC_ALREADY_EXISTS:
+                raise
+            _log.info("topic %s exists, and keeps its partitions and settings", topic.name)
