@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import struct
 from collections.abc import Iterator, Sequence
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, Self
 
 from crc32c import crc32c
 
@@ -107,6 +107,27 @@ class Record(NamedTuple):
     key: bytes | None
     value: bytes | None
     headers: tuple[tuple[str, bytes | None], ...] = ()
+
+
+class BinaryName(str):
+    """The name of a record's header that is not UTF-8. It reads as in Java, with U+FFFD, and is written again as it was."""
+
+    content: bytes
+
+    def __new__(cls, content: bytes) -> Self:
+        name = super().__new__(cls, content.decode(errors="replace"))
+        name.content = content
+        return name
+
+    def __getnewargs__(self) -> tuple[bytes]:  # type: ignore[override]
+        return (self.content,)
+
+
+def header_name(content: bytes) -> str:
+    try:
+        return content.decode()
+    except UnicodeDecodeError:
+        return BinaryName(content)
 
 
 def read_header(buf: Buffer, pos: int = 0) -> BatchHeader:
@@ -277,7 +298,7 @@ def records_of(buf: Buffer, pos: int, header: BatchHeader) -> Iterator[Record]:
                     if name is None:
                         raise malformed("a header has no key")
                     content, at = _read_nullable(payload, at, end)
-                    found.append((name.decode("utf-8", "replace"), content))
+                    found.append((header_name(name), content))
                 headers = tuple(found)
             if at != end:
                 raise malformed("a record does not end where its length says")
@@ -356,7 +377,7 @@ def build_batch(
         _write_nullable(body, record.value)
         _write_varint(body, len(record.headers))
         for name, content in record.headers:
-            _write_nullable(body, name.encode())
+            _write_nullable(body, name.content if isinstance(name, BinaryName) else name.encode())
             _write_nullable(body, content)
         _write_varint(out, len(body))
         out += body
