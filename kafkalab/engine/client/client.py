@@ -23,6 +23,7 @@ from kafkalab.engine.client.connection import Connection
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, ConnectionFailed, NotKafka, TimedOut, Unreachable, check
 from kafkalab.engine.client.metadata import ClusterMetadata, PartitionMetadata, TopicMetadata, parse_bootstrap_servers, read_metadata
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
+from kafkalab.engine.client.throttles import OnThrottle, Throttles
 from kafkalab.engine.client.transport import CANCELLED
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
@@ -45,9 +46,10 @@ class KafkaClient:
     """Requests to one cluster. Threads may share a client: each request has a connection to itself.
 
     :param bootstrap: ``host:port,host:port``, or a function that returns the present addresses.
-    :param timeout_s: how long :meth:`retry` goes on.
+    :param timeout_s: how long :meth:`retry` goes on, and the longest throttle time that a request waits for.
     :param request_timeout_s: the wait for one response; a paused broker accepts connections and never responds.
     :param cancel: once it is set, all calls raise :class:`Cancelled`, as they do after :meth:`close`.
+    :param on_throttle: called when a request has to wait because of a quota.
     """
 
     def __init__(
@@ -59,6 +61,7 @@ class KafkaClient:
         request_timeout_s: float = 5.0,
         cancel: threading.Event | None = None,
         security: ClientSecurity = PLAINTEXT,
+        on_throttle: OnThrottle | None = None,
     ) -> None:
         self.security = security
         self._bootstrap = parse_bootstrap_servers(bootstrap).copy if isinstance(bootstrap, str) else bootstrap
@@ -66,6 +69,7 @@ class KafkaClient:
         self.timeout_s = timeout_s
         self.request_timeout_s = request_timeout_s
         self._cancel = cancel or threading.Event()
+        self._throttles = Throttles(timeout_s, on_throttle)
         self._is_closed = False
         self._lock = threading.Lock()
         self._idle: dict[Address, list[Connection]] = {}
@@ -211,12 +215,16 @@ class KafkaClient:
         if self._cancel.wait(seconds) or self._is_closed:
             raise Cancelled(CANCELLED)
 
+    def wait_for_quotas(self, on_throttle: OnThrottle) -> None:
+        """Wait for the throttle times of all brokers, without a time limit: for work that a user watches and can cancel."""
+        self._throttles.wait_for_all(self.is_cancelled, on_throttle)
+
     # --- connections -----------------------------------------------------------------------------
 
     def _candidates(self, node_id: int | None) -> list[Address]:
         if node_id is None:
             known = dict.fromkeys([*self._bootstrap(), *self._addresses.values()])
-            return sorted(known, key=lambda address: self._failed_at.get(address, 0.0))
+            return sorted(known, key=lambda address: (self._failed_at.get(address, 0.0), self._throttles.left_s(address)))
         address = self._addresses.get(node_id)
         if address is None or address in self._failed_at:
             broker = self.metadata(()).brokers.get(node_id)
@@ -235,7 +243,9 @@ class KafkaClient:
                         return address, connection
                     connection.close()
             try:
-                return address, Connection(address, self._client_id, self.request_timeout_s, self.is_cancelled, security=self.security)
+                return address, Connection(
+                    address, self._client_id, self.request_timeout_s, self.is_cancelled, security=self.security, throttles=self._throttles
+                )
             except Unreachable as e:
                 self._failed_at[address] = time.monotonic()
                 failures.append(e)

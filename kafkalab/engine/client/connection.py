@@ -13,6 +13,7 @@ from typing import Any, Final, Self
 
 from kafkalab.engine.client.errors import ClientError, ConnectionFailed, NotKafka, TlsFailed, TlsRequired, Unreachable, Unsupported
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
+from kafkalab.engine.client.throttles import Throttles
 from kafkalab.engine.client.tls_failures import describe_tls_failure
 from kafkalab.engine.client.transport import Transport
 from kafkalab.engine.common.endpoints import Address, address_text
@@ -29,6 +30,8 @@ _API_VERSIONS_VERSION: Final = 3
 """The first version that names the client's software (KIP-511, Kafka 2.4)."""
 SESSION_USED_SHARE: Final = 0.85
 """After this share of a SASL session the client logs in again (KIP-368)."""
+_THROTTLES_CLIENTS_SINCE: Final = 2
+"""The version of ApiVersions that came with KIP-219, in Kafka 2.0. Older brokers delay the response by the throttle time."""
 _TLS_ALERT: Final = b"\x15\x03"
 
 _VERSIONS_MAX: Final[Mapping[ApiKey, int]] = {
@@ -64,6 +67,7 @@ class Connection:
     """An open connection, for one thread at a time. A request that fails closes it.
 
     :param timeout_s: the wait for each response, unless the call gives another.
+    :param throttles: those of the client's other connections.
     :raises Unreachable: when no Kafka broker responds at the address.
     :raises AuthenticationFailed: when the TLS handshake or the login fails.
     """
@@ -76,7 +80,13 @@ class Connection:
         is_cancelled: Callable[[], bool] = lambda: False,
         *,
         security: ClientSecurity = PLAINTEXT,
+        throttles: Throttles | None = None,
     ) -> None:
+        self._address = address
+        self._is_cancelled = is_cancelled
+        self._throttles = throttles or Throttles(timeout_s)
+        # Not between the handshake and the login, for which a broker has a time limit.
+        self._throttles.wait(address, is_cancelled)
         self._security = security
         self._login_due_at = math.inf
         self._is_accepted = security.sasl is not None
@@ -121,7 +131,17 @@ class Connection:
         return version if version >= max(low, spec.min_version) else None
 
     def call(self, api_key: ApiKey, body: Body, *, timeout_s: float | None = None, version_max: int | None = None) -> Any:
-        """Send a request and return its response, whatever error codes are in it; None for Produce with acks=0."""
+        """Send a request and return its response, whatever error codes are in it; None for Produce with acks=0.
+
+        The broker's last throttle time passes first, and is no part of ``timeout_s``.
+        """
+        self._throttles.wait(self._address, self._is_cancelled)
+        response = self._exchange(api_key, body, timeout_s=timeout_s, version_max=version_max)
+        if self.versions.get(ApiKey.API_VERSIONS, (0, 0))[1] >= _THROTTLES_CLIENTS_SINCE:
+            self._throttles.note(self._address, getattr(response, "throttle_time", 0))
+        return response
+
+    def _exchange(self, api_key: ApiKey, body: Body, *, timeout_s: float | None = None, version_max: int | None = None) -> Any:
         version = self.version(api_key, version_max)
         name = API_SPECS[api_key].name
         if version is None:
@@ -151,7 +171,7 @@ class Connection:
 
     def _log_in(self) -> None:
         began, self._login_due_at = time.monotonic(), math.inf
-        if self._security.sasl is not None and (lifetime_ms := self._security.sasl.log_in(self.call, self._name)):
+        if self._security.sasl is not None and (lifetime_ms := self._security.sasl.log_in(self._exchange, self._name)):
             self._login_due_at = began + lifetime_ms / 1000 * SESSION_USED_SHARE
 
     def _start_tls(self, context: ssl.SSLContext, host: str, timeout_s: float) -> None:

@@ -45,6 +45,10 @@ class TimedOut(ClientError):
     """All attempts within the timeout failed. ``__cause__`` is the error of the last one."""
 
 
+class Throttled(TimedOut):
+    """A quota holds the client back. It is raised when the wait would outlast the timeout; the request was not sent then."""
+
+
 class BrokerError(ClientError):
     """A response has an error code."""
 

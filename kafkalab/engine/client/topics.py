@@ -1,9 +1,9 @@
-"""Adding partitions to topics, and deleting their records."""
+"""Describing the partitions of topics, adding more, and deleting their records."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any, Final
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, check
@@ -14,6 +14,27 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.codec import Body
+
+PAGE_PARTITIONS: Final = 2000
+"""Kafka's default, for clients and for a broker's max.request.partition.size.limit."""
+
+
+def described_topics(ask: Callable[[ApiKey, Body], Any], names: Iterable[str], page_partitions: int = PAGE_PARTITIONS) -> Iterator[Any]:
+    """The topics in all pages of DescribeTopicPartitions. A topic comes once for each page that has some of its partitions."""
+    left, cursor = sorted(names), None
+    seen: set[tuple[str, int]] = set()
+    while left:
+        body = {"topics": [{"name": name} for name in left], "response_partition_limit": max(1, page_partitions), "cursor": cursor}
+        response = ask(ApiKey.DESCRIBE_TOPIC_PARTITIONS, body)
+        yield from response.topics
+        if response.next_cursor is None:
+            return
+        name, index = response.next_cursor.topic_name, response.next_cursor.partition_index
+        if (name, index) in seen:
+            raise ClientError(translatable("The broker repeats a page of DescribeTopicPartitions."))
+        seen.add((name, index))
+        left, cursor = [one for one in left if one >= name], {"topic_name": name, "partition_index": index}
 
 
 def add_partitions(client: KafkaClient, topic: str, total: int) -> None:

@@ -17,6 +17,7 @@ from kafkalab.engine.client.configs import TOPIC_RESOURCE, alter_request
 from kafkalab.engine.client.connection import Connection, preferred_version
 from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
+from kafkalab.engine.client.throttles import Throttles
 from kafkalab.engine.cluster.errors import HostError, RequestRefused
 from kafkalab.engine.cluster.moves import ReplicaMoves
 from kafkalab.engine.common.config.definition import ConfigSource
@@ -88,8 +89,9 @@ class AdminClient:
         for api_key in apis:
             make_ready(api_key, preferred_version(api_key))
 
-    def _connect(self, address: Address, timeout_s: float) -> Connection:
-        return Connection(address, CLIENT_ID, min(ANSWER_TIMEOUT_S, timeout_s), self._gone.is_set, security=self.security)
+    def _connect(self, address: Address, timeout_s: float, throttles: Throttles | None = None) -> Connection:
+        answer_timeout_s = min(ANSWER_TIMEOUT_S, timeout_s)
+        return Connection(address, CLIENT_ID, answer_timeout_s, self._gone.is_set, security=self.security, throttles=throttles)
 
     def create_topic(self, name: str, partitions: int, replication_factor: int, configs: Mapping[str, str], *, timeout_s: float) -> None:
         """Create a topic; -1 takes the broker's default for partitions or replication factor.
@@ -291,6 +293,7 @@ class AdminClient:
             response got lost or was a retriable error.
         """
         deadline = time.monotonic() + timeout_s
+        throttles = Throttles(timeout_s)
         in_doubt = False
         trouble = "no broker is running"
         for turn in itertools.count():
@@ -301,7 +304,7 @@ class AdminClient:
             if addresses:
                 host, port = addresses[turn % len(addresses)]
                 try:
-                    with self._connect((host, port), remaining_s) as connection:
+                    with self._connect((host, port), remaining_s, throttles) as connection:
                         was_in_doubt, in_doubt = in_doubt, True
                         code, message = ask(connection)
                 except ConnectionFailed as e:

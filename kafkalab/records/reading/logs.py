@@ -24,6 +24,7 @@ CLIENT_ID: Final = "kafkalab-window-records"
 TIMEOUT_S: Final = 20.0
 """Long enough for a failover with Kafka's default session timeout of 9 s."""
 NO_LEADER: Final = translatable("It has no leader. Start one of its brokers.")
+OVER_QUOTA: Final = translatable("The next batch does not fit into this client's quota (consumer_byte_rate).")
 
 
 class OutOfRange(Exception):
@@ -111,7 +112,7 @@ class BrokerLogs:
         response = self._client.send(leader, ApiKey.FETCH, {**body, "topics": [{"topic": self.topic, "partitions": [wanted]}]})
         check(response.error_code)
         if not response.responses:
-            raise BrokerError(Errors.THROTTLING_QUOTA_EXCEEDED)
+            raise BrokerError(Errors.THROTTLING_QUOTA_EXCEEDED, OVER_QUOTA)
         result = response.responses[0].partitions[0]
         if result.error_code == Errors.OFFSET_OUT_OF_RANGE:
             self._client.forget_routes()
@@ -197,7 +198,14 @@ def open_logs(query: Query, cancel: threading.Event, on_wait: Callable[[str], No
     if query.directory:
         yield MetadataLog(query.directory)
     else:
-        with KafkaClient(query.bootstrap, CLIENT_ID, timeout_s=TIMEOUT_S, cancel=cancel, security=query.security) as client:
+        with KafkaClient(
+            query.bootstrap,
+            CLIENT_ID,
+            timeout_s=TIMEOUT_S,
+            cancel=cancel,
+            security=query.security,
+            on_throttle=lambda wait: on_wait(str(wait)),
+        ) as client:
             yield BrokerLogs(client, query.topic, on_wait)
 
 

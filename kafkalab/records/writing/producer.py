@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple, TypeVar
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.errors import BrokerError, ClientError, Unreachable, check
+from kafkalab.engine.client.errors import BrokerError, ClientError, Throttled, Unreachable, check
 from kafkalab.engine.client.metadata import TopicMetadata
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
@@ -60,6 +60,7 @@ class Producer:
         self.last_written = (-1, -1)
         """Partition and offset."""
         self.on_retry: Callable[[ClientError], object] = lambda error: None
+        """Gets the reason for a wait: the error of an attempt that is repeated, or ``Throttled``."""
         self._codec = codec
         self._identity: tuple[int, int] | None = None
         """The producer id and epoch with which a partition begins."""
@@ -108,6 +109,7 @@ class Producer:
                 failures.append(error)
                 raise
 
+        client.wait_for_quotas(self.on_retry)
         return client.retry(announced)
 
     def _send_round(self, client: KafkaClient) -> None:
@@ -131,7 +133,7 @@ class Producer:
             batch.open_attempts += 1
         try:
             return client.send(leader, ApiKey.PRODUCE, body).responses[0].partition_responses
-        except Unreachable:
+        except (Unreachable, Throttled):
             for batch in batches.values():
                 batch.open_attempts -= 1
             raise

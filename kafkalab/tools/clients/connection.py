@@ -15,7 +15,7 @@ from kafkalab.engine.client.metadata import parse_bootstrap_servers
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.tools.clients.settings import CONFIG_EXCEPTION, Settings
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import SLOWED_BY_QUOTA, Call
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, did_you_mean, refusal
 
 POLL_S: Final = 0.1
@@ -89,6 +89,7 @@ class Connection:
         self._is_probed = False
         self._statistics: str | None = None
         settings = {**settings, "bootstrap.servers": self._bootstrap, "log_level": 0, "error_cb": self._on_error}
+        settings["throttle_cb"] = self._on_throttle
         if call.has("print-metrics"):
             settings |= {"statistics.interval.ms": STATISTICS_INTERVAL_MS, "stats_cb": self._on_statistics}
         try:
@@ -158,6 +159,10 @@ class Connection:
 
     def _on_statistics(self, text: str) -> None:
         self._statistics = text
+
+    def _on_throttle(self, event: Any) -> None:
+        if event.throttle_time:
+            self._call.hint(SLOWED_BY_QUOTA)
 
     def _on_error(self, error: KafkaError) -> None:
         if error.fatal():

@@ -14,6 +14,7 @@ from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import Body
+from kafkalab.tools.frame.call import SLOWED_BY_QUOTA
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.terminal import PROGRESS_AFTER_S
 
@@ -52,14 +53,21 @@ def security_of(properties: Mapping[str, str]) -> ClientSecurity:
 class ToolClient(KafkaClient):
     """A client of brokers. Like Kafka's it tries for a minute, since scripts use a tool to wait for a starting cluster.
 
-    :param tell: gets the reason once attempts have failed for a second.
+    :param tell: gets the reason once attempts have failed for a second, or when a quota makes a request wait.
     """
 
     def __init__(self, bootstrap: str, properties: Mapping[str, str], tell: Callable[[str], None]) -> None:
         timeout_s = _seconds(properties, "default.api.timeout.ms", 60_000)
         request_timeout_s = min(timeout_s, _seconds(properties, "request.timeout.ms", 30_000))
         client_id = properties.get("client.id", "adminclient-1")
-        super().__init__(bootstrap, client_id, timeout_s=timeout_s, request_timeout_s=request_timeout_s, security=security_of(properties))
+        super().__init__(
+            bootstrap,
+            client_id,
+            timeout_s=timeout_s,
+            request_timeout_s=request_timeout_s,
+            security=security_of(properties),
+            on_throttle=lambda _: tell(SLOWED_BY_QUOTA),
+        )
         self._tell = tell
 
     def retry(self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:

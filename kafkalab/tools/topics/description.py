@@ -7,6 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.client.errors import Unsupported, check
 from kafkalab.engine.client.metadata import TopicMetadata
+from kafkalab.engine.client.topics import PAGE_PARTITIONS, described_topics
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.config_resources import Resource, describe_configs, entries_of, source_name
@@ -64,7 +65,7 @@ def describe(call: Call) -> None:
     if not topics:
         return
     if with_id is None and client.retry(lambda: client.version(None, ApiKey.DESCRIBE_TOPIC_PARTITIONS)) is not None:
-        partitions = _with_eligible_leaders(client, topics, call.number("partition-size-limit-per-response", 2000))
+        partitions = _with_eligible_leaders(client, topics, call.number("partition-size-limit-per-response", PAGE_PARTITIONS))
     else:
         partitions = {
             name: [_Partition(one.partition, one.leader, one.replicas, one.isr) for one in topic.partitions]
@@ -81,20 +82,15 @@ def describe(call: Call) -> None:
 
 def _with_eligible_leaders(client: ToolClient, names: Collection[str], limit: int) -> dict[str, list[_Partition]]:
     partitions: dict[str, list[_Partition]] = {name: [] for name in names}
-    body: dict[str, object] = {"topics": [{"name": name} for name in names], "response_partition_limit": max(1, limit), "cursor": None}
-    while True:
-        response = client.ask(ApiKey.DESCRIBE_TOPIC_PARTITIONS, body)
-        for topic in response.topics:
-            check(topic.error_code)
-            partitions[topic.name] += [
-                _Partition(
-                    one.partition_index, one.leader_id, one.replica_nodes, one.isr_nodes, one.eligible_leader_replicas, one.last_known_elr
-                )
-                for one in topic.partitions
-            ]
-        if response.next_cursor is None:
-            return partitions
-        body["cursor"] = {"topic_name": response.next_cursor.topic_name, "partition_index": response.next_cursor.partition_index}
+    for topic in described_topics(client.ask, names, limit):
+        check(topic.error_code)
+        partitions[topic.name] += [
+            _Partition(
+                one.partition_index, one.leader_id, one.replica_nodes, one.isr_nodes, one.eligible_leader_replicas, one.last_known_elr
+            )
+            for one in topic.partitions
+        ]
+    return partitions
 
 
 def _reassignments(call: Call) -> dict[tuple[str, int], dict[str, Any]]:

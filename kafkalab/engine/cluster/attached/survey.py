@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import partial
 from typing import Any
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import Unsupported
+from kafkalab.engine.client.topics import described_topics
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.codec import Body
@@ -34,9 +36,20 @@ class Survey:
         try:
             response = self.client.send(self.node_id, api_key, body, version_max=version_max)
         except Unsupported:
-            self.gaps[API_SPECS[api_key].name] = Errors.UNSUPPORTED_VERSION.name
-            return []
+            return self._unsupported(api_key)
         return [entry for whole in self.granted(api_key, [response]) for entry in self.granted(api_key, getattr(whole, part))]
+
+    def describe_topics(self, names: Iterable[str]) -> list[Any]:
+        """The topics without an error in all pages of DescribeTopicPartitions."""
+        api_key = ApiKey.DESCRIBE_TOPIC_PARTITIONS
+        try:
+            return list(self.granted(api_key, described_topics(partial(self.client.send, self.node_id), names)))
+        except Unsupported:
+            return self._unsupported(api_key)
+
+    def _unsupported(self, api_key: ApiKey) -> list[Any]:
+        self.gaps[API_SPECS[api_key].name] = Errors.UNSUPPORTED_VERSION.name
+        return []
 
     def granted(self, api_key: ApiKey, entries: Iterable[Any]) -> Iterator[Any]:
         """The entries without an error. Only a missing right is a gap: other errors pass, as leaders and coordinators move."""

@@ -57,11 +57,10 @@ def _min_insync_replicas(survey: Survey, topics: list[TopicMetadata]) -> dict[st
 
 
 def _eligible(survey: Survey, names: list[str]) -> dict[lv.PartitionKey, tuple[tuple[int, ...], tuple[int, ...]]]:
-    """The ELR and the last known ELR of these topics' partitions, as far as one response has room."""
-    topics = survey.ask(ApiKey.DESCRIBE_TOPIC_PARTITIONS, {"topics": [{"name": name} for name in names]}, "topics") if names else []
+    """The ELR and the last known ELR of these topics' partitions."""
     return {
         lv.PartitionKey(topic.name, one.partition_index): (tuple(one.eligible_leader_replicas or ()), tuple(one.last_known_elr or ()))
-        for topic in topics
+        for topic in survey.describe_topics(names)
         for one in topic.partitions
     }
 

@@ -8,7 +8,7 @@ from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QDoubleSpinBox, QPushButton
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError
+from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, Throttled
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.writing.sending import Records, Sending
@@ -117,7 +117,8 @@ class SendingDialog(JobDialog):
             self.conclude(f"{explain(error)}\n{self.report(sending, error)}", "warn" if isinstance(error, Cancelled) else "error")
 
     def _say_retry(self, error: Exception) -> None:
-        self.say(tr("Trying again: {reason}").format(reason=explain(error)), "warn")
+        reason = explain(error)
+        self.say(reason if isinstance(error, Throttled) else tr("Trying again: {reason}").format(reason=reason), "warn")
 
     def _follow_cluster(self) -> None:
         if self.isVisible() and not self.topic.view().isVisible():
