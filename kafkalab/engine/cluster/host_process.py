@@ -7,12 +7,9 @@ the first call comes, so the process can be started while the options are still 
 from __future__ import annotations
 
 import importlib
-import os
 import sys
 import threading
-from contextlib import suppress
 from functools import partial
-from pathlib import Path
 from typing import Any, Final
 
 from kafkalab.engine.cluster.collector import collect_rarely
@@ -25,9 +22,6 @@ from kafkalab.engine.cluster.parent_link import ParentLink, parent_link
 
 TELEMETRY_INTERVAL_S: Final = 0.025
 """The window reads telemetry thirty times a second."""
-
-NICENESS: Final = 5
-"""Where there are too few cores, the window is drawn first."""
 
 HOST_CALLS: Final = frozenset({"start", "wait_until_ready", "wait_until_healthy", "wait_until_all_gone", "kill_all", "describe", *COMMANDS})
 """Calls that are methods of the host."""
@@ -113,7 +107,6 @@ class HostProcess:
 
 def main() -> int:
     """Run a cluster until the parent closes it or is gone."""
-    _let_window_go_first()
     with parent_link() as link:
         process = HostProcess(link)
         while isinstance(call := link.take(), RemoteCall):
@@ -121,15 +114,6 @@ def main() -> int:
             link.carry_out_in_thread(call, partial(process.carry_out, call))
         process.close()
     return 0
-
-
-def _let_window_go_first() -> None:
-    if hasattr(os, "nice"):
-        with suppress(OSError):
-            os.nice(NICENESS)
-    # Linux may share the cores out by sessions; then this counts, and the process's own niceness within its session only.
-    with suppress(OSError):
-        Path("/proc/self/autogroup").write_text(str(NICENESS))
 
 
 if __name__ == "__main__":
