@@ -199,6 +199,7 @@ class Partition:
     election: LeaderElection | None = None  # the latest that was seen
     elected_at_ms: float = -1.0  # when the present leader was elected, -1: not seen
     leader_lost_at_ms: float = -1.0  # when the leader's node went away, while there is no other leader; -1: it did not
+    is_leader_unaware: bool = False  # the leader's broker runs, but has not begun to lead
     uncommitted_since_ms: float = -1.0  # since when records wait without any being committed, -1: none wait
     is_stalled: bool = False  # uncommitted for so long that producers notice
     awaited_offset: int = -1  # the offset whose commit is being timed, -1: none
@@ -225,7 +226,7 @@ class Partition:
     @property
     def serving_leader(self) -> int:
         """The broker that can accept writes now, -1: there is none."""
-        return -1 if self.leader_lost_at_ms >= 0 else self.leader
+        return -1 if self.leader_lost_at_ms >= 0 or self.is_leader_unaware else self.leader
 
     @property
     def is_leaderless(self) -> bool:

@@ -173,6 +173,10 @@ def _refused(text: str, note: str) -> WriteOutlook:
 
 def _why_leaderless(partition: Partition) -> str:
     """Why there is no leader, and what would change that."""
+    if partition.is_leader_unaware:
+        return tr("The controller has elected broker {id}, which does not lead yet. Clients retry until it does.").format(
+            id=partition.leader
+        )
     if partition.leader >= 0:
         return tr("Broker {id} does not answer. Clients retry until the controller fences it and elects another leader.").format(
             id=partition.leader

@@ -2,7 +2,8 @@
 
 What follows from that is counted as it changes, so that no view has to walk over all partitions. A replica on a node that is
 paused, has no process or is not registered yet is offline; it may be in the ISR all the same, and then acks=all waits for it. A
-partition whose leader's node went away has no leader until the controller commits another one.
+partition whose leader's node went away has no leader until the controller commits another one. Nor has one whose elected broker does
+not report that it leads.
 """
 
 from __future__ import annotations
@@ -31,6 +32,8 @@ from kafkalab.ui.model.trouble import lost_records, silent_members, truncated_re
 
 OWN_PREFIX: Final = "__kafkalab"
 """Topics that the cluster host makes for itself: they are shown as internal, and the timeline leaves them out."""
+CONFIRMED_WITHIN_MS: Final = 500.0
+"""A broker's report that it leads follows the controller's report of the election by a few intervals of telemetry."""
 
 
 class Partitions:
@@ -59,6 +62,8 @@ class Partitions:
         self._groups = groups
         self._transactions = transactions
         self._colours_given = 0
+        self._unconfirmed: dict[TopicPartition, float | None] = {}
+        """Partitions whose elected broker has not reported that it leads, with the time of the first sample that found them so."""
         self.event_handlers: Final[EventHandlers] = {ev.LogTruncated: self._log_truncated}
 
     def find(self, topic: str, partition: int) -> Partition | None:
@@ -130,6 +135,7 @@ class Partitions:
         self.count -= 1
         for names in (self.under_replicated, self.leaderless, self.waiting):
             names.discard(tp)
+        self._unconfirmed.pop(tp, None)
         self.commits.forget(tp)
         self._failover.forget(tp)
         change.touch_partition(tp)
@@ -206,6 +212,8 @@ class Partitions:
             if epoch != partition.leader_epoch:
                 partition.previous_leader_epoch = partition.leader_epoch
             was_elected = leader != partition.leader or partition.leader_lost_at_ms >= 0
+            if was_elected:
+                self._stop_doubting(partition)
             partition.leader, partition.leader_epoch = leader, epoch
             partition.leader_lost_at_ms = -1.0
             if self._nodes.is_offline(leader):
@@ -250,11 +258,44 @@ class Partitions:
             self._outages.led_again(gap_ms)
         return gap_ms
 
+    # --- leaders that do not know of their election ----------------------------------------------------
+
+    def leadership_reported(self, partition: Partition, at_ms: float, change: ChangeSet) -> None:
+        """The elected broker has begun or ceased to lead."""
+        if partition.is_leader_unaware:
+            self.refresh_roles(partition, at_ms, change)
+        else:
+            self._check_leader(partition)
+
+    def _check_leader(self, partition: Partition) -> None:
+        replica = partition.leader_replica
+        # A client that polls a cluster cannot ask a broker what it believes.
+        if replica is None or replica.believes_to_lead or partition.leader_lost_at_ms >= 0 or self._nodes.are_polled:
+            self._stop_doubting(partition)
+        elif not partition.is_leader_unaware:
+            self._unconfirmed.setdefault(partition.topic_partition, None)
+
+    def _stop_doubting(self, partition: Partition) -> None:
+        self._unconfirmed.pop(partition.topic_partition, None)
+        partition.is_leader_unaware = False
+
+    def _find_unaware_leaders(self, now_ms: float, change: ChangeSet) -> None:
+        for partition in self._all(self._unconfirmed):
+            tp = partition.topic_partition
+            since_ms = self._unconfirmed[tp]
+            if since_ms is None:
+                self._unconfirmed[tp] = now_ms
+            elif now_ms - since_ms >= CONFIRMED_WITHIN_MS:
+                del self._unconfirmed[tp]
+                partition.is_leader_unaware = True
+                self.refresh_roles(partition, now_ms, change)
+
     # --- roles of replicas -------------------------------------------------------------------------
 
     def refresh_roles(self, partition: Partition, at_ms: float, change: ChangeSet) -> None:
         """Give each replica the role that follows from leader, ISR and the state of its node, and count what changed."""
         self._count_roles(partition, -1)
+        self._check_leader(partition)
         serving = partition.serving_leader
         for node_id, replica in partition.replicas.items():
             replica.in_isr = node_id in partition.isr
@@ -296,7 +337,8 @@ class Partitions:
             self.refresh_roles(partition, at_ms, change)
 
     def refresh_stalls(self, now_ms: float, change: ChangeSet) -> None:
-        """Find the partitions on which nothing is committed, whatever the reason."""
+        """Find the partitions whose leader does not lead, and those on which nothing is committed, whatever the reason."""
+        self._find_unaware_leaders(now_ms, change)
         stalled = self.commits.stalled(self._nodes.by_id, now_ms)
         for partition in self._all(stalled.keys() | self.waiting):
             is_stalled = partition.topic_partition in stalled

@@ -40,14 +40,19 @@ class ReplicaReports:
         self, key: lv.ReplicaKey, level: lv.ReplicaLevel | None, now_ms: float, touched: dict[TopicPartition, Partition], change: ChangeSet
     ) -> None:
         self._unplaced.pop(key, None)
-        if level is None:
-            return  # the last offsets of a node that went away stay on show
         partition = self._partitions.find(key.topic, key.partition)
         replica = None if partition is None else partition.replicas.get(key.node_id)
         if partition is None or replica is None:
             # The replica is new, and the controller's report is still to come; or it is deleted, and the broker is late.
-            self._unplaced[key] = level
+            if level is not None:
+                self._unplaced[key] = level
             return
+        if replica.believes_to_lead != (level is not None and level.is_leader):
+            replica.believes_to_lead = not replica.believes_to_lead
+            if key.node_id == partition.leader:
+                self._partitions.leadership_reported(partition, now_ms, change)
+        if level is None:
+            return  # the last offsets of a node that went away stay on show
         tp = partition.topic_partition
         if level.is_leader and key.node_id == partition.leader:
             moved = level.high_watermark != replica.high_watermark
@@ -62,7 +67,7 @@ class ReplicaReports:
             partition.records.update(max(level.log_end_offset, level.high_watermark), may_shrink=self._nodes.are_polled)
             partition.appended.update(level.size_bytes, may_shrink=True)
             self._moving.add(tp)
-        replica.leader_epoch, replica.believes_to_lead, replica.believed_isr = level.leader_epoch, level.is_leader, level.isr
+        replica.leader_epoch, replica.believed_isr = level.leader_epoch, level.isr
         replica.log_start_offset, replica.log_end_offset = level.log_start_offset, level.log_end_offset
         replica.high_watermark, replica.size_bytes, replica.segments = level.high_watermark, level.size_bytes, level.segments
         touched[tp] = partition

@@ -23,6 +23,8 @@ class Costs:
     """How many of the leaderless partitions each broker could lead if it was back."""
     stale_leads: Mapping[int, int] = field(default_factory=dict)
     """For how many partitions each broker that is cut off still acts as leader though it is none."""
+    unaware: Counter[int] = field(default_factory=Counter)
+    """For how many partitions each running broker was elected that it does not lead yet."""
 
 
 def silent_members(partition: Partition, faults: Faults) -> tuple[int, ...]:
@@ -71,6 +73,12 @@ def could_lead(topics: Mapping[str, Topic], leaderless: Iterable[TopicPartition]
         partition = topics[tp.topic].partitions[tp.partition]
         found.update({*partition.isr, *partition.elr} or partition.last_known_elr)
     return found
+
+
+def unaware_leaders(topics: Mapping[str, Topic], leaderless: Iterable[TopicPartition]) -> Counter[int]:
+    """How many of the leaderless partitions wait for each elected broker to learn that it leads."""
+    partitions = (topics[tp.topic].partitions[tp.partition] for tp in leaderless)
+    return Counter(partition.leader for partition in partitions if partition.is_leader_unaware)
 
 
 def lost_records(partition: Partition, new_leader: int) -> int:
