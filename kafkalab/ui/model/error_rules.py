@@ -56,7 +56,7 @@ RULES: Final = {
     ),
     "REQUEST_TIMED_OUT": Rule(
         translatable("after {timeout_ms} ms, in-sync replicas were still behind the leader: {awaited}"),
-        advice=translatable("The request may still take effect. Look for a node that is down, paused or cut off."),
+        advice=translatable("The request may still take effect. Look for a node that is down, paused or cut off, or a busy machine."),
     ),
     "MESSAGE_TOO_LARGE": Rule(
         translatable("the batch has {batch_bytes} bytes, max.message.bytes is {max_message_bytes}"),

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.progress import logs_under_way, logs_words
-from kafkalab.ui.model.states import NODE_SIGNS, HealthLevel, NodeState
+from kafkalab.ui.model.states import HEALTH_SIGNS, NODE_SIGNS, HealthLevel, NodeState
 from kafkalab.ui.theme.formats import format_count
 
 
@@ -24,6 +24,7 @@ class Health:
     under_replicated: int = 0
     leaderless: int = 0
     waiting: int = 0  # partitions with a leader on which acks=all waits
+    blames_machine: bool = False  # the machine starves the nodes, and no node or link was broken
 
 
 def judge(
@@ -37,12 +38,14 @@ def judge(
     awaited: Sequence[int] = (),
     is_starting: bool = False,
     cuts: int = 0,
+    unaware: int = 0,
 ) -> Health:
     """What the pill says. A cut link is mentioned only while nothing worse follows from it.
 
     :param waiting: partitions on which acks=all waits now.
     :param awaited: the brokers for which it waits.
     :param is_starting: the cluster is starting: nodes that are missing are on their way.
+    :param unaware: how many of the leaderless partitions have an elected broker that does not lead yet.
     """
     trouble = [node for node in nodes if node.state not in (NodeState.IN_SERVICE, NodeState.STARTING)]
     starting = [node for node in nodes if node.state is NodeState.STARTING]
@@ -54,6 +57,9 @@ def judge(
             return Health(HealthLevel.STARTING, tr("Starting") if starting or not trouble else tr("Not started"), Link.cluster(), **counts)
         return Health(HealthLevel.NO_QUORUM, tr("No quorum"), Link.quorum(), **counts)
     culprit = trouble[0].link if trouble else None
+    if leaderless and unaware == len(leaderless):
+        text = trn("Degraded · {n} partition waits for its leader", "Degraded · {n} partitions wait for their leaders", unaware)
+        return Health(HealthLevel.DEGRADED, text, Link.of_partition(*min(leaderless)), **counts)
     if leaderless:
         text = trn("Offline · {n} partition has no leader", "Offline · {n} partitions have no leader", len(leaderless))
         return Health(HealthLevel.OFFLINE, text, culprit or Link.of_partition(*min(leaderless)), **counts)
@@ -81,6 +87,14 @@ def judge(
     if cuts:
         return Health(HealthLevel.DEGRADED, trn("Degraded · {n} link cut", "Degraded · {n} links cut", cuts), Link.cluster(), **counts)
     return Health(HealthLevel.HEALTHY, tr("Healthy"), Link.cluster(), **counts)
+
+
+def blame_machine(health: Health, nodes: Sequence[Node], cuts: int) -> Health:
+    """The health of a cluster whose nodes are starved: trouble that no broken node or link explains is the machine's."""
+    if cuts or any(node.is_down or node.state is NodeState.PAUSED for node in nodes):
+        return health
+    text = tr("{state} · this machine is too busy").format(state=HEALTH_SIGNS[health.level].word)
+    return replace(health, text=health.text if health.level is HealthLevel.HEALTHY else text, link=Link.cluster(), blames_machine=True)
 
 
 def _starting_words(nodes: Sequence[Node]) -> str:

@@ -13,6 +13,7 @@ from typing import Final
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted
+from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.entities import Node, Quorum
 from kafkalab.ui.model.feed import EventHandlers, LevelsByKind
@@ -33,6 +34,7 @@ class Nodes:
 
     def __init__(self, quorum: Quorum, state_changed: StateChanged) -> None:
         self.by_id: dict[int, Node] = {}
+        self.are_starved = False  # other programs leave the nodes too little processor time
         self._quorum = quorum
         self._state_changed = state_changed
         self._away: dict[int, NodeState] = {}  # nodes without a process or with a paused one, and how they went
@@ -42,6 +44,8 @@ class Nodes:
         self.event_handlers: Final[EventHandlers] = {
             NodeSighted: self._node_sighted,
             NodeRemoved: self._node_removed,
+            StarvationBegan: self._starvation_changed,
+            StarvationEnded: self._starvation_changed,
             ev.NodeStarted: self._started,
             ev.LogRecovered: self._log_recovered,
             ev.NodeStopped: partial(self._ended, NodeState.STOPPED),
@@ -171,6 +175,10 @@ class Nodes:
         node.cause = event.cause
         self._away.pop(event.node_id, None)
         self.refresh(node, event.at_ms, change)
+
+    def _starvation_changed(self, event: StarvationBegan | StarvationEnded, change: ChangeSet) -> None:
+        self.are_starved = isinstance(event, StarvationBegan)
+        change.parts.add(Part.NODES)
 
     # --- membership --------------------------------------------------------------------------------
 

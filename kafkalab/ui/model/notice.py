@@ -46,6 +46,8 @@ def compose_notice(
     nodes: Sequence[Node], health: Health, outages: Mapping[int, Outage], faults: Faults, costs: Costs, quorum: Quorum, name_of: NameOf
 ) -> Notice | None:
     """The notice, None while all is well."""
+    if health.blames_machine:
+        return _starved(health, costs)
     if health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
         return None
     out = [node for node in nodes if node.state not in (NodeState.IN_SERVICE, NodeState.STARTING)]
@@ -78,6 +80,17 @@ def compose_notice(
         " ".join((*coming[:1], cost)),
         (NoticeAction(tr("Show it"), "show", health.link), NoticeAction(tr("Show the failover"), "show", Link.failover())),
     )
+
+
+def _starved(health: Health, costs: Costs) -> Notice:
+    """Fenced brokers and lost elections are symptoms here, so no node is named."""
+    if health.level is HealthLevel.NO_QUORUM:
+        cost = tr("The controllers miss each other's answers and have no leader.")
+    elif health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
+        cost = tr("Requests are slow, and healthy nodes may time out.")
+    else:
+        cost = _worst(health, Costs(below_min_isr=costs.below_min_isr)) or tr("Healthy nodes time out.")
+    return Notice(f"{tr('This machine is too busy: the nodes wait for a processor.')} {cost}", ())
 
 
 def _starting_words(node: Node) -> str:
@@ -119,6 +132,13 @@ def _worst(health: Health, costs: Costs, *, include_under_replicated: bool = Tru
 
     :param include_under_replicated: mention under-replicated partitions if there is nothing worse. Clients do not notice them.
     """
+    if health.leaderless and costs.unaware.total() == health.leaderless:
+        return trn(
+            "Broker {ids} was elected, but does not lead yet: writes to its partitions wait.",
+            "Brokers {ids} were elected, but do not lead yet: writes to their partitions wait.",
+            len(costs.unaware),
+            ids=and_list(sorted(costs.unaware)),
+        )
     if health.leaderless:
         if health.waiting:
             return trn(
