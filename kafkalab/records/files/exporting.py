@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import base64
 import csv
-import json
 import os
 import re
 import secrets
+import shutil
 import threading
-from collections.abc import Callable, Iterable, Mapping
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any, Final, TextIO
@@ -18,12 +18,13 @@ from typing import Any, Final, TextIO
 from kafkalab.engine.client.errors import Cancelled
 from kafkalab.engine.client.transport import CANCELLED
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.record.batch import SEQUENCE_MAX
+from kafkalab.engine.record.batch import SEQUENCE_MAX, BinaryName
 from kafkalab.engine.record.compression import Codec
-from kafkalab.records.files import formulas
+from kafkalab.records.exact_json import JsonError, read_json, write_json
+from kafkalab.records.files import formulas, spreadsheets
 from kafkalab.records.formats import Format, FormatChoice, FormatError, Kind, decode_or_guess, open_format
-from kafkalab.records.formats.schema import json_text
 from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.writing.producer import NewRecord
 
 COLUMNS: Final = (
     *(
@@ -49,46 +50,71 @@ _TRANSACTIONS: Final = {standing: standing.name.lower() for standing in Standing
 Row = dict[str, Any]
 
 
-def export_records(records: Iterable[TopicRecord], path: Path, choices: Mapping[str, FormatChoice], cancel: threading.Event) -> int:
+def export_records(
+    records: Iterable[TopicRecord], path: Path, choices: Mapping[str, FormatChoice], cancel: threading.Event, *, replaces: bool = True
+) -> int:
     """Write CSV if the name ends so, else JSON Lines, and return the number of records.
 
     The file gets its name only when it is complete: after an error or a cancel, an older file of that name is untouched.
     ``choices`` has the formats of "key" and "value", for a readable copy of binary data.
+
+    :param replaces: whether the user has agreed to lose a file of that name, which may also appear during the export.
     """
     is_csv = path.suffix.lower() == ".csv"
     formats = {part: open_format(choice) for part, choice in choices.items()}
-    partial = path.parent / f"{path.name}.{secrets.token_hex(3)}.part"
     count = 0
     try:
         if path.exists() and not path.is_file():
             raise FormatError(translatable("{path} is not a file. Choose another name.").format(path=path))
-        # Excel reads UTF-8 only after a byte order mark. Decoded JSON may hold half of a surrogate pair.
-        with partial.open("x", encoding="utf-8-sig" if is_csv else "utf-8", errors="backslashreplace", newline="") as file:
-            write = _csv_writer(file) if is_csv else lambda row: file.write(json_text(row) + "\n")
+        # Excel reads UTF-8 only after a byte order mark.
+        with _whole_file(path, "utf-8-sig" if is_csv else "utf-8", replaces=replaces) as file:
+            write = _csv_writer(file) if is_csv else lambda row: file.write(write_json(row) + "\n")
             for record in records:
                 if cancel.is_set():
                     break
-                write(_row(record, formats))
+                write(row_of(record, formats))
                 count += 1
             if cancel.is_set():
                 raise Cancelled(CANCELLED)
-            file.flush()
-            os.fsync(file.fileno())
-        partial.replace(path)
+    except FileExistsError:
+        raise FormatError(translatable("{path} exists, and was not replaced.").format(path=path)) from None
     except OSError as error:
         message = translatable("{path} cannot be written ({reason}). Choose another place, or close the program that has it open.")
         raise FormatError(message.format(path=path, reason=error.strerror)) from None
-    finally:
-        with suppress(OSError):
-            partial.unlink()
     return count
 
 
-def _row(record: TopicRecord, formats: Mapping[str, Format]) -> Row:
+@contextmanager
+def _whole_file(path: Path, encoding: str, *, replaces: bool) -> Iterator[TextIO]:
+    # A link stays a link: the file behind it is the one that the user means.
+    path = Path(os.path.realpath(path))
+    partial = path.parent / f"{path.name}.{secrets.token_hex(3)}.part"
+    # Decoded JSON may hold half of a surrogate pair.
+    file = partial.open("x", encoding=encoding, errors="backslashreplace", newline="")
+    try:
+        with file:
+            with suppress(OSError):
+                shutil.copymode(path, partial)
+            yield file
+            file.flush()
+            os.fsync(file.fileno())
+        if not replaces:
+            path.touch(exist_ok=False)
+        partial.replace(path)
+    finally:
+        with suppress(OSError):
+            partial.unlink()
+
+
+def row_of_new(record: NewRecord, formats: Mapping[str, Format]) -> Row:
+    """A record that is not written yet, in the fields of an export."""
+    place = {"partition": record.partition, "timestamp": record.timestamp_ms}
+    return _put_content({name: number for name, number in place.items() if number is not None}, record, formats)
+
+
+def row_of(record: TopicRecord, formats: Mapping[str, Format]) -> Row:
     row: Row = {"topic": record.topic, "partition": record.partition, "offset": record.offset, "timestamp": record.timestamp_ms}
-    _put(row, "key", record.key, formats.get("key"))
-    _put(row, "value", record.value, formats.get("value"))
-    row["headers"] = [_put({"key": name}, "value", content, None) for name, content in record.headers]
+    _put_content(row, record, formats)
     if (batch := record.batch) is not None:
         row["timestamp_type"] = "LogAppendTime" if batch.is_log_append_time else "CreateTime"
         row["compression"] = _CODECS.get(batch.codec)
@@ -101,6 +127,16 @@ def _row(record: TopicRecord, formats: Mapping[str, Format]) -> Row:
     return row
 
 
+def _put_content(row: Row, record: TopicRecord | NewRecord, formats: Mapping[str, Format]) -> Row:
+    _put(row, "key", record.key, formats.get("key"))
+    _put(row, "value", record.value, formats.get("value"))
+    row["headers"] = [
+        _put(_put({}, "key", name.content, None) if isinstance(name, BinaryName) else {"key": name}, "value", content, None)
+        for name, content in record.headers
+    ]
+    return row
+
+
 def _put(row: Row, part: str, content: bytes | None, chosen: Format | None) -> Row:
     row[part] = text = None if content is None else _text_of(content)
     if content is None:
@@ -110,8 +146,11 @@ def _put(row: Row, part: str, content: bytes | None, chosen: Format | None) -> R
     if chosen is not None and (text is None or chosen.choice.kind not in (Kind.AUTO, Kind.TEXT, Kind.JSON)):
         decoded = decode_or_guess(chosen, content)
         if decoded.choice.kind not in (Kind.HEX, Kind.TEXT, Kind.JSON):
-            # JSON has no NaN, so such numbers become text.
-            row[f"{part}_decoded"] = json.loads(decoded.text, parse_constant=str)
+            try:
+                row[f"{part}_decoded"] = read_json(decoded.text, allow_nan=False)
+            except JsonError:
+                # With NaN in it the line would be no JSON, so the copy is a string.
+                row[f"{part}_decoded"] = decoded.text
     return row
 
 
@@ -133,9 +172,13 @@ def _csv_writer(file: TextIO) -> Callable[[Row], object]:
                 row["timestamp"] = (_START + timedelta(milliseconds=row["timestamp"])).isoformat(timespec="milliseconds")[:-6] + "Z"
         for part in ("key", "value"):
             row.setdefault(f"{part}_encoding", "null" if row[part] is None else "text")
+            if (text := row[part]) and spreadsheets.would_convert(text) and formulas.escape(text) == text:
+                row[part] = f"'{text}"
+                if row[f"{part}_encoding"] == "text":
+                    row[f"{part}_encoding"] = spreadsheets.QUOTED
         for name in ("topic", "key", "value", "headers", "key_decoded", "value_decoded"):
             if (cell := row.get(name)) is not None:
-                row[name] = formulas.escape(cell if isinstance(cell, str) else json_text(cell))
+                row[name] = formulas.escape(cell if isinstance(cell, str) else write_json(cell))
         writer.writerow(map(row.get, COLUMNS))
 
     return write

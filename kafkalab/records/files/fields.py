@@ -3,23 +3,27 @@
 from __future__ import annotations
 
 import base64
-import json
 import re
 from collections.abc import Collection, Mapping
-from datetime import datetime
+from datetime import UTC, datetime, timedelta, timezone
 from functools import lru_cache
 from typing import Any, Final
 
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.record.batch import header_name
+from kafkalab.records.exact_json import read_json, write_json
 from kafkalab.records.files.exporting import COLUMNS
+from kafkalab.records.files.options import Matter, Refusal
+from kafkalab.records.files.spreadsheets import QUOTED
 from kafkalab.records.formats import Format, FormatError
 from kafkalab.records.formats.plain import HEX, TEXT
-from kafkalab.records.formats.schema import brief, json_text
+from kafkalab.records.formats.schema import brief
 from kafkalab.records.record import Headers
 from kafkalab.records.times import parse_time
 
 _NAMES: Final = {name.replace("_", ""): name for name in COLUMNS} | {
     "payload": "value",
+    "partitionid": "partition",
     "ts": "timestamp",
     "timestampms": "timestamp",
     "tstype": "timestamp_type",
@@ -28,27 +32,23 @@ _NAMES: Final = {name.replace("_", ""): name for name in COLUMNS} | {
 }
 _WHOLE: Final = re.compile(r"(-?\d{1,19})(\.0+)?")
 _DATED: Final = re.compile(r"\d{4}[-/.년 ]|[. ]\d{4}\b")
-
-
-class Spelled(str):
-    """A number or boolean of JSON as it is spelled: a float would round it."""
-
-
-EXACT_JSON: Final = json.JSONDecoder(parse_float=Spelled)
-
-
-def exact_json(data: Any) -> str:
-    if isinstance(data, dict):
-        return "{" + ",".join(f"{json_text(name)}:{exact_json(item)}" for name, item in data.items()) + "}"
-    if isinstance(data, list):
-        return "[" + ",".join(map(exact_json, data)) + "]"
-    return data if isinstance(data, Spelled) else json_text(data)
+_START: Final = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 @lru_cache(maxsize=1024)
 def field_name(written: str) -> str:
     """The name in an export of what a file calls so, whatever the case and spacing; empty if there is none."""
     return _NAMES.get(re.sub(r"[\W_]", "", written).lower(), "")
+
+
+@lru_cache(maxsize=1024)
+def field_sources(written: tuple[str, ...]) -> Mapping[str, str]:
+    """For each field of a record, the name under which the file has it. "value" wins over "Value", and that over "payload"."""
+
+    def rank(name: str) -> tuple[bool, bool]:
+        return name == field_name(name), name.lower() == field_name(name)
+
+    return {field_name(name): name for name in sorted(written[::-1], key=rank) if field_name(name)}
 
 
 def describes_record(written: Collection[str]) -> bool:
@@ -62,45 +62,53 @@ def content_of(data: Any, encoding: Any, chosen: Format) -> bytes | None:
     encoding = str(encoding).strip().lower() if encoding else ""
     if data is None:
         return None
-    text = data if isinstance(data, str) else exact_json(data)
+    text = data if isinstance(data, str) else write_json(data, compact=True)
     match encoding:
         case "null" if not text.strip():
             return None
         case "" | "text" | "utf-8" | "null":
             return chosen.encode(text)
+        case _ if encoding == QUOTED:
+            return chosen.encode(text.removeprefix("'"))
         case "hex":
             return HEX.encode(text)
         case "base64":
             try:
-                return base64.b64decode("".join(text.split()), validate=True)
+                return base64.b64decode("".join(text.removeprefix("'").split()), validate=True)
             except ValueError:
                 raise FormatError(translatable("“{text}” is not base64.").format(text=brief(text, 40))) from None
     raise FormatError(translatable("The encoding “{text}” is unknown. Write text, base64, hex or null.").format(text=brief(encoding, 40)))
 
 
-def headers_of(data: Any) -> Headers:
+def headers_of(data: Any, text: Format = TEXT) -> Headers:
     """From a list of objects or pairs, an object, kcat's flat list, or the JSON of one of these."""
     try:
         if isinstance(data, str):
-            data = EXACT_JSON.decode(data.strip() or "[]")
-        if not data:
+            data = read_json(data.strip() or "[]")
+        if data in (None, []):
             return ()
         if isinstance(data, dict):
             data = list(data.items())
         elif isinstance(data, list) and isinstance(data[0], str):
             data = list(zip(data[::2], data[1::2], strict=True))
-        return tuple(map(_header, data))
+        return tuple(_header(entry, text) for entry in data)
     except FormatError:
         raise
     except (ValueError, TypeError):
         raise FormatError(translatable("Write the headers as JSON, like {example}.").format(example='{"trace": "a1"}')) from None
 
 
-def _header(entry: Any) -> tuple[str, bytes | None]:
+def _header(entry: Any, text: Format) -> tuple[str, bytes | None]:
     match entry:
-        case {"key": str(name), "value": data} | {"name": str(name), "value": data} | [str(name), data]:
-            TEXT.encode(name)
-            return name, content_of(data, entry.get("value_encoding") if isinstance(entry, dict) else "", TEXT)
+        case (
+            {"key": str(name), "value": data}
+            | {"name": str(name), "value": data}
+            | {"key": str(name), "stringValue": data}
+            | [str(name), data]
+        ):
+            encodings = entry if isinstance(entry, dict) else {}
+            name_bytes = content_of(name, encodings.get("key_encoding"), text)
+            return header_name(name_bytes or b""), content_of(data, encodings.get("value_encoding"), text)
     raise TypeError(entry)
 
 
@@ -110,7 +118,7 @@ def partition_in(fields: Mapping[str, Any]) -> int | None:
         return None
     whole = _WHOLE.fullmatch(text)
     if whole is None or not 0 <= int(whole[1]) < 2**31:
-        raise FormatError(translatable("“{text}” is not the number of a partition.").format(text=brief(text, 40)))
+        raise Refusal(Matter.PARTITIONS, translatable("“{text}” is not the number of a partition.").format(text=brief(text, 40)))
     return int(whole[1])
 
 
@@ -126,13 +134,23 @@ def timestamp_in(fields: Mapping[str, Any]) -> int | None:
             if -(2**63) <= int(whole[1]) < 2**63 and ("offset" in fields or len(whole[1]) in (12, 13)):
                 return int(whole[1])
         elif text.endswith("Z"):
-            return round(datetime.fromisoformat(text).timestamp() * 1000)
-        elif _DATED.search(text):
-            return parse_time(text, 0)
+            if (found_ms := (datetime.fromisoformat(text) - _START) // timedelta(milliseconds=1)) >= 0:
+                return found_ms
+        # parse_time gives 0 for all earlier times.
+        elif _DATED.search(text) and ((found_ms := parse_time(text, 0)) or "1970" in text):
+            return found_ms
     except ValueError:
         pass  # The message of parse_time proposes relative times, which mean nothing in a file.
     message = translatable("“{text}” is not a timestamp. Write milliseconds or 2026-03-01T13:50:07Z, or do not keep the timestamps.")
-    raise FormatError(message.format(text=brief(text, 40)))
+    raise Refusal(Matter.TIMESTAMPS, message.format(text=brief(text, 40)))
+
+
+def lacks_zone(timestamp: Any) -> bool:
+    """Whether a timestamp that :func:`timestamp_in` takes depends on the time zone of the computer."""
+    text = _text(timestamp)
+    if not text or text.endswith("Z") or _WHOLE.fullmatch(text):
+        return False
+    return parse_time(text, 0, UTC) != parse_time(text, 0, timezone(timedelta(hours=-1)))
 
 
 def _text(data: Any) -> str:

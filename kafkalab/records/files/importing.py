@@ -1,70 +1,68 @@
-"""Reads records from a file: an export, JSON documents, a table, or lines of text."""
+"""Reads records from a file: an export, JSON documents, a table, or lines of text.
+
+The file is read up to three times: for its layout, to check each record, and to send them. What the file leaves open and the user
+has not chosen is a doubt in the :class:`Survey`, never a silent guess.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
-from contextlib import closing
-from dataclasses import dataclass, field
-from enum import StrEnum
-from pathlib import Path
-from typing import Final
+from collections import defaultdict
+from collections.abc import Callable, Generator, Iterable, Iterator
+from contextlib import closing, contextmanager
+from typing import Any, Final
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.files import formulas
-from kafkalab.records.files.entries import Entry, EntryReader, at_line
-from kafkalab.records.files.fields import Spelled, content_of, describes_record, field_name, headers_of, partition_in, timestamp_in
-from kafkalab.records.formats import FormatChoice, FormatError, open_format
+from kafkalab.records.files import formulas, layouts, spreadsheets
+from kafkalab.records.files.cells import CellTypes
+from kafkalab.records.files.entries import Entry, EntryReader
+from kafkalab.records.files.fields import content_of, field_sources, headers_of, lacks_zone, partition_in, timestamp_in
+from kafkalab.records.files.limits import Limits
+from kafkalab.records.files.options import ImportOptions, Layout, Matter, Refusal, Survey, at_line
+from kafkalab.records.files.origins import BOOKKEEPING, Origin, origin_of, restore
+from kafkalab.records.formats import Decoded, Format, FormatError, Kind, open_format
 from kafkalab.records.formats.plain import TEXT
 from kafkalab.records.formats.schema import brief
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records
 
+__all__ = ["ImportOptions", "Layout", "RecordFile", "Survey"]
+
 PREVIEW_RECORDS: Final = 20
-_LITERAL: Final = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][-+][0-9]+)?|true|false")
-_LOCAL_NUMBER: Final = re.compile(r"-?\d+([.,\s]\d{3})*(,\d+|[,\s]\d{3}(\.\d+)?)")
+_LISTED_MAX: Final = 5
+_RAW_BYTE: Final = re.compile("[\udc80-\udcff]")
+_TOTAL: Final = re.compile(r"\s*(grand total|totals?|sum|summe|gesamt|합계|총계|合計|合计):?\s*", re.IGNORECASE)
+_DOUBTS_OF_LINES: Final = {
+    Matter.ROUNDED_NUMBERS: translatable("A spreadsheet seems to have changed cells, as it does with 1.77234E+12. Lines: {lines}"),
+    Matter.LOCAL_TIMES: translatable("Timestamps without a time zone are taken as this computer's time. Lines: {lines}"),
+    Matter.EMPTY_VALUES: translatable("An empty value is no tombstone, unless a column value_encoding says null. Lines: {lines}"),
+    Matter.REWRITTEN_JSON: translatable(
+        "The export has changed the spacing or the numbers of JSON; raw data would be exact. Lines: {lines}"
+    ),
+}
+_COMPRESSED: Final = translatable("Some records fit the topic's max.message.bytes only when compressed. Lines: {lines}")
+_LEFT_OUT_VALUE: Final = translatable("Records without a value are tombstones. Lines: {lines}")
+_REORDERED: Final = translatable("The records are written in the order of their offsets, not in that of the file.")
+_SHOWN_ONLY: Final = translatable(
+    "{program} saves what it shows: data that it has decoded with a schema arrives as JSON, unless you choose a format."
+)
 
 
-class Layout(StrEnum):
-    """What a JSON document or a row stands for."""
+class _KeepingRawBytes(Format):
+    """Binary data in kcat's JSON stands for itself, as base64 does."""
 
-    AUTO = "auto"
-    RECORDS = "records"
-    VALUES = "values"
-    LINES = "lines"
-    """Each line is a value, and is not parsed."""
+    def __init__(self, chosen: Format) -> None:
+        super().__init__(chosen.choice)
+        self._chosen = chosen
 
+    def decode(self, content: bytes) -> Decoded:
+        return self._chosen.decode(content)
 
-@dataclass(frozen=True, slots=True)
-class ImportOptions:
-    path: Path
-    layout: Layout = Layout.AUTO
-    encoding: str = "utf-8"
-    """For a file without a byte order mark."""
-    key_field: str = ""
-    """The field of a value that is also its key."""
-    key_format: FormatChoice = TEXT.choice
-    value_format: FormatChoice = TEXT.choice
-    keep_partitions: bool = True
-    keep_timestamps: bool = True
-    text_columns: frozenset[str] = frozenset()
-    """The columns of a table that stay strings in its JSON even if they are spelled as numbers; "*" is all."""
-
-
-@dataclass(slots=True)
-class Survey:
-    """What a file holds."""
-
-    layout: Layout
-    is_table: bool = False
-    title_lines: int = 0
-    count: int = 0
-    partition_max: int = -1
-    oldest_ms: int | None = None
-    preview: list[NewRecord] = field(default_factory=list)
-    ignored_fields: set[str] = field(default_factory=set)
-    doubtful_columns: set[str] = field(default_factory=set)
-    """Columns with both numbers and text, or with numbers such as 1,5 that stay text."""
+    def encode(self, text: str) -> bytes:
+        try:
+            return text.encode(errors="surrogateescape") if _RAW_BYTE.search(text) else self._chosen.encode(text)
+        except UnicodeEncodeError:
+            return self._chosen.encode(text)
 
 
 class RecordFile:
@@ -73,46 +71,61 @@ class RecordFile:
     def __init__(self, options: ImportOptions) -> None:
         self.options = options
         self.survey = Survey(options.layout)
-        self._key_format = open_format(options.key_format)
-        self._value_format = open_format(options.value_format)
-        self._has_literals: dict[str, bool] = {}
+        self.formats = {"key": open_format(options.key_format), "value": open_format(options.value_format)}
+        self._encoded = [part for part, chosen in self.formats.items() if chosen.choice.kind not in (Kind.TEXT, Kind.AUTO)]
+        self._header_format: Format = TEXT
+        self._is_decided = False
+        self._column_names: list[str] = []
+        self._is_sorted_first = False
+        self._cells = CellTypes(options.text_columns, "")
+        self._lines: defaultdict[Matter | str, list[int]] = defaultdict(list)
+        """The first lines that gave rise to a doubt, or to the note with this text."""
+        self._topics: set[str] = set()
         self._stamp: tuple[int, int] | None = None
 
-    def check(self, progress: Callable[[int], None] = lambda count: None) -> None:
-        """Fill ``survey``. ``progress`` is called for each record, and may raise to end the work.
+    def check(self, progress: Callable[[int], None] = lambda count: None, limits: Limits | None = None) -> None:
+        """Fill ``survey``. ``progress`` is called for each entry with the number of checked records, and may raise to end the work.
 
-        :raises FormatError: with the line of the first mistake.
+        :raises FormatError: with the line of the first mistake, or of the first record that the topic would refuse.
         """
-        survey = self.survey
-        with closing(self.records()) as records:
-            for record in records:
+        survey, limits, last = self.survey, limits or Limits(), None
+        self._decide(lambda: progress(0))
+        with closing(self._read()) as records:
+            for last, record in records:
+                try:
+                    if limits.check(record):
+                        self._mark(_COMPRESSED, last.line)
+                except Refusal as error:
+                    raise at_line(last.line, error) from None
                 survey.count += 1
                 if survey.count <= PREVIEW_RECORDS:
                     survey.preview.append(record)
-                if record.partition is not None:
-                    survey.partition_max = max(survey.partition_max, record.partition)
                 if record.timestamp_ms is not None and record.timestamp_ms > 0:
                     survey.oldest_ms = min(survey.oldest_ms or record.timestamp_ms, record.timestamp_ms)
                 progress(survey.count)
-        if not survey.count:
+        if last is None:
             raise FormatError(translatable("{name} has no records.").format(name=self.options.path.name))
+        if limits.topic and limits.batch_bytes_max is None:
+            survey.notes.append(translatable("The topic's settings cannot be read, so the sizes of the records are not checked."))
+        self._sum_up(last)
 
     def records(self) -> Records:
-        path, survey = self.options.path, self.survey
+        self._decide(lambda: None)
+        with closing(self._read()) as records:
+            for _, record in records:
+                yield record
+
+    # --- reading ---------------------------------------------------------------------------------
+
+    @contextmanager
+    def _opened(self) -> Iterator[EntryReader]:
+        path = self.options.path
         if path.suffix == ".part":
             raise FormatError(translatable("{name} is an unfinished file. Export or download it again.").format(name=path.name))
         try:
-            with EntryReader(path, self.options.encoding) as reader:
+            with EntryReader(self.options) as reader:
                 self._check_unchanged()
-                entries = reader.lines() if survey.layout is Layout.LINES else reader.entries()
-                survey.is_table, survey.title_lines = reader.is_table, reader.title_lines
-                for entry in entries:
-                    if survey.layout is Layout.AUTO:
-                        survey.layout = Layout.RECORDS if isinstance(entry.data, dict) and describes_record(entry.data) else Layout.VALUES
-                    try:
-                        yield self._record(entry) if survey.layout is Layout.RECORDS else self._value(entry)
-                    except (FormatError, RecursionError) as error:
-                        raise at_line(entry.line, error) from None
+                yield reader
                 self._check_unchanged()
         except OSError as error:
             raise FormatError(translatable("{name} cannot be read: {reason}").format(name=path.name, reason=error.strerror)) from None
@@ -123,43 +136,163 @@ class RecordFile:
         if self._stamp != (status.st_size, status.st_mtime_ns):
             raise FormatError(translatable("{name} has changed since it was checked. Read it again.").format(name=self.options.path.name))
 
+    def _decide(self, tick: Callable[[], None]) -> None:
+        if self._is_decided:
+            return
+        survey, is_open = self.survey, self.options.layout is Layout.AUTO
+        with self._opened() as reader:
+            entries = self._watched(reader.entries(), tick)
+            if reader.has_raw_bytes:
+                self.formats = {part: _KeepingRawBytes(chosen) for part, chosen in self.formats.items()}
+                self._header_format = _KeepingRawBytes(TEXT)
+            if (table := reader.table) is not None:
+                survey.delimiter, survey.header_row = table.delimiter, table.header_row
+                survey.doubts += table.doubts
+                layouts.decide_for_table(table, self.options, survey)
+                self._column_names, self._cells = table.names, CellTypes(self.options.text_columns, table.delimiter)
+            elif reader.is_json and is_open:
+                layouts.decide_for_json(entries, survey)
+            elif is_open:
+                layouts.decide_for_text(entries, reader.head, survey)
+            elif survey.layout is Layout.RECORDS:
+                for _ in entries:
+                    pass
+            elif not reader.is_json:
+                survey.layout = Layout.LINES
+        if survey.layout is not Layout.RECORDS:
+            survey.origin, self._is_sorted_first = "", False
+        if self.options.key_field and survey.layout is not Layout.VALUES:
+            raise Refusal(Matter.LAYOUT, translatable("A key can be taken from a field only if each object or row is a value."))
+        self._is_decided = True
+
+    def _watched(self, entries: Iterable[Entry], tick: Callable[[], None]) -> Iterator[Entry]:
+        """Notices the program that has written the entries, and whether it has put later records first."""
+        offsets: dict[str, int] = {}
+        for entry in entries:
+            tick()
+            if isinstance(entry.data, dict) and (origin := origin_of(tuple(entry.data))) is not None:
+                self.survey.origin = self.survey.origin or str(origin)
+                if not origin.is_in_order:
+                    partition, offset = str(_fields(entry.data).get("partition")), _offset(entry)
+                    self._is_sorted_first |= offset < offsets.get(partition, offset)
+                    offsets[partition] = offset
+            yield entry
+
+    def _read(self) -> Generator[tuple[Entry, NewRecord], None, None]:
+        convert = self._record if self.survey.layout is Layout.RECORDS else self._value
+        with self._opened() as reader:
+            entries = reader.entries()
+            if reader.table is not None:
+                reader.table.names = self._column_names
+            for entry in sorted(entries, key=_offset) if self._is_sorted_first else entries:
+                try:
+                    record = convert(entry)
+                except FormatError as error:
+                    raise at_line(entry.line, error) from None
+                yield entry, record
+
+    # --- one entry -------------------------------------------------------------------------------
+
     def _record(self, entry: Entry) -> NewRecord:
         written = entry.data if isinstance(entry.data, dict) else {}
-        fields = dict(zip(map(field_name, written), written.values(), strict=True))
+        fields, origin = _fields(written), None if self.survey.is_table else origin_of(tuple(written))
+        if len(fields) < len(written) and len(self.survey.ignored_fields) < PREVIEW_RECORDS:
+            unused = written.keys() - field_sources(tuple(written)).values() - (BOOKKEEPING if origin else set())
+            self.survey.ignored_fields.update(brief(name, 30) for name in unused)
+        if origin is not None:
+            if "value" not in fields:
+                self._mark(_LEFT_OUT_VALUE, entry.line)
+            if restore(origin, written, fields, self._encoded):
+                self._mark(Matter.REWRITTEN_JSON, entry.line)
         if "value" not in fields:
-            raise FormatError(translatable("The record has no field “value”. Add it, or import the content as values."))
-        if "" in fields and len(self.survey.ignored_fields) < PREVIEW_RECORDS:
-            self.survey.ignored_fields.update(brief(name, 30) for name in written if not field_name(name))
+            raise Refusal(Matter.LAYOUT, translatable("The record has no field “value”. Add it, or import the content as values."))
         if self.survey.is_table:
-            # Only an export has escaped its cells, and tells an empty key from none.
-            if "value_encoding" in fields:
-                fields |= {name: formulas.unescape(fields[name]) for name in ("key", "value", "headers") if name in fields}
-            if not fields.get("key") and not fields.get("key_encoding"):
-                fields["key"] = None
+            self._read_cells(fields, entry.line)
+        if isinstance(topic := fields.get("topic"), str) and len(self._topics) <= _LISTED_MAX:
+            self._topics.add(brief(topic, 60))
+        timestamp_ms = timestamp_in(fields) if self.options.keep_timestamps else None
+        if timestamp_ms is not None and lacks_zone(fields["timestamp"]):
+            self._mark(Matter.LOCAL_TIMES, entry.line)
         return NewRecord(
-            content_of(fields.get("key"), fields.get("key_encoding"), self._key_format),
-            content_of(fields["value"], fields.get("value_encoding"), self._value_format),
-            headers_of(fields.get("headers")),
+            content_of(fields.get("key"), fields.get("key_encoding"), self.formats["key"]),
+            content_of(fields["value"], fields.get("value_encoding"), self.formats["value"]),
+            headers_of(fields.get("headers"), self._header_format),
             partition_in(fields) if self.options.keep_partitions else None,
-            timestamp_in(fields) if self.options.keep_timestamps else None,
+            timestamp_ms,
         )
 
-    def _value(self, entry: Entry) -> NewRecord:
-        if self.survey.is_table:
-            entry = entry._replace(data={name: self._typed(name, cell) for name, cell in entry.data.items()})
-        key = None
-        if (name := self.options.key_field) and self.survey.layout is Layout.VALUES:
-            if not isinstance(entry.data, dict) or name not in entry.data:
-                raise FormatError(translatable("There is no field “{name}” to take the key from.").format(name=name))
-            key = content_of(entry.data[name], "", self._key_format)
-        return NewRecord(key, self._value_format.encode(entry.as_value()))
+    def _read_cells(self, fields: dict[str, Any], line: int) -> None:
+        if spreadsheets.looks_converted(fields.get("key", "")) or spreadsheets.looks_converted(fields["value"]):
+            self._mark(Matter.ROUNDED_NUMBERS, line)
+        # Only an export has escaped its cells, and tells an empty key or value from none.
+        if "value_encoding" in fields:
+            fields |= {name: formulas.unescape(fields[name]) for name in ("key", "value", "headers") if name in fields}
+        elif not fields["value"]:
+            self._mark(Matter.EMPTY_VALUES, line)
+        if not fields.get("key") and not fields.get("key_encoding"):
+            fields["key"] = None
 
-    def _typed(self, column: str, cell: str) -> str | None:
-        if not self.options.text_columns.isdisjoint((column, "*")):
-            return cell
-        if not cell:
-            return None
-        is_literal = bool(_LITERAL.fullmatch(cell))
-        if self._has_literals.setdefault(column, is_literal) != is_literal or _LOCAL_NUMBER.fullmatch(cell):
-            self.survey.doubtful_columns.add(column)
-        return Spelled(cell) if is_literal else cell
+    def _value(self, entry: Entry) -> NewRecord:
+        written = entry.data
+        if self.survey.is_table:
+            if any(map(spreadsheets.looks_converted, written.values())):
+                self._mark(Matter.ROUNDED_NUMBERS, entry.line)
+            entry = entry._replace(data=self._cells.typed(entry.line, written))
+        key = None
+        if name := self.options.key_field:
+            if not isinstance(written, dict) or name not in written:
+                raise Refusal(Matter.KEY, translatable("There is no field “{name}” to take the key from.").format(name=name))
+            key = None if entry.data[name] is None else content_of(written[name], "", self.formats["key"])
+        return NewRecord(key, self.formats["value"].encode(entry.as_value()))
+
+    # --- doubts and notes ------------------------------------------------------------------------
+
+    def _mark(self, reason: Matter | str, line: int) -> None:
+        if len(lines := self._lines[reason]) <= _LISTED_MAX:
+            lines.append(line)
+
+    def _sum_up(self, last: Entry) -> None:
+        survey = self.survey
+        if survey.ignored_fields:
+            text = translatable("These fields are left out: {names}.").format(names=_listed(sorted(survey.ignored_fields)))
+            if self.options.layout is Layout.AUTO:
+                survey.doubts.append((Matter.LAYOUT, text))
+            else:
+                survey.notes.append(text)
+        for column, (line, cell) in self._cells.doubtful().items():
+            survey.doubtful_columns.add(column)
+            if len(survey.doubtful_columns) <= _LISTED_MAX:
+                text = translatable(
+                    "The column “{name}” mixes numbers and text, or has numbers in a local spelling: “{cell}” in line {line}. "
+                    "Write numbers like 1234.5, or make it a text column."
+                )
+                survey.doubts.append((Matter.MIXED_COLUMNS, text.format(name=brief(column, 30), cell=brief(cell, 30), line=line)))
+        if survey.is_table and survey.count > 1 and _TOTAL.fullmatch(next(filter(None, last.data.values()), "")):
+            text = translatable("Line {line} looks like a row of totals, and would become a record.")
+            survey.doubts.append((Matter.TOTAL_ROW, text.format(line=last.line)))
+        for reason, lines in self._lines.items():
+            if isinstance(reason, Matter):
+                survey.doubts.append((reason, _DOUBTS_OF_LINES[reason].format(lines=_listed(lines))))
+            else:
+                survey.notes.append(reason.format(lines=_listed(lines)))
+        if len(self._topics) > 1:
+            survey.notes.append(
+                translatable("The file has records of several topics: {names}.").format(names=_listed(sorted(self._topics)))
+            )
+        if self._is_sorted_first:
+            survey.notes.append(_REORDERED)
+        if survey.origin in (Origin.KAFBAT, Origin.CONTROL_CENTER) and "value" not in self._encoded:
+            survey.notes.append(_SHOWN_ONLY.format(program=survey.origin))
+
+
+def _fields(written: dict[str, Any]) -> dict[str, Any]:
+    return {name: written[source] for name, source in field_sources(tuple(written)).items()}
+
+
+def _offset(entry: Entry) -> int:
+    offset = _fields(entry.data).get("offset") if isinstance(entry.data, dict) else None
+    return offset if isinstance(offset, int) else 0
+
+
+def _listed(things: list[Any]) -> str:
+    return ", ".join(map(str, things[:_LISTED_MAX])) + (", …" if len(things) > _LISTED_MAX else "")

@@ -12,6 +12,8 @@ from kafkalab.records.writing.producer import NewRecord, Producer
 
 ROUND_RECORDS_MAX: Final = 4000
 ROUND_BYTES_MAX: Final = 800_000
+RETRY_S: Final = 30.0
+"""Longer than a failover takes with Kafka's default session time-out."""
 PAUSE_S: Final = 0.02
 CATCH_UP_S: Final = 0.5
 """No more than this of an outage is made up for, so that no burst follows it."""

@@ -63,7 +63,7 @@ class ExportDialog(JobDialog):
                 self.give_way()
 
             with closing(self.give_way.between(source.read(job.cancelled, progress))) as records:
-                self._count = export_records(records, path, self._formats, job.cancelled)
+                self._count = export_records(records, path, self._formats, job.cancelled, replaces=path == warned_of)
 
         self.context.settings.put(_FOLDER_KEY, str(path.parent))
         self.start(tr("Exporting {topic}…").format(topic=source.topic), export)

@@ -8,18 +8,21 @@ from typing import Final
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton
 
-from kafkalab.records.files.importing import ImportOptions, Layout, RecordFile, Survey
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.records.files.importing import RecordFile
+from kafkalab.records.files.limits import Limits
+from kafkalab.records.files.options import NO_HEADER, ImportOptions, Layout, Matter, Refusal, Survey, names_in
 from kafkalab.records.times import format_time
 from kafkalab.records.writing.sending import Records
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.job_dialog import row_of
 from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
-from kafkalab.ui.features.writing.sending_dialog import BulkDialog
-from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.features.writing.sending_dialog import CLIENT_ID, BulkDialog
+from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.formats import formats_of
-from kafkalab.ui.theme.formats import format_count, join_names
-from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.widgets.basic import Chooser, label
 from kafkalab.ui.widgets.file_field import FileField
 from kafkalab.ui.widgets.format_chooser import FormatChooser
 from kafkalab.ui.widgets.work_dialog import LatestCheck
@@ -37,6 +40,21 @@ _ENCODINGS: Final = {
     "cp932": "Shift JIS",
     "gb18030": "GB 18030",
 }
+_DELIMITERS: Final = {
+    "": translatable("Automatic"),
+    ",": translatable("Comma"),
+    ";": translatable("Semicolon"),
+    "\t": translatable("Tab character"),
+    "|": translatable("Vertical bar"),
+    ":": translatable("Colon"),
+    " ": translatable("Space character"),
+}
+_REMEDIES: Final = {
+    Matter.LAYOUT: translatable("Check the choice of Content."),
+    Matter.DELIMITER: translatable("Check the choice of Delimiter."),
+    Matter.HEADER: translatable("Check the choice of Header row."),
+}
+_HEADER_ROW_MAX: Final = 30
 _REPORTED_EVERY: Final = 2000
 _OLD_MS: Final = 3_600_000
 
@@ -60,25 +78,39 @@ class ImportDialog(BulkDialog):
         self.key_field.setAccessibleName(tr("Key from field"))
         self.text_columns = QLineEdit(placeholderText=tr("Names with commas, or * for all"))
         self.text_columns.setAccessibleName(tr("Text columns"))
+        self.delimiter, self.header = Chooser(tr("Delimiter")), Chooser(tr("Header row"))
+        self.delimiter.addItems([tr(title) for title in _DELIMITERS.values()])
+        self.header.addItem(tr("Automatic"), None)
+        self.header.addItem(tr("No header"), NO_HEADER)
+        for line in range(1, _HEADER_ROW_MAX + 1):
+            self.header.addItem(tr("Line {line}").format(line=line), line)
+        self.column_names = QLineEdit(placeholderText=tr("Like key, value"))
+        self.column_names.setAccessibleName(tr("Column names"))
         self._records_row = row_of(self.keep_partitions, self.keep_timestamps)
         self._values_row = row_of(self.key_field, tr("Text columns"), self.text_columns)
         self.form.addRow(tr("File"), row_of(self.file, self.again_button))
         self.form.addRow(tr("Content"), row_of(self.layout_chooser, tr("Encoding"), self.encoding))
+        self.form.addRow(tr("Delimiter"), row_of(self.delimiter, tr("Header row"), self.header, tr("Column names"), self.column_names))
         self.form.addRow(tr("Keys as"), row_of(self.key_format, tr("Values as"), self.value_format, tr("Records per second"), self.rate))
         self.form.addRow(" ", self._records_row)
         self.form.addRow(tr("Key from field"), self._values_row)
+        self.reading = label("", "muted", wrap=True)
+        """How the file is read: its delimiter, header and layout."""
+        self.body.addWidget(self.reading)
         self.preview = PreviewTable()
         self.body.addWidget(context.adopt(self.preview), 1)
         for signal in (
-            *(field.textChanged for field in (self.file.edit, self.key_field, self.text_columns)),
-            *(chooser.currentIndexChanged for chooser in (self.topic, self.layout_chooser, self.encoding)),
+            *(field.textChanged for field in (self.file.edit, self.key_field, self.text_columns, self.column_names)),
+            *(chooser.currentIndexChanged for chooser in (self.topic, self.codec, self.layout_chooser, self.encoding)),
+            *(chooser.currentIndexChanged for chooser in (self.delimiter, self.header)),
             *(box.toggled for box in (self.keep_partitions, self.keep_timestamps)),
             *(self.key_format.chosen, self.value_format.chosen, self.again_button.clicked),
         ):
             signal.connect(self._edited)
         self._show_options(Survey(Layout.RECORDS))
+        self.reading.setText("")
         self.file.setFocus()
-        self.resize(780, 540)
+        self.resize(820, 600)
 
     def present(self) -> None:
         super().present()
@@ -103,21 +135,30 @@ class ImportDialog(BulkDialog):
         self._checked = None
         self.submit_button.setEnabled(False)
         self.preview.show_rows([])
+        self.reading.setText("")
         # The topic's own format is not taken over: an export has the encoded bytes already.
         for chooser in (self.key_format, self.value_format):
             chooser.set_topic(self.topic.currentText(), keep_choice=True)
         self._check.soon()
 
     def _read(self) -> None:
-        def check(job: Job) -> Rows:
+        def check(job: Job) -> tuple[Rows, Refusal | None]:
             def progress(count: int) -> None:
                 job.check()
                 self.give_way()
-                if count % _REPORTED_EVERY == 0:
+                if count and count % _REPORTED_EVERY == 0:
                     job.report(count)
 
-            file.check(progress)
-            return preview_rows(file.survey.preview, options.key_format, options.value_format)
+            limits, refusal = Limits(batch_bytes_max=None), None
+            if topic:
+                with KafkaClient(access.bootstrap_servers, CLIENT_ID, cancel=job.cancelled, security=access.security) as client:
+                    limits = Limits.of_topic(client, topic, codec)
+            try:
+                file.check(progress, limits)
+            except Refusal as error:
+                # The records before it show how the file is read, which helps to find the right choice.
+                refusal = error
+            return preview_rows(file.survey.preview, options.key_format, options.value_format), refusal
 
         def refuse(error: Exception) -> None:
             self._show_options(file.survey)
@@ -136,44 +177,42 @@ class ImportDialog(BulkDialog):
             value_format=self.value_format.choice(),
             keep_partitions=self.keep_partitions.isChecked(),
             keep_timestamps=self.keep_timestamps.isChecked(),
-            text_columns=frozenset(name.strip() for name in self.text_columns.text().split(",")),
+            text_columns=frozenset(names_in(self.text_columns.text())),
+            delimiter=list(_DELIMITERS)[self.delimiter.currentIndex()],
+            header_row=self.header.currentData(),
+            column_names=names_in(self.column_names.text()),
         )
         file = RecordFile(options)
+        topic, codec, access = self.topic.currentText(), self.codec.currentIndex(), self.context.gateway.access()
         self._say_checked(0)
-        self._check.run(check, lambda rows: self._show(file, rows), refuse, self._say_checked)
+        self._check.run(check, lambda outcome: self._show(file, *outcome), refuse, self._say_checked)
 
     def _say_checked(self, count: int) -> None:
         self.say(tr("Checking the file: {count} records so far…").format(count=format_count(count)))
 
     def _show_options(self, survey: Survey) -> None:
         self.form.setRowVisible(self._records_row, survey.layout is Layout.RECORDS)
-        self.form.setRowVisible(self._values_row, survey.layout is Layout.VALUES)
+        self.form.setRowVisible(self._values_row, survey.layout is Layout.VALUES or bool(self.key_field.text()))
         self.text_columns.setEnabled(survey.is_table)
+        self.reading.setText(" ".join(map(tr_message, survey.description())))
 
-    def _show(self, file: RecordFile, rows: Rows) -> None:
-        survey, topic = file.survey, self.context.cluster.topics.get(self.topic.currentText())
+    def _show(self, file: RecordFile, rows: Rows, refusal: Refusal | None) -> None:
+        survey = file.survey
         self._show_options(survey)
         self.preview.show_rows(rows)
-        if topic is not None and survey.partition_max >= len(topic.partitions):
-            text = tr("The file names partition {partition}, which {topic} does not have. Turn off Keep partitions, or add partitions.")
-            self.say(text.format(partition=survey.partition_max, topic=topic.name), "error")
+        if refusal is not None:
+            self.say_failure(refusal)
             return
         self._checked = file
         self.submit_button.setEnabled(True)
         warnings = _warnings(survey)
         ready = trn("{n} record is ready to import.", "{n} records are ready to import.", survey.count)
-        self.say(" ".join([ready, *warnings]), "warn" if warnings else "ok")
+        self.say("\n".join([ready, *warnings]), "warn" if warnings else "ok")
 
 
 def _warnings(survey: Survey) -> list[str]:
-    found = []
-    if survey.title_lines:
-        found.append(trn("{n} line above the header is skipped.", "{n} lines above the header are skipped.", survey.title_lines))
-    if survey.ignored_fields:
-        found.append(tr("These fields are left out: {names}.").format(names=join_names(sorted(survey.ignored_fields))))
-    if survey.doubtful_columns:
-        text = tr("These columns mix numbers and text, or group digits: {names}. Write numbers like 1234.5, or name them as text columns.")
-        found.append(text.format(names=join_names(sorted(survey.doubtful_columns))))
+    found = [f"{tr_message(text)} {tr(_REMEDIES[matter])}" if matter in _REMEDIES else tr_message(text) for matter, text in survey.doubts]
+    found += map(tr_message, survey.notes)
     if survey.oldest_ms is not None and survey.oldest_ms < time.time() * 1000 - _OLD_MS:
         found.append(tr("Retention counts from the timestamps, and the oldest is {time}.").format(time=format_time(survey.oldest_ms)))
     return found

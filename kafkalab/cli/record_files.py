@@ -1,0 +1,193 @@
+"""``kafkalab import`` and ``kafkalab export``: their options. The work is in :mod:`kafkalab.cli.record_transfer`."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Final
+
+import typer
+
+if TYPE_CHECKING:
+    from kafkalab.records.formats import FormatChoice
+
+_READING: Final = "How the file is read"
+_FORMATS: Final = "Formats and schemas"
+_FORMAT_HELP: Final = "text, json, int16, int32, int64, hex, a schema file, or registry[:SUBJECT]."
+
+Topic = Annotated[str, typer.Option("--topic", "-t", help="The topic, which must exist.")]
+Bootstrap = Annotated[
+    str, typer.Option("--bootstrap-server", "-b", metavar="HOST:PORT", envvar="KAFKA_BOOTSTRAP_SERVERS", help="Brokers of the cluster.")
+]
+CommandConfig = Annotated[Path | None, typer.Option("--command-config", metavar="FILE", help="Client properties for TLS and SASL.")]
+KeyFormat = Annotated[str, typer.Option("--key-format", metavar="FORMAT", help=_FORMAT_HELP, rich_help_panel=_FORMATS)]
+ValueFormat = Annotated[str, typer.Option("--value-format", metavar="FORMAT", help=_FORMAT_HELP, rich_help_panel=_FORMATS)]
+KeyMessage = Annotated[str, typer.Option("--key-message", metavar="NAME", help="The key's Protobuf message.", rich_help_panel=_FORMATS)]
+ValueMessage = Annotated[
+    str, typer.Option("--value-message", metavar="NAME", help="The value's Protobuf message.", rich_help_panel=_FORMATS)
+]
+Registry = Annotated[
+    str,
+    typer.Option(
+        "--schema-registry",
+        metavar="URL",
+        envvar="KAFKALAB_SCHEMA_REGISTRY",
+        help="Like http://user:password@host:8081.",
+        rich_help_panel=_FORMATS,
+    ),
+]
+
+
+def add_record_files(commands: typer.Typer) -> None:
+    commands.command(name="import")(import_file)
+    commands.command(name="export")(export_file)
+
+
+def import_file(
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="JSON Lines, JSON, CSV or text; - is standard input.", allow_dash=True)],
+    topic: Topic = "",
+    bootstrap: Bootstrap = "",
+    command_config: CommandConfig = None,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Check, and print the records as JSON Lines. Needs no cluster.")] = False,
+    keep_partitions: Annotated[bool, typer.Option(help="Write each record to the partition that the file names.")] = True,
+    keep_timestamps: Annotated[bool, typer.Option(help="Give each record the timestamp that the file names.")] = True,
+    compression: Annotated[str, typer.Option(metavar="CODEC", help="none, gzip, snappy, lz4 or zstd.")] = "none",
+    rate: Annotated[float, typer.Option(min=0, metavar="N", help="Records per second; 0 is no limit.")] = 0,
+    layout: Annotated[
+        str, typer.Option(help="records (with key and value), values (each object or row) or lines.", rich_help_panel=_READING)
+    ] = "auto",
+    delimiter: Annotated[str, typer.Option(metavar="SIGN", help="Of a table: one character, or tab.", rich_help_panel=_READING)] = "",
+    header_row: Annotated[
+        int | None, typer.Option(min=1, metavar="LINE", help="The line that names the columns.", rich_help_panel=_READING)
+    ] = None,
+    no_header: Annotated[bool, typer.Option("--no-header", help="The first row is data.", rich_help_panel=_READING)] = False,
+    columns: Annotated[str, typer.Option(metavar="NAME,…", help="Names for the columns, like key,value.", rich_help_panel=_READING)] = "",
+    text_columns: Annotated[
+        str, typer.Option(metavar="NAME,…", help="Columns whose cells stay strings; * is all.", rich_help_panel=_READING)
+    ] = "",
+    key_field: Annotated[str, typer.Option(metavar="NAME", help="The field of a value that is its key.", rich_help_panel=_READING)] = "",
+    encoding: Annotated[str, typer.Option(help="Of a file without a byte order mark, like cp1252.", rich_help_panel=_READING)] = "utf-8",
+    accept: Annotated[
+        list[str] | None,
+        typer.Option(metavar="DOUBT", help="Import in spite of the doubt that a refusal names; may be repeated.", rich_help_panel=_READING),
+    ] = None,
+    key_format: KeyFormat = "text",
+    value_format: ValueFormat = "text",
+    key_message: KeyMessage = "",
+    value_message: ValueMessage = "",
+    registry: Registry = "",
+) -> None:
+    """Write the records of a file to a topic. The whole file is checked first, and a doubtful guess is a refusal."""
+    from kafkalab.cli import record_transfer
+    from kafkalab.engine.record.compression import Codec
+    from kafkalab.records.files.options import NO_HEADER, ImportOptions, Layout, names_in
+
+    if not dry_run:
+        _require(topic, bootstrap)
+    if no_header and header_row is not None:
+        raise typer.BadParameter("it cannot be given with --header-row", param_hint="--no-header")
+    accepted = [_one_of(name.strip(), record_transfer.ACCEPTABLE, "--accept") for names in accept or () for name in names.split(",")]
+    options = ImportOptions(
+        file,
+        layout=Layout(_one_of(layout, list(Layout), "--layout")),
+        encoding=_encoding(encoding),
+        key_field=key_field,
+        key_format=_format("key", key_format, key_message, registry, topic),
+        value_format=_format("value", value_format, value_message, registry, topic),
+        keep_partitions=keep_partitions,
+        keep_timestamps=keep_timestamps,
+        text_columns=frozenset(names_in(text_columns)),
+        delimiter=_delimiter(delimiter),
+        header_row=NO_HEADER if no_header else header_row,
+        column_names=names_in(columns),
+    )
+    codec = Codec[_one_of(compression, [codec.name.lower() for codec in Codec], "--compression").upper()]
+    place = record_transfer.Place.of(bootstrap, topic, command_config) if topic and bootstrap else None
+    raise typer.Exit(record_transfer.run_import(options, place, accepted, codec=codec, per_second=rate, is_dry=dry_run))
+
+
+def export_file(
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="Ends in .jsonl or .csv; - is standard output.", allow_dash=True)],
+    topic: Topic = "",
+    bootstrap: Bootstrap = "",
+    command_config: CommandConfig = None,
+    partition: Annotated[int | None, typer.Option(min=0, metavar="N", help="Only this partition.")] = None,
+    search: Annotated[str, typer.Option("--filter", metavar="TEXT", help="Only the matches of this filter of the Records view.")] = "",
+    overwrite: Annotated[bool, typer.Option("--overwrite", help="Replace the file, once the export is complete.")] = False,
+    key_format: KeyFormat = "auto",
+    value_format: ValueFormat = "auto",
+    key_message: KeyMessage = "",
+    value_message: ValueMessage = "",
+    registry: Registry = "",
+) -> None:
+    """Write the records of a topic to a file, from which import restores the same bytes. Formats add a readable copy."""
+    from kafkalab.cli import record_transfer
+    from kafkalab.records.reading.query import Query
+
+    _require(topic, bootstrap)
+    if str(file) != record_transfer.STANDARD_STREAM and file.suffix.lower() not in (".jsonl", ".ndjson", ".json", ".csv"):
+        raise typer.BadParameter("the name must end in .jsonl or .csv, which chooses the format", param_hint="FILE")
+    place = record_transfer.Place.of(bootstrap, topic, command_config)
+    query = Query(
+        place.bootstrap,
+        topic,
+        partition,
+        filter=search,
+        key_format=_format("key", key_format, key_message, registry, topic),
+        value_format=_format("value", value_format, value_message, registry, topic),
+        security=place.security,
+    )
+    raise typer.Exit(record_transfer.run_export(query, file, replaces=overwrite))
+
+
+def _require(topic: str, bootstrap: str) -> None:
+    for flag, given in (("--topic", topic), ("--bootstrap-server", bootstrap)):
+        if not given:
+            raise typer.BadParameter("it is required", param_hint=flag)
+
+
+def _one_of(given: str, known: Sequence[str], flag: str) -> str:
+    if given.lower() not in known:
+        raise typer.BadParameter(f"{given!r} is not one of {', '.join(known)}", param_hint=flag)
+    return given.lower()
+
+
+def _delimiter(given: str) -> str:
+    sign = {"tab": "\t", "\\t": "\t", "comma": ",", "semicolon": ";", "space": " "}.get(given.lower(), given)
+    if len(sign) > 1 or sign in ('"', "\r", "\n"):
+        raise typer.BadParameter("give one character other than a quote, or tab", param_hint="--delimiter")
+    return sign
+
+
+def _encoding(given: str) -> str:
+    try:
+        # Python also has codecs that are no encodings of text, such as base64.
+        io.TextIOWrapper(io.BytesIO(), given).close()
+    except LookupError:
+        raise typer.BadParameter(f"{given!r} is not an encoding such as utf-8, cp1252 or cp949", param_hint="--encoding") from None
+    return given
+
+
+def _format(part: str, given: str, message: str, registry: str, topic: str) -> FormatChoice:
+    """A schema file is loaded here, because an export would pass over a broken one and leave out the readable copy."""
+    from kafkalab.records.formats import FormatChoice, FormatError, Kind
+    from kafkalab.records.formats.languages import kind_of_file, language_of
+    from kafkalab.records.formats.registry import parse_address
+
+    flag, (name, _, subject) = f"--{part}-format", given.partition(":")
+    try:
+        address = parse_address(registry) if registry else None
+        if name == Kind.REGISTRY:
+            if address is None:
+                raise typer.BadParameter("registry needs --schema-registry", param_hint=flag)
+            return FormatChoice(Kind.REGISTRY, message=message, registry=address, subject=subject or (topic and f"{topic}-{part}"))
+        if given in [kind for kind in Kind if not kind.needs_file]:
+            return FormatChoice(Kind(given), registry=address)
+        if not (path := Path(given)).is_file():
+            raise typer.BadParameter(f"{given!r} is no format and no file. Give {_FORMAT_HELP}", param_hint=flag)
+        kind = kind_of_file(path)
+        language_of(kind).from_file(path)
+    except FormatError as error:
+        raise typer.BadParameter(str(error), param_hint=flag) from None
+    return FormatChoice(kind, str(path), message)

@@ -1,0 +1,206 @@
+"""Runs ``kafkalab import`` and ``kafkalab export``. Records go to standard output, and everything else to standard error."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import signal
+import sys
+import tempfile
+import threading
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import closing, contextmanager
+from dataclasses import replace
+from pathlib import Path
+from typing import Final, NamedTuple, Self
+
+import typer
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import Cancelled, ClientError
+from kafkalab.engine.client.security import ClientSecurity
+from kafkalab.engine.client.transport import CANCELLED
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.saved.library import bootstrap_address
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.records.exact_json import write_json
+from kafkalab.records.files.exporting import Row, export_records, row_of, row_of_new
+from kafkalab.records.files.importing import RecordFile
+from kafkalab.records.files.limits import Limits
+from kafkalab.records.files.options import ImportOptions, Matter, Refusal
+from kafkalab.records.formats import open_format
+from kafkalab.records.reading.query import Query
+from kafkalab.records.writing.sending import RETRY_S, Sending
+
+STANDARD_STREAM: Final = "-"
+CLIENT_ID: Final = "kafkalab-import"
+EXIT_FAILED: Final = 1
+EXIT_STOPPED: Final = 130
+"""As shells report Ctrl+C."""
+ACCEPTABLE: Final = (
+    *(Matter.MIXED_COLUMNS, Matter.ROUNDED_NUMBERS, Matter.LOCAL_TIMES),
+    *(Matter.EMPTY_VALUES, Matter.TOTAL_ROW, Matter.REWRITTEN_JSON),
+)
+"""Doubts about the content. Those about layout, delimiter and header end only when the user chooses one."""
+_FLAGS: Final = {
+    Matter.LAYOUT: ["--layout records", "--layout values", "--layout lines"],
+    Matter.DELIMITER: ["--delimiter SIGN"],
+    Matter.HEADER: ["--header-row LINE", "--no-header (with --columns NAME,NAME for names)"],
+    Matter.ENCODING: ["--encoding NAME, like cp1252"],
+    Matter.PARTITIONS: ["--no-keep-partitions"],
+    Matter.TIMESTAMPS: ["--no-keep-timestamps"],
+    Matter.LOCAL_TIMES: ["--no-keep-timestamps"],
+    Matter.SIZE: ["--compression zstd"],
+    Matter.KEY: ["--key-field NAME"],
+    Matter.FORMAT: ["--key-format FORMAT", "--value-format FORMAT"],
+    Matter.MIXED_COLUMNS: ["--text-columns NAME,NAME"],
+}
+
+
+class Place(NamedTuple):
+    bootstrap: str
+    topic: str
+    security: ClientSecurity
+
+    @classmethod
+    def of(cls, bootstrap: str, topic: str, command_config: Path | None) -> Self:
+        try:
+            security = ClientSecurity.of_file(str(command_config or ""))
+            return cls(bootstrap_address(bootstrap, has_properties=command_config is not None), topic, security)
+        except (ConfigError, HostError) as error:
+            raise typer.BadParameter(
+                str(error), param_hint="--bootstrap-server" if isinstance(error, HostError) else "--command-config"
+            ) from None
+
+
+def run_import(
+    options: ImportOptions, place: Place | None, accepted: Collection[str], *, codec: int, per_second: float, is_dry: bool
+) -> int:
+    """Returns the exit status. Only a dry run can do without a place."""
+    sending: Sending | None = None
+    try:
+        with _as_file(options.path) as path, _stopped_by_signals() as cancel, _client(place, cancel) as client:
+            limits = Limits(codecs=(codec,)) if place is None or client is None else Limits.of_topic(client, place.topic, codec)
+            file = RecordFile(replace(options, path=path))
+            file.check(lambda count: _raise_if(cancel), limits)
+            survey = file.survey
+            _tell(" ".join(survey.description()), *survey.notes)
+            if doubts := [(matter, text) for matter, text in survey.doubts if matter not in accepted]:
+                _tell(*(f"kafkalab import: {text}\n  {_remedy(matter)}" for matter, text in doubts), "Nothing was written.")
+                return EXIT_FAILED
+            with closing(file.records()) as records:
+                if is_dry or client is None:
+                    _print((row_of_new(record, file.formats) for record in records), cancel)
+                    unchecked = "" if client else " No topic was checked; that needs --topic and --bootstrap-server."
+                    _tell(f"{_records(survey.count)} would be written.{unchecked}")
+                    return 0
+                sending = Sending(limits.topic, records, survey.count, codec=codec, per_second=per_second)
+                sending.run(client)
+    except (ValueError, ClientError) as error:
+        remedy = f"\n  {_remedy(error.matter)}" if isinstance(error, Refusal) else ""
+        _tell(f"kafkalab import: {error}{remedy}", _outcome(sending))
+        return EXIT_STOPPED if isinstance(error, Cancelled) else EXIT_FAILED
+    _tell(f"Wrote {_records(sending.producer.acknowledged)} to {limits.topic}.")
+    return 0
+
+
+def run_export(query: Query, path: Path, *, replaces: bool) -> int:
+    """Returns the exit status."""
+    # The search is the slowest module to load, and an import does not need it.
+    from kafkalab.records.sources import read_query
+
+    is_printed = str(path) == STANDARD_STREAM
+    if not is_printed and not replaces and os.path.exists(path):
+        _tell(f"kafkalab export: {path} exists. Give --overwrite to replace it, or another name.")
+        return EXIT_FAILED
+    choices = {"key": query.key_format, "value": query.value_format}
+    try:
+        with _stopped_by_signals() as cancel, closing(read_query(query, cancel, lambda done, total: None)) as records:
+            if is_printed:
+                formats = {part: open_format(choice) for part, choice in choices.items()}
+                count = _print((row_of(record, formats) for record in records), cancel)
+            else:
+                count = export_records(records, path, choices, cancel, replaces=replaces)
+    except (ValueError, ClientError) as error:
+        _tell(f"kafkalab export: {error}", "The output is incomplete." if is_printed else "No file was written.")
+        return EXIT_STOPPED if isinstance(error, Cancelled) else EXIT_FAILED
+    _tell(f"Exported {_records(count)}." if is_printed else f"Exported {_records(count)} to {path}.")
+    return 0
+
+
+def _remedy(matter: Matter) -> str:
+    flags = _FLAGS.get(matter, []) + ([f"--accept {matter}"] if matter in ACCEPTABLE else [])
+    return f"Give {' or '.join(flags)}, or correct the file."
+
+
+def _outcome(sending: Sending | None) -> str:
+    if sending is None:
+        return "Nothing was written."
+    producer = sending.producer
+    in_doubt = f" {producer.in_doubt:,} more may be stored." if producer.in_doubt else ""
+    return f"Written: {producer.acknowledged:,} of {_records(sending.count)}.{in_doubt}"
+
+
+def _records(count: int) -> str:
+    return "1 record" if count == 1 else f"{count:,} records"
+
+
+def _tell(*lines: str) -> None:
+    for line in lines:
+        # A message quotes the file, whose control characters must not reach the terminal.
+        typer.echo("".join(sign if sign.isprintable() or sign == "\n" else ascii(sign)[1:-1] for sign in line), err=True)
+
+
+def _print(rows: Iterable[Row], cancel: threading.Event) -> int:
+    """JSON Lines are UTF-8, whatever the terminal's encoding is."""
+    count = 0
+    for row in rows:
+        _raise_if(cancel)
+        sys.stdout.buffer.write(write_json(row).encode(errors="backslashreplace") + b"\n")
+        count += 1
+    sys.stdout.buffer.flush()
+    _raise_if(cancel)
+    return count
+
+
+def _raise_if(cancel: threading.Event) -> None:
+    if cancel.is_set():
+        raise Cancelled(CANCELLED)
+
+
+@contextmanager
+def _client(place: Place | None, cancel: threading.Event) -> Iterator[KafkaClient | None]:
+    if place is None:
+        yield None
+    else:
+        with KafkaClient(place.bootstrap, CLIENT_ID, timeout_s=RETRY_S, cancel=cancel, security=place.security) as client:
+            yield client
+
+
+@contextmanager
+def _as_file(path: Path) -> Iterator[Path]:
+    """A pipe is copied, because an import reads its file more than once."""
+    is_input = str(path) == STANDARD_STREAM
+    if not is_input and not path.is_fifo():
+        yield path
+        return
+    with tempfile.TemporaryDirectory(prefix="kafkalab-import-") as folder:
+        copy = Path(folder, "input" if is_input else path.name)
+        try:
+            with copy.open("wb") as target, open(sys.stdin.fileno() if is_input else path, "rb", closefd=not is_input) as source:
+                shutil.copyfileobj(source, target)
+        except OSError as error:
+            raise ValueError(f"The input cannot be copied to {folder}: {error.strerror}.") from None
+        yield copy
+
+
+@contextmanager
+def _stopped_by_signals() -> Iterator[threading.Event]:
+    """Ctrl+C and SIGTERM set the event, so that the work can remove its unfinished file and say what it has written."""
+    cancel = threading.Event()
+    before = {number: signal.signal(number, lambda *_: cancel.set()) for number in (signal.SIGINT, signal.SIGTERM)}
+    try:
+        yield cancel
+    finally:
+        for number, handler in before.items():
+            signal.signal(number, handler)

@@ -1,0 +1,100 @@
+"""Decides from all entries of a file whether they are records with key and value, or are themselves the values."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from functools import lru_cache
+from typing import Any, Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.exact_json import JsonError, read_json
+from kafkalab.records.files import tables
+from kafkalab.records.files.entries import Entry
+from kafkalab.records.files.fields import describes_record, field_name
+from kafkalab.records.files.options import ImportOptions, Layout, Matter, Refusal, Survey
+from kafkalab.records.files.origins import origin_of, refuse_lossy_table
+
+_BY_POSITION: Final = {1: ["value"], 2: ["key", "value"]}
+_RESEMBLES: Final = translatable(
+    "The fields are named like those of a record, but the key or the value is missing. Each entry is taken whole."
+)
+
+
+def decide_for_table(table: tables.Table, options: ImportOptions, survey: Survey) -> None:
+    """A table without names gets those of a key and a value if it is read as records."""
+    is_unnamed = not table.header_row and not options.column_names
+    if options.layout is Layout.AUTO:
+        if is_unnamed and len(table.names) == 2:
+            survey.layout = Layout.RECORDS
+            survey.doubts.append((Matter.LAYOUT, translatable("The two columns are taken as key and value.")))
+        else:
+            survey.layout = Layout.RECORDS if describes_record([name for name in table.names if name]) else Layout.VALUES
+            if survey.layout is Layout.VALUES and _resembles_record(tuple(table.names)):
+                survey.doubts.append((Matter.LAYOUT, _RESEMBLES))
+    if survey.layout is Layout.RECORDS:
+        refuse_lossy_table(table.names)
+        if is_unnamed and table.names:
+            if len(table.names) not in _BY_POSITION:
+                raise Refusal(Matter.HEADER, translatable("Name the columns, like key, value, timestamp."))
+            table.names = _BY_POSITION[len(table.names)]
+
+
+def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
+    """Records, if at least half of the entries are. An entry without a value is then refused when it is read."""
+    count = records = resembling = 0
+    record_line = other_line = wrapping_line = 0
+    has_only_values = True
+    for line, data, _ in entries:
+        count += 1
+        names = tuple(data) if isinstance(data, dict) else ()
+        if _is_record(names):
+            records, record_line = records + 1, record_line or line
+            has_only_values &= len(names) == 1
+        elif _resembles_record(names):
+            resembling += 1
+        else:
+            other_line = other_line or line
+            wrapping_line = wrapping_line or (line if _wraps_records(data) else 0)
+    survey.layout = Layout.RECORDS if records and 2 * (records + resembling) >= count else Layout.VALUES
+    if survey.layout is Layout.RECORDS:
+        doubt = translatable("The objects have only a field “value”, whose content is taken as the value.") if has_only_values else ""
+    elif records:
+        message = translatable("Line {line} looks like a record with key and value, but line {other} does not. Each entry is taken whole.")
+        doubt = message.format(line=record_line, other=other_line)
+    elif wrapping_line:
+        doubt = translatable("Line {line} has a list of records inside, which is taken as one value.").format(line=wrapping_line)
+    else:
+        doubt = _RESEMBLES if resembling else ""
+    if doubt:
+        survey.doubts.append((Matter.LAYOUT, doubt))
+
+
+def decide_for_text(entries: Iterable[Entry], head: Sequence[str], survey: Survey) -> None:
+    survey.layout = Layout.LINES
+    for line, _, text in entries:
+        if text and text.lstrip().startswith("{"):
+            with suppress(JsonError):
+                if _is_record(tuple(read_json(text))):
+                    message = translatable("Line {line} looks like a record with key and value, but the file does not begin with JSON.")
+                    survey.doubts.append((Matter.LAYOUT, message.format(line=line)))
+                    return
+    if tables.is_likely_table(head):
+        survey.doubts.append((Matter.LAYOUT, translatable("The lines could be the rows of a table.")))
+
+
+@lru_cache(maxsize=1024)
+def _is_record(names: tuple[str, ...]) -> bool:
+    return origin_of(names) is not None or describes_record(names)
+
+
+@lru_cache(maxsize=1024)
+def _resembles_record(names: tuple[str, ...]) -> bool:
+    """Like a value with its timestamp, which a record without a key has, and the reading of a sensor too."""
+    return len(names) > 1 and all(map(field_name, names))
+
+
+def _wraps_records(data: Any) -> bool:
+    """Like the body of a request to a REST proxy."""
+    lists = [data.get(name) for name in ("records", "messages")] if isinstance(data, dict) else []
+    return any(isinstance(one, list) and one and isinstance(one[0], dict) and _is_record(tuple(one[0])) for one in lists)

@@ -1,0 +1,96 @@
+"""What a topic would refuse. An import checks each record before it writes the first, because it cannot take one back."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import dataclass, field
+from typing import Final, Self
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.configs import topic_values
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.log.config import LogConfig
+from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
+from kafkalab.engine.record.compression import CODEC_BY_NAME, Codec
+from kafkalab.records.files.options import Matter, Refusal
+from kafkalab.records.formats import FormatError
+from kafkalab.records.record import size_of_headers
+from kafkalab.records.times import format_time
+from kafkalab.records.writing.producer import NewRecord
+
+_BEFORE: Final = "message.timestamp.before.max.ms"
+_AFTER: Final = "message.timestamp.after.max.ms"
+_SETTINGS: Final = ("max.message.bytes", "cleanup.policy", "compression.type", "message.timestamp.type", _BEFORE, _AFTER)
+_FRAMING_BYTES_MAX: Final = 32
+"""The varints of a record, or of one of its headers."""
+
+
+@dataclass(frozen=True, slots=True)
+class Limits:
+    """Without arguments, those of a topic that is not known: Kafka's default size. None is no limit."""
+
+    topic: str = ""
+    partitions: int | None = None
+    batch_bytes_max: int | None = LogConfig().max_message_bytes
+    codecs: tuple[int, ...] = (Codec.NONE,)
+    """The producer's compression, and the topic's if it has its own. A record must fit in each."""
+    needs_keys: bool = False
+    timestamp_bounds_ms: dict[str, int] = field(default_factory=dict)
+    """The earliest and the latest timestamp, by the name of their setting."""
+
+    @classmethod
+    def of_topic(cls, client: KafkaClient, topic: str, codec: int) -> Self:
+        """A user who may write to a topic need not be allowed to read its settings. Then only the partitions are known."""
+        metadata = client.retry(lambda: client.topic(topic, fresh=True))
+        if metadata.is_internal:
+            raise FormatError(translatable("{topic} is an internal topic, to which only brokers write.").format(topic=topic))
+        values = topic_values(client, [topic], _SETTINGS).get(topic, {})
+        now_ms = time.time_ns() // 1_000_000
+        signs = {_BEFORE: -1, _AFTER: 1} if values.get("message.timestamp.type") == "CreateTime" else {}
+        return cls(
+            topic,
+            len(metadata.partitions),
+            int(size) if (size := values.get("max.message.bytes")) else None,
+            (codec, CODEC_BY_NAME.get(values.get("compression.type", ""), codec)),
+            "compact" in values.get("cleanup.policy", ""),
+            {name: now_ms + sign * int(values[name]) for name, sign in signs.items() if values.get(name)},
+        )
+
+    def check(self, record: NewRecord) -> bool:
+        """Returns whether the record fits only because it is compressed.
+
+        :raises Refusal: if the topic would refuse the record.
+        """
+        if record.partition is not None and self.partitions is not None and record.partition >= self.partitions:
+            text = translatable(
+                "The file names partition {partition}, which {topic} does not have. Turn off Keep partitions, or add partitions."
+            )
+            raise Refusal(Matter.PARTITIONS, text.format(partition=record.partition, topic=self.topic))
+        if record.key is None and self.needs_keys:
+            raise Refusal(
+                Matter.KEY, translatable("The record has no key, which the compacted topic {topic} needs.").format(topic=self.topic)
+            )
+        # -1 is Kafka's "no timestamp", which passes.
+        if (timestamp_ms := record.timestamp_ms) is not None and timestamp_ms != -1:
+            for name, bound_ms in self.timestamp_bounds_ms.items():
+                if timestamp_ms < bound_ms if name == _BEFORE else timestamp_ms > bound_ms:
+                    text = translatable(
+                        "The topic's {setting} does not allow the timestamp {time}. Change it, or do not keep the timestamps."
+                    )
+                    raise Refusal(Matter.TIMESTAMPS, text.format(setting=name, time=format_time(timestamp_ms)))
+        return self.batch_bytes_max is not None and self._check_size(record, self.batch_bytes_max)
+
+    def _check_size(self, record: NewRecord, limit: int) -> bool:
+        content_bytes = len(record.key or b"") + len(record.value or b"") + size_of_headers(record.headers)
+        # Compression can make random bytes a little longer, but never twice as long.
+        if 2 * (HEADER_BYTES + content_bytes + _FRAMING_BYTES_MAX * (1 + len(record.headers))) <= limit:
+            return False
+        alone = [Record(0, 0, record.key, record.value, record.headers)]
+        sizes = {codec: len(build_batch(alone, codec=codec)) for codec in {Codec.NONE, *self.codecs}}
+        if (size := max(sizes[codec] for codec in self.codecs)) > limit:
+            if self.topic:
+                text = translatable("The record takes {size} bytes, and the topic's max.message.bytes is {limit}. Raise it, or compress.")
+            else:
+                text = translatable("The record takes {size} bytes, and max.message.bytes is {limit} unless the topic sets it.")
+            raise Refusal(Matter.SIZE, text.format(size=f"{size:,}", limit=f"{limit:,}"))
+        return sizes[Codec.NONE] > limit

@@ -1,0 +1,157 @@
+"""The exports of other programs: how each is recognised, and what it has done to the bytes of a record.
+
+An entry is turned into the fields of KafkaLab's own export. Where the program has lost bytes, the file is refused by its name.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from enum import StrEnum
+from functools import lru_cache
+from typing import Any, Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.exact_json import JsonError, read_json, write_json
+from kafkalab.records.files.options import Matter, Refusal
+from kafkalab.records.formats import FormatError
+from kafkalab.records.formats.schema import brief
+
+
+class Origin(StrEnum):
+    KCAT = "kcat"
+    RPK = "rpk"
+    CONSOLE = "Redpanda Console"
+    KAFBAT = "kafbat UI"
+    CONTROL_CENTER = "Confluent Control Center"
+
+    @property
+    def is_in_order(self) -> bool:
+        """The others save the rows as their page lists them, which is often the newest first."""
+        return self in (Origin.KCAT, Origin.RPK)
+
+
+_RPK_ALWAYS: Final = frozenset({"topic", "timestamp", "partition", "offset"})
+_RPK: Final = _RPK_ALWAYS | {"key", "value", "value_size", "headers"}
+_KAFBAT: Final = ("Value", "Offset", "Key", "Partition", "Headers", "Timestamp")
+_KAFBAT_ALWAYS: Final = frozenset({"Offset", "Partition", "Timestamp"})
+_CONTROL_CENTER: Final = frozenset({"__confluent_index", "exceededFields"})
+BOOKKEEPING: Final = _CONTROL_CENTER | {"broker", "isTransactional", "key_schema_id", "value_schema_id"}
+"""Fields of these exports that are no part of a record."""
+_CONSOLE_TEXT: Final = ("text", "json", "utf8WithControlChars")
+
+
+@lru_cache(maxsize=1024)
+def origin_of(written: tuple[str, ...]) -> Origin | None:
+    """The program that writes JSON objects with these names."""
+    names = set(written)
+    if {"partitionID", "offset", "value"} <= names:
+        return Origin.CONSOLE
+    if {"partition", "offset"} <= names and not names.isdisjoint(_CONTROL_CENTER):
+        return Origin.CONTROL_CENTER
+    if {"topic", "partition", "offset", "payload"} <= names and not names.isdisjoint(("tstype", "broker")):
+        return Origin.KCAT
+    if _RPK_ALWAYS <= names <= _RPK:
+        return Origin.RPK
+    return Origin.KAFBAT if _KAFBAT_ALWAYS <= names <= set(_KAFBAT) else None
+
+
+def refuse_lossy_table(names: Collection[str]) -> None:
+    """Redpanda Console turns the commas of a value into semicolons. None of the three tells a tombstone from an empty value."""
+    origin = origin_of(tuple(names))
+    is_console = origin is Origin.CONSOLE and "valueSize" in names
+    if is_console or origin is Origin.CONTROL_CENTER or tuple(names) == _KAFBAT:
+        message = translatable("This is CSV of {program}, from which the records cannot be restored exactly. Export them as JSON.")
+        raise FormatError(message.format(program=origin))
+
+
+def restore(origin: Origin, written: Mapping[str, Any], fields: dict[str, Any], encoded: Collection[str]) -> bool:
+    """Correct ``fields``, and return whether the program has rewritten the JSON of the key or value.
+
+    :param encoded: "key" and "value", if the user has chosen a format in which their text is encoded.
+    """
+    # rpk and kafbat leave out a value that is null.
+    fields.setdefault("value", None)
+    if origin is Origin.KCAT:
+        if "key_error" in written or "payload_error" in written:
+            raise _lost(origin)
+        for part in ("key", "value"):
+            if f"{part}_schema_id" in written and part not in encoded:
+                raise _decoded(origin, "Avro")
+        return False
+    if "value_size" in written or written.get("exceededFields"):
+        raise _lost(origin)
+    is_rewritten = origin is Origin.CONSOLE and _unwrap_console(fields, encoded)
+    # These programs read all bytes as UTF-8, and put U+FFFD in place of those that are not.
+    if "\ufffd" in write_json([fields.get("key"), fields["value"], fields.get("headers")]):
+        raise _lost(origin)
+    return is_rewritten
+
+
+def _lost(origin: Origin) -> FormatError:
+    if origin is Origin.CONSOLE:
+        return FormatError(translatable("Redpanda Console has not saved all bytes of this record. Save it with “Include raw data”."))
+    message = translatable("{program} has not saved all bytes of this record. Export the topic with kafkalab export.")
+    return FormatError(message.format(program=origin))
+
+
+def _decoded(origin: Origin, encoding: str) -> FormatError:
+    message = translatable("{program} has decoded this record from {encoding}. Choose the format to write it in, or export its raw bytes.")
+    return Refusal(Matter.FORMAT, message.format(program=origin, encoding=brief(encoding, 40)))
+
+
+def _unwrap_console(fields: dict[str, Any], encoded: Collection[str]) -> bool:
+    is_rewritten = False
+    for part in ("key", "value"):
+        if _is_wrapper(wrapper := fields.get(part)):
+            fields[part], fields[f"{part}_encoding"], is_exact = _console_content(wrapper, is_encoded=part in encoded)
+            is_rewritten |= not is_exact
+    if isinstance(headers := fields.get("headers"), list):
+        fields["headers"] = [_console_header(header) for header in headers]
+    return is_rewritten
+
+
+def _is_wrapper(data: Any) -> bool:
+    return isinstance(data, dict) and "encoding" in data
+
+
+def _console_header(header: Any) -> Any:
+    if not isinstance(header, dict) or not _is_wrapper(wrapper := header.get("value")):
+        return header
+    # The text of a header is saved as a JSON string within the JSON string.
+    if isinstance(text := wrapper.get("payload"), str) and text.startswith('"') and wrapper.get("size") != _size(text):
+        with suppress(JsonError):
+            wrapper = wrapper | {"payload": read_json(text)}
+    content, encoding, _ = _console_content(wrapper, is_encoded=False)
+    return {"key": header.get("key"), "value": content, "value_encoding": encoding}
+
+
+def _console_content(wrapper: Mapping[str, Any], *, is_encoded: bool) -> tuple[Any, str, bool]:
+    """The content, its encoding, and whether it is known to be exact. The page has parsed every text that is JSON."""
+    payload, encoding, size = wrapper.get("payload"), wrapper["encoding"], wrapper.get("size")
+    if wrapper.get("isPayloadNull") or encoding == "null":
+        return None, "", True
+    if wrapper.get("rawPayload"):
+        return wrapper["rawPayload"], "base64", True
+    if encoding == "none":
+        return "", "", True
+    if encoding == "uint" and size in (1, 2, 4, 8):
+        with suppress(ValueError, OverflowError):
+            return int(str(payload)).to_bytes(int(size)).hex(), "hex", True
+    if encoding in ("binary", "uint") or "payload" not in wrapper or (size and payload == ""):
+        raise _lost(Origin.CONSOLE)
+    as_json = write_json(payload, compact=True)
+    if encoding not in _CONSOLE_TEXT:
+        if not is_encoded:
+            raise _decoded(Origin.CONSOLE, str(encoding))
+        return as_json, "", True
+    # A string was either the text itself, or a JSON string with its quotes. The size tells which.
+    spellings = [payload, as_json] if isinstance(payload, str) else [as_json]
+    exact = next((text for text in spellings if not size or _size(text) == size), None)
+    if exact is None and isinstance(payload, str):
+        raise _lost(Origin.CONSOLE)
+    return as_json if exact is None else exact, "", exact is not None
+
+
+def _size(text: str) -> int:
+    return len(text.encode(errors="replace"))

@@ -1,0 +1,254 @@
+"""Finds the delimiter and the header of a table, says where the file leaves them in doubt, and reads its rows."""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from itertools import islice
+from typing import TYPE_CHECKING, Final, NamedTuple
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.files.fields import describes_record
+from kafkalab.records.files.options import NO_HEADER, ImportOptions, Matter, Refusal, at_line
+from kafkalab.records.formats.schema import brief
+
+if TYPE_CHECKING:
+    import _csv
+
+LINE_LENGTH_MAX: Final = 150_000_000
+"""Characters: room for the largest request that a broker takes by default, in base64."""
+DELIMITERS: Final = ",;\t|"
+_TITLE_ROWS_MAX: Final = 20
+_SEPARATOR_LINE: Final = re.compile(r'"?sep=(.)"?\s*', re.IGNORECASE)
+"""A first line that tells Excel the delimiter."""
+_DATA: Final = re.compile(r"[-+−($€£]?\d[\d\s.,:/TZ+%)-]*(e[-+]?\d+)?|true|false|null|n/a|[\[{].*[\]}]|\S+@\S+\.\w+", re.I | re.S)
+"""Cells that are unlikely as the name of a column: numbers, dates, JSON and mail addresses."""
+_USUAL_NAMES: Final = frozenset(
+    {"id", "name", "type", "status", "title", "description", "date", "time", "email", "city", "country", "code", "message", "text"}
+    | {"key", "value", "user", "customer", "product", "category", "이름", "번호", "날짜"}
+)
+
+
+@dataclass(slots=True)
+class Table:
+    delimiter: str
+    header_row: int = NO_HEADER
+    skipped_lines: int = 0
+    """The lines before the header, or before the first row if there is no header."""
+    is_spaced: bool = False
+    """A space follows each delimiter."""
+    header: list[str] = field(default_factory=list)
+    names: list[str] = field(default_factory=list)
+    """Of the columns. An empty name is that of a column which the header leaves unnamed."""
+    doubts: list[tuple[Matter, str]] = field(default_factory=list)
+
+
+class _Row(NamedTuple):
+    line: int
+    cells: list[str]
+
+    @property
+    def filled(self) -> int:
+        """The index column of pandas and R has no name, and counts as filled."""
+        return sum(bool(cell.strip()) for cell in self.cells[1:]) + 1
+
+
+def has_record_header(head: Sequence[str]) -> bool:
+    return any(_record_header(_sample(head[:_TITLE_ROWS_MAX], delimiter)) for delimiter in DELIMITERS)
+
+
+def is_likely_table(head: Sequence[str]) -> bool:
+    """Whether the first lines, two or more, all have the same number of cells."""
+    for delimiter in DELIMITERS:
+        sample = _sample(head, delimiter)
+        if len(sample) > 1 and len({len(row.cells) for row in sample}) == 1 and len(sample[0].cells) > 1:
+            return True
+    return False
+
+
+def find_table(head: Sequence[str], options: ImportOptions) -> Table:
+    """From the first lines. :func:`rows` then holds every row of the file against the result."""
+    told = _SEPARATOR_LINE.fullmatch(head[0])
+    skipped = options.header_row - 1 if options.header_row else int(bool(told))
+    table = Table(options.delimiter or (told[1] if told else ""))
+    if not table.delimiter:
+        _find_delimiter(table, head, skipped, prefers_tab=options.path.suffix.lower() == ".tsv")
+    sample = _sample(head, table.delimiter, skipped)
+    if options.header_row and (not sample or sample[0].line != options.header_row):
+        raise Refusal(Matter.HEADER, translatable("Line {line} is no header: it is empty, or too far down.").format(line=skipped + 1))
+    if not sample:
+        # Reading the rows tells what is wrong with the first one, if there is one.
+        return table
+    first = sample[0]
+    if options.header_row is None:
+        header = _find_header(table, sample, options.column_names)
+    else:
+        header = first if options.header_row else None
+    table.header_row, first = (NO_HEADER, first) if header is None else (header.line, header)
+    table.skipped_lines = first.line - 1
+    spaced = sample if header is None else [header]
+    table.is_spaced = table.delimiter != " " and all(_is_spaced(row) for row in spaced)
+    cells = [cell.strip() for cell in _sample(head, table.delimiter, first.line - 1, is_spaced=table.is_spaced)[0].cells]
+    table.header = [] if header is None else cells
+    _name_columns(table, len(cells), options.column_names)
+    return table
+
+
+def rows(lines: Iterator[str], table: Table) -> Iterator[tuple[int, dict[str, str]]]:
+    """The line and the cells of each row below the header. A header that is repeated, as in joined files, is skipped."""
+    reader = _reader(islice(lines, table.skipped_lines, None), table.delimiter, is_spaced=table.is_spaced)
+    names, width, line = table.names, len(table.names), table.skipped_lines + 1
+    columns = [name or f"column_{number}" for number, name in enumerate(names, 1)]
+    try:
+        for cells in reader:
+            is_header = line == table.header_row or (width > 1 and _is_repeated(cells, table.header))
+            if any(cell.strip() for cell in cells) and not is_header:
+                if len(cells) < width or any(cell.strip() for cell in cells[width:]):
+                    message = translatable(
+                        "The row has {found} cells, the table {expected}. Check the delimiter, the quotes, and that the file is complete."
+                    )
+                    raise at_line(line, Refusal(Matter.DELIMITER, message.format(found=len(cells), expected=width)))
+                yield line, {column: cell for column, name, cell in zip(columns, names, cells, strict=False) if name or cell}
+            line = table.skipped_lines + reader.line_num + 1
+    except csv.Error:
+        raise at_line(line, translatable("The quotes of this row do not match. A quote inside quotes is written twice.")) from None
+
+
+def _reader(lines: Iterator[str], delimiter: str, *, is_spaced: bool) -> _csv.Reader:
+    csv.field_size_limit(LINE_LENGTH_MAX)
+    return csv.reader(lines, delimiter=delimiter, strict=True, skipinitialspace=is_spaced)
+
+
+def _is_repeated(cells: list[str], header: list[str]) -> bool:
+    return (
+        len(cells) == len(header) > 0 and cells[0].lstrip("\ufeff").strip() == header[0] and list(map(str.strip, cells[1:])) == header[1:]
+    )
+
+
+def _is_spaced(row: _Row) -> bool:
+    return row.filled > 1 and all(cell.startswith(" ") for cell in row.cells[1:] if cell)
+
+
+def _sample(head: Sequence[str], delimiter: str, skipped: int = 0, *, is_spaced: bool = False) -> list[_Row]:
+    """The rows that are not empty, up to the first one whose quotes do not fit this delimiter."""
+    reader, sample, line = _reader(iter(head[skipped:]), delimiter, is_spaced=is_spaced), [], skipped + 1
+    with suppress(csv.Error):
+        for cells in reader:
+            if any(cell.strip() for cell in cells):
+                sample.append(_Row(line, cells))
+            line = skipped + reader.line_num + 1
+    return sample
+
+
+def _record_header(sample: Sequence[_Row]) -> _Row | None:
+    for row in sample[:_TITLE_ROWS_MAX]:
+        names = [cell for cell in row.cells if cell.strip()]
+        # The parts of a line of JSON, such as {"key":"" and "value":"", are no names.
+        if len(names) > 1 and describes_record(names) and not any(":" in name for name in names):
+            return row
+    return None
+
+
+def _find_delimiter(table: Table, head: Sequence[str], skipped: int, *, prefers_tab: bool) -> None:
+    """The delimiter under which most rows have the same number of cells."""
+    scores: dict[str, tuple[int, int]] = {}
+    for delimiter in DELIMITERS:
+        sample = _sample(head, delimiter, skipped, is_spaced=True)
+        if _record_header(sample):
+            table.delimiter = delimiter
+            return
+        widths = Counter(len(row.cells) for row in sample)
+        # A single row with a comma does not make a table of a list.
+        scores[delimiter] = max(((count, width) for width, count in widths.items() if width > 1), default=(0, 0))
+        if sample and len(sample[0].cells) == 1 and 2 * widths[1] > len(sample):
+            scores[delimiter] = (0, 0)
+    best, second = sorted(scores, key=lambda each: (scores[each][0], prefers_tab and each == "\t", each != ",", scores[each]))[:-3:-1]
+    table.delimiter = best if scores[best][0] else "\t" if prefers_tab else ","
+    if scores[best][0] == scores[second][0] > 0 and not (prefers_tab and best == "\t"):
+        message = translatable("Both “{sign}” and “{other}” could be the delimiter.")
+        table.doubts.append((Matter.DELIMITER, message.format(sign=best.replace("\t", "\\t"), other=second.replace("\t", "\\t"))))
+    elif not scores[best][0] and any(_is_in_each_line(sign, head[skipped:]) for sign in ": ~^\x01\x1f"):
+        table.doubts.append((Matter.DELIMITER, translatable("No delimiter was found, so the table has one column.")))
+
+
+def _is_in_each_line(sign: str, lines: Sequence[str]) -> bool:
+    return all(sign in line.strip(" \r\n") for line in lines if not line.isspace())
+
+
+def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str]) -> _Row | None:
+    first = sample[0]
+    if given_names:
+        # Names are given for a file that has none. A first row that looks like a header needs a decision all the same.
+        if _record_header([first]) or _is_surely_header(first, sample[1:]):
+            message = translatable("Line {line} is read as data, but looks like a header: {cells}")
+            table.doubts.append((Matter.HEADER, message.format(line=first.line, cells=_shown(first))))
+        return None
+    header = _record_header(sample) or _first_full_row(sample)
+    below = [row for row in sample if row.line > header.line and row.cells != header.cells]
+    if header is not first:
+        message = translatable("Line {line} is taken as the header, and the lines above it are skipped: {cells}")
+    elif _record_header([header]) or _is_surely_header(header, below):
+        return header
+    elif _looks_like_data(header, below):
+        message = translatable("Line {line} looks like data, so the table is read without a header: {cells}")
+        table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
+        return None
+    else:
+        message = translatable("Line {line} is taken as the header, but could be data: {cells}")
+    table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
+    return header
+
+
+def _shown(row: _Row) -> str:
+    return brief(", ".join(row.cells), 60)
+
+
+def _first_full_row(sample: Sequence[_Row]) -> _Row:
+    """A title, the details of an export and the names of groups of columns fill fewer cells than the header does."""
+    usual = Counter(row.filled for row in sample).most_common(1)[0][0]
+    candidates = sample[:_TITLE_ROWS_MAX]
+    full = next((row for row in candidates if row.filled >= usual), sample[0])
+    if _looks_like_data(full, ()):
+        return next((row for row in candidates if row.filled > 1), sample[0]) if usual > 1 else sample[0]
+    return full
+
+
+def _columns(header: _Row, below: Sequence[_Row]) -> Iterator[tuple[str, list[str]]]:
+    """Each name with the filled cells below it."""
+    for index, name in enumerate(header.cells):
+        if name.strip():
+            yield name.strip(), [cell for row in below if index < len(row.cells) and (cell := row.cells[index].strip())]
+
+
+def _looks_like_data(header: _Row, below: Sequence[_Row]) -> bool:
+    """Whether a name is a number or the like, is among the cells below it, or differs from them only in its digits."""
+
+    def shape(cell: str) -> str:
+        return re.sub(r"\d+", "0", cell[:200])
+
+    return any(_DATA.fullmatch(name) or shape(name) in map(shape, cells) for name, cells in _columns(header, below))
+
+
+def _is_surely_header(header: _Row, below: Sequence[_Row]) -> bool:
+    """Whether a word stands above a column of numbers or the like, or is one that often names a column."""
+
+    def is_usual(name: str) -> bool:
+        return re.split(r"[_.]|(?<=[a-z])(?=[A-Z])", name)[-1].lower() in _USUAL_NAMES
+
+    columns = list(_columns(header, below))
+    has_sign = any(is_usual(name) or (cells and all(map(_DATA.fullmatch, cells))) for name, cells in columns)
+    return has_sign and not _looks_like_data(header, below)
+
+
+def _name_columns(table: Table, width: int, given: Sequence[str]) -> None:
+    names = list(given or table.header or (f"column_{number}" for number in range(1, width + 1)))
+    while names and not names[-1]:
+        names.pop()
+    table.names = names
+    if twice := [name for name, count in Counter(names).items() if name and count > 1]:
+        message = translatable("Two columns have the name “{name}”. One row must name the columns, or the table has no header.")
+        raise at_line(table.skipped_lines + 1, Refusal(Matter.HEADER, message.format(name=brief(twice[0], 40))))
