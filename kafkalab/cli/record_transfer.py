@@ -27,7 +27,7 @@ from kafkalab.records.exact_json import write_json
 from kafkalab.records.files.exporting import Row, export_records, row_of, row_of_new
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import ImportOptions, Matter, Refusal
+from kafkalab.records.files.options import ImportOptions, Matter, Refusal, Survey
 from kafkalab.records.formats import open_format
 from kafkalab.records.reading.query import Query
 from kafkalab.records.writing.sending import RETRY_S, Sending
@@ -45,7 +45,7 @@ ACCEPTABLE: Final = (
 _FLAGS: Final = {
     Matter.LAYOUT: ["--layout records", "--layout values", "--layout lines"],
     Matter.DELIMITER: ["--delimiter SIGN"],
-    Matter.HEADER: ["--header-row LINE", "--no-header (with --columns NAME,NAME for names)"],
+    Matter.HEADER: ["--header-row LINE", "--no-header", "--no-header --columns NAME,NAME"],
     Matter.ENCODING: ["--encoding NAME, like cp1252"],
     Matter.PARTITIONS: ["--no-keep-partitions"],
     Matter.TIMESTAMPS: ["--no-keep-timestamps"],
@@ -86,7 +86,7 @@ def run_import(
             survey = file.survey
             _tell(" ".join(survey.description()), *survey.notes)
             if doubts := [(matter, text) for matter, text in survey.doubts if matter not in accepted]:
-                _tell(*(f"kafkalab import: {text}\n  {_remedy(matter)}" for matter, text in doubts), "Nothing was written.")
+                _tell(*(f"kafkalab import: {text}\n  {_confirmation(matter, survey)}" for matter, text in doubts), "Nothing was written.")
                 return EXIT_FAILED
             with closing(file.records()) as records:
                 if is_dry or client is None:
@@ -97,7 +97,7 @@ def run_import(
                 sending = Sending(limits.topic, records, survey.count, codec=codec, per_second=per_second)
                 sending.run(client)
     except (ValueError, ClientError) as error:
-        remedy = f"\n  {_remedy(error.matter)}" if isinstance(error, Refusal) else ""
+        remedy = f"\n  Flags that bear on this: {', '.join(_FLAGS[error.matter])}" if isinstance(error, Refusal) else ""
         _tell(f"kafkalab import: {error}{remedy}", _outcome(sending))
         return EXIT_STOPPED if isinstance(error, Cancelled) else EXIT_FAILED
     _tell(f"Wrote {_records(sending.producer.acknowledged)} to {limits.topic}.")
@@ -128,9 +128,15 @@ def run_export(query: Query, path: Path, *, replaces: bool) -> int:
     return 0
 
 
-def _remedy(matter: Matter) -> str:
-    flags = _FLAGS.get(matter, []) + ([f"--accept {matter}"] if matter in ACCEPTABLE else [])
-    return f"Give {' or '.join(flags)}, or correct the file."
+def _confirmation(matter: Matter, survey: Survey) -> str:
+    """The flag that confirms a guess, and those that choose otherwise."""
+    confirming = {
+        Matter.LAYOUT: f"--layout {survey.layout}",
+        Matter.DELIMITER: "--delimiter tab" if survey.delimiter == "\t" else f'--delimiter "{survey.delimiter}"',
+        Matter.HEADER: f"--header-row {survey.header_row}" if survey.header_row else "--no-header",
+    }.get(matter, f"--accept {matter}")
+    others = " or ".join(flag for flag in _FLAGS.get(matter, ()) if flag != confirming)
+    return f"If that is right, give {confirming}. If not, {f'give {others}' if others else 'correct the file'}."
 
 
 def _outcome(sending: Sending | None) -> str:

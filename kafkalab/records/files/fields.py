@@ -48,7 +48,7 @@ def field_sources(written: tuple[str, ...]) -> Mapping[str, str]:
     def rank(name: str) -> tuple[bool, bool]:
         return name == field_name(name), name.lower() == field_name(name)
 
-    return {field_name(name): name for name in sorted(written[::-1], key=rank) if field_name(name)}
+    return {field_name(name): name for name in sorted(written, key=rank) if field_name(name)}
 
 
 def describes_record(written: Collection[str]) -> bool:
