@@ -115,7 +115,7 @@ def run(
     :param on_shown: called with each :class:`Session` before its window is shown.
     :param process: the cluster's process, if it was started before this module was imported.
     :param log_file: the file that standard error is redirected to, if any.
-    :param resets_window: whether to forget the window's layout and preferences first.
+    :param resets_window: whether to forget the window's layout and preferences first. What the user has saved stays.
     """
     if process is None and not isinstance(options, Attachment):
         process = start_host_process()
@@ -128,7 +128,7 @@ def run(
         _log.warning("the layout of the window will not be kept: %s", error)
     settings = QSettings(str(path), QSettings.Format.IniFormat)
     if resets_window:
-        settings.clear()
+        WindowSettings(settings).reset()
     use_saved_scale(WindowSettings(settings))
     QGuiApplication.setDesktopFileName(NAME)
     app = QApplication.instance()

@@ -20,13 +20,17 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump, HubReader
 from kafkalab.ui.bridge.frame_meter import FrameMeter
+from kafkalab.ui.bridge.programs import Programs
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.bridge.saved_clusters import Switch, Switcher
 from kafkalab.ui.features.clusters.switching import install_switching
+from kafkalab.ui.features.programs.keeping import keep_programs
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.clients import is_of_user
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.panels.leaving import ask_to_leave
+from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)
 
@@ -54,6 +58,7 @@ class Session(QObject):
         self.pump = EventPump(reader, cluster, meter=meter, parent=self)
         self.window = MainWindow(cluster, gateway, settings, meter=meter)
         install_switching(self.window.context, switcher)
+        keep_programs(self.window.context, switcher.current.key)
         self.pump.changed.connect(self.window.apply)
         self.window.closing.connect(self._begin_closing)
         self.window.quit_now.connect(self._quit_now)
@@ -111,7 +116,17 @@ class Session(QObject):
         )
 
     def _ask_to_switch(self, switch: Switch) -> None:
-        ask_to_leave(self.window.context, partial(self._switch_to, switch))
+        ask_to_leave(self.window.context, partial(self._switch_to, switch), self.programs_in_use())
+
+    def programs_in_use(self) -> list[str]:
+        """The names of the programs that a switch would stop, or leave without their cluster. The sample traffic is not among them."""
+        programs, traffic = self.window.context.services["programs"], self.gateway.workload_status()
+        assert isinstance(programs, Programs)
+        samples = traffic.client_ids if isinstance(traffic, WorkloadStatus) and traffic.running else ()
+        # A connection is not known to be a user's before its first request.
+        levels = [one.level for one in self.cluster.connections.values() if one.level.apis and is_of_user(one.level)]
+        connected = {level.client_id or tr("unnamed client") for level in levels if level.client_id not in samples}
+        return sorted(connected | {one.spec.name for one in programs.all if one.is_alive})
 
     def _switch_to(self, switch: Switch) -> None:
         if self._closing is None:

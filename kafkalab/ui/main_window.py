@@ -95,7 +95,7 @@ class MainWindow(QMainWindow):
         context = self.context = WindowContext(self, cluster, gateway, self.settings)
         self.selection, self.registry, self.stage, self.inspector = context.selection, context.registry, context.stage, context.inspector
         self.menus = MenuBar(self.registry)
-        self.commands = Commands(cluster, gateway, self.selection, self.registry, self)
+        self.commands = Commands(cluster, gateway, self.selection, self.registry, context.questions, self)
         FaultUndo(cluster, gateway, context.undo)
         self._build_views()
         self._build_docks()

@@ -18,3 +18,4 @@ class WorkloadStatus:
     failed: int  # given up by the client library
     consumed: int
     last_error: str  # empty if there was none
+    client_ids: tuple[str, ...] = ()  # of the producer and the consumers

@@ -154,7 +154,11 @@ class Workload:
             failed=sum(run.failed for run in runs),
             consumed=sum(sum(run.consumed) for run in runs),
             last_error=runs[-1].last_error if runs else "",
+            client_ids=(PRODUCER_CLIENT_ID, *map(self._member_name, range(MEMBERS))),
         )
+
+    def _member_name(self, index: int) -> str:
+        return f"{self._group_id}-{index + 1}"
 
     # --- the producer's thread ---------------------------------------------------------------------
 
@@ -261,7 +265,7 @@ class Workload:
     def _consume(self, run: _Run, index: int) -> None:
         settings = {
             **self._client_settings(run),
-            "client.id": f"{self._group_id}-{index + 1}",
+            "client.id": self._member_name(index),
             "group.id": self._group_id,
             "auto.offset.reset": "earliest",
             "auto.commit.interval.ms": 1_000,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Generator
+from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
@@ -78,7 +79,7 @@ class User:
         return page
 
 
-def use_program(first: ClusterOptions | Attachment, home: Path, script: Callable[[User], Steps]) -> None:
+def use_program(first: ClusterOptions | Attachment, home: Path, script: Callable[[User], Steps], *, resets_window: bool = False) -> None:
     """Run the program with its settings and data in ``home``, and quit when the script has ended."""
     user, timer = User(), QTimer()
     steps = script(user)
@@ -102,7 +103,8 @@ def use_program(first: ClusterOptions | Attachment, home: Path, script: Callable
     timer.start(30)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("platformdirs.user_data_dir", lambda *_, **__: str(home / "data"))
-        assert run(first, settings_file=home / "window.ini", on_shown=lambda session: setattr(user, "session", session)) == 0
+        follow = partial(setattr, user, "session")
+        assert run(first, settings_file=home / "window.ini", on_shown=follow, resets_window=resets_window) == 0
     user.session.discard()
     if not isinstance(ends[0], StopIteration):
         raise ends[0]

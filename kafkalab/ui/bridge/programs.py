@@ -25,6 +25,7 @@ __all__ = [
     "HISTORY_MAX",
     "PARTITIONS",
     "PRESETS",
+    "PROGRAMS_MAX",
     "SECTIONS",
     "SETTINGS",
     "Kind",

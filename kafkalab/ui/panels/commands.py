@@ -26,8 +26,10 @@ from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import NODE_SIGNS, NodeState
 from kafkalab.ui.panels.fault_actions import FaultActions
+from kafkalab.ui.panels.questions import Questions
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.theme.formats import format_bytes, join_names
+from kafkalab.ui.theme.plain_text import without_mnemonic
 from kafkalab.ui.widgets.actions import ActionRegistry
 
 VERBS: Final = ("kill", "stop", "pause", "restart")
@@ -70,7 +72,13 @@ class Commands(QObject):
     changed = Signal()
 
     def __init__(
-        self, cluster: ClusterModel, gateway: CommandGateway, selection: Selection, registry: ActionRegistry, window: CommandContext
+        self,
+        cluster: ClusterModel,
+        gateway: CommandGateway,
+        selection: Selection,
+        registry: ActionRegistry,
+        questions: Questions,
+        window: CommandContext,
     ) -> None:
         super().__init__(window.widget())
         self._cluster = cluster
@@ -82,7 +90,8 @@ class Commands(QObject):
         self._delete_dialog: DeleteTopicDialog | None = None
         self._waiting: dict[int, CreateTopicDialog | DeleteTopicDialog] = {}
         self._register()
-        self.faults = FaultActions(cluster, gateway, selection, registry, window.widget(), self.target)
+        self.faults = FaultActions(cluster, gateway, selection, registry, window.widget(), self.target, questions)
+        questions.add("delete_topic", lambda order: self.ask_for_deletion(order.asked.values["name"]))
         gateway.started.connect(lambda _: self._registry.refresh())
         gateway.finished.connect(self._finished)
         selection.changed.connect(lambda _: self._registry.refresh())
@@ -259,11 +268,12 @@ class Commands(QObject):
         self._create_dialog = dialog
         dialog.open()
 
-    def ask_for_deletion(self) -> None:
-        """Open the dialog that deletes the selected topic."""
-        name = self._topic_meant()
+    def ask_for_deletion(self, name: str | None = None) -> None:
+        """Open the dialog that deletes a topic, by default the selected one."""
+        name = self._topic_meant() if name is None else name
         topic = self._cluster.topics.get(name)
         if topic is None:
+            self._window.tell(tr("There is no topic {topic}.").format(topic=name))
             return
         partitions = topic.sorted_partitions
         records = sum(max(0, one.log_end_offset - one.log_start_offset) for one in partitions)
@@ -378,7 +388,7 @@ class Commands(QObject):
                 reason = "" if action.isEnabled() else action.toolTip()
                 entries.append(
                     PaletteEntry(
-                        action.text().replace("&", ""),
+                        without_mnemonic(action.text()),
                         tr(registered.menu) or tr("action"),
                         action.trigger,
                         registered.keys,

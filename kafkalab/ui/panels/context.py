@@ -19,6 +19,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.panels.appearance import Appearance
 from kafkalab.ui.panels.inspector import InspectorPanel
+from kafkalab.ui.panels.questions import Questions
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.panels.settings import WindowSettings
@@ -59,10 +60,15 @@ class WindowContext(QObject):
         self.cluster = cluster
         self.gateway = gateway
         self.settings = settings
+        """Layout and preferences, which ``--reset-window`` forgets."""
+        self.saved = settings.open_saved_items()
+        """What the user has written."""
+        self.saved.setParent(self)
+        self.questions = Questions()
         self.appearance = Appearance(window, settings)
         self.selection = Selection(self)
         self.registry = ActionRegistry(window)
-        self.shortcuts = Shortcuts(self.registry, settings)
+        self.shortcuts = Shortcuts(self.registry, self.saved)
         self.jobs = Jobs(self)
         self.undo = UndoStack(gateway, self)
         self.stage = Stage()
@@ -79,6 +85,10 @@ class WindowContext(QObject):
         self.undo.failed.connect(self.tell_failure)
         self.jobs.failed.connect(self._tell_job_failure)
         self.closing.connect(self.jobs.close)
+        self.saved.failed.connect(self._tell_error)
+        self.closing.connect(self._save_again)
+        if problem := self.saved.problem():
+            self._tell_error(problem)
 
     @property
     def theme(self) -> Theme:
@@ -187,6 +197,12 @@ class WindowContext(QObject):
     def tell_failure(self, result: CommandResult) -> None:
         """Show why a command failed, and what to do."""
         self.tell(str(result.failure), error=True)
+
+    def _tell_error(self, text: str) -> None:
+        self.tell(text, error=True)
+
+    def _save_again(self) -> None:
+        self.saved.change({})
 
     def _tell_job_failure(self, job: Job, error: Exception) -> None:
         self.tell(f"{job.text}\n{type(error).__name__}: {error}".strip(), error=True)

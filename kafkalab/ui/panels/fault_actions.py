@@ -6,8 +6,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import QObject, Qt
-from PySide6.QtWidgets import QMessageBox, QWidget
+from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.calls import COMMANDS, PYTHON_PREFIX, Call, Command, Kind, Several, call, link_of, parse_order, party
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
@@ -30,6 +30,7 @@ from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node, Partition
 from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.panels.questions import Order, Questions
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.widgets.actions import ActionRegistry
 
@@ -46,7 +47,6 @@ OFFERED: Final = frozenset(
     }
 )
 """Commands with an action written here. All others get an action that asks for their arguments."""
-_DELETE_RECORDS: Final = ("delete_records", "empty_topic", "delete_topic")
 SELECT_NODE: Final = translatable("Select a broker, a controller or a link first.")
 SELECT_PARTITION: Final = translatable("Select a partition first.")
 PAIRS_OFFERED_MAX: Final = 8
@@ -77,6 +77,7 @@ class FaultActions(QObject):
         registry: ActionRegistry,
         window: QWidget,
         target: Callable[[Link | None], Node | None],
+        questions: Questions,
     ) -> None:
         super().__init__(window)
         self._cluster = cluster
@@ -84,6 +85,7 @@ class FaultActions(QObject):
         self._selection = selection
         self._window = window
         self._target = target
+        self._questions = questions
         self._waiting: dict[int, CommandDialog] = {}
         self._dialog: CommandDialog | None = None
         self._register(registry)
@@ -232,17 +234,10 @@ class FaultActions(QObject):
             typed = parse_order(text)
         except ValueError:
             return None
-        run = self._confirm_deletion if typed.name in _DELETE_RECORDS else self.do
-        return PaletteEntry(tr_message(typed.text(self._cluster.node_name)), typed.python, partial(run, typed))
+        return PaletteEntry(tr_message(typed.text(self._cluster.node_name)), typed.python, partial(self._ask_and_do, typed))
 
-    def _confirm_deletion(self, asked: Call) -> None:
-        box = QMessageBox(QMessageBox.Icon.Warning, "KafkaLab", tr_message(asked.text()), parent=self._window)
-        box.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        box.setTextFormat(Qt.TextFormat.PlainText)
-        box.setInformativeText(_tip(asked.name, asked.python))
-        box.addButton(tr("Delete"), QMessageBox.ButtonRole.DestructiveRole).clicked.connect(lambda: self.do(asked))
-        box.setDefaultButton(box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole))
-        box.open()
+    def _ask_and_do(self, asked: Call) -> None:
+        self._questions.carry_out(Order(asked, partial(self.do, asked)))
 
     # --- execution -----------------------------------------------------------------------------------------
 
@@ -332,8 +327,13 @@ class FaultActions(QObject):
         return True
 
     def _open(self, dialog: CommandDialog) -> None:
+        def send(asked: Call) -> None:
+            # The user may have cancelled while the question was prepared.
+            if dialog.isVisible():
+                self._waiting[self._gateway.do(asked).number] = dialog
+
         self._dialog = dialog
-        dialog.submitted.connect(lambda asked: self._waiting.__setitem__(self._gateway.do(asked).number, dialog))
+        dialog.submitted.connect(lambda asked: self._questions.carry_out(Order(asked, partial(send, asked), dialog.accept)))
         dialog.open()
 
     def _remove_selected(self) -> None:
@@ -353,7 +353,7 @@ class FaultActions(QObject):
     def _elect_selected(self, unclean: bool) -> None:
         partition = self._partition()
         if partition is not None:
-            self.do(call("elect_leaders", partition.topic, partition.partition, unclean=unclean))
+            self._ask_and_do(call("elect_leaders", partition.topic, partition.partition, unclean=unclean))
 
     def _take_back(self) -> None:
         partition = self._partition()

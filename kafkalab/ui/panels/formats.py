@@ -11,5 +11,5 @@ def formats_of(context: WindowContext) -> FormatStore:
     store = context.findChild(FormatStore)
     if store is None:
         attachment = context.cluster.attachment
-        store = FormatStore(context, context.settings, context.jobs, attachment.address if attachment else "own")
+        store = FormatStore(context, context.saved, context.jobs, attachment.address if attachment else "own")
     return store

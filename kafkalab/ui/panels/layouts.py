@@ -6,16 +6,17 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import QObject, Qt
+from PySide6.QtCore import QByteArray, QObject, Qt
 from PySide6.QtWidgets import QInputDialog, QMenu
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.docks import EXPLORER, INSPECTOR, TIMELINE, Docks
+from kafkalab.ui.panels.saved_items import LAYOUTS, encoded_layout
 from kafkalab.ui.panels.stage import CLUSTER
+from kafkalab.ui.theme.plain_text import caption
 
 WIDTH, HEIGHT = 1440, 900
-_SAVED: Final = "saved_layouts"
 NAME_LENGTH_MAX: Final = 60
 
 
@@ -76,27 +77,28 @@ class Layouts(QObject):
     @property
     def names(self) -> list[str]:
         """The names of the saved layouts."""
-        return sorted(filter(None, (self._settings.text(f"{_SAVED}/{group}/name", "") for group in self._settings.groups(_SAVED))))
+        return sorted(self._context.saved.under(LAYOUTS))
 
     def save_as(self, name: str) -> None:
         """Save the docks under a name. A layout of that name is replaced."""
         if name := name.strip()[:NAME_LENGTH_MAX]:
-            self._store(name, self._window.saveState())
+            self._store(tr("Save layout"), name, encoded_layout(self._window.saveState()))
 
     def switch_to(self, name: str) -> None:
         """Arrange the docks as a saved layout says."""
-        self._change(name, partial(self._window.restoreState, self._settings.blob(f"{_key(name)}/docks")))
+        state = QByteArray.fromBase64(self._context.saved.text(LAYOUTS + name, "").encode())
+        self._change(name, partial(self._window.restoreState, state))
 
     def delete(self, name: str) -> None:
         """Forget a saved layout."""
-        restore = partial(self._store, name, self._settings.blob(f"{_key(name)}/docks"))
-        forget = partial(self._settings.forget, _key(name))
-        forget()
-        self._context.undo.push(tr("Delete layout"), restore, forget)
+        self._store(tr("Delete layout"), name, None)
 
-    def _store(self, name: str, docks: object) -> None:
-        self._settings.put(f"{_key(name)}/name", name)
-        self._settings.put(f"{_key(name)}/docks", docks)
+    def _store(self, text: str, name: str, docks: str | None) -> None:
+        put = partial(self._context.saved.put, LAYOUTS + name)
+        # Only the loss of a layout needs a step of Undo.
+        if before := self._context.saved.text(LAYOUTS + name, ""):
+            self._context.undo.push(text, partial(put, before), partial(put, docks))
+        put(docks)
 
     def _change(self, text: str, arrange: Callable[[], object]) -> None:
         self._context.undo.push(text, partial(self._window.restoreState, self._window.saveState()), arrange)
@@ -115,15 +117,10 @@ class Layouts(QObject):
         self.menu.addActions(self._presets)
         self.menu.addSeparator()
         for name in self.names:
-            self.menu.addAction(name.replace("&", "&&"), partial(self.switch_to, name))
+            self.menu.addAction(caption(name), partial(self.switch_to, name))
         self.menu.addSeparator()
         self.menu.addAction(self._save)
         if self.names:
             deleting = self.menu.addMenu(tr("Delete layout"))
             for name in self.names:
-                deleting.addAction(name.replace("&", "&&"), partial(self.delete, name))
-
-
-def _key(name: str) -> str:
-    # Keys of settings cannot contain slashes, and on Windows they ignore case.
-    return f"{_SAVED}/{name.encode().hex()}"
+                deleting.addAction(caption(name), partial(self.delete, name))

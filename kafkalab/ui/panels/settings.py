@@ -1,11 +1,14 @@
-"""The window's settings file. A missing or invalid value is read as its default."""
+"""The window's layout and preferences. A missing or invalid value is read as its default."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
+from pathlib import Path
 from typing import Final
 
 from PySide6.QtCore import QByteArray, QSettings
+
+from kafkalab.ui.panels.saved_items import FILE_NAME, OLD_KEYS, SavedItems
 
 LAYOUT_VERSION: Final = 1
 """Raised when docks change: an arrangement saved for other docks is ignored."""
@@ -55,16 +58,17 @@ class WindowSettings:
         """Set a value; :meth:`save` writes it."""
         self._store.setValue(key, value)
 
-    def forget(self, key: str) -> None:
-        """Remove a value, or a group of values."""
-        self._store.remove(key)
+    def reset(self) -> None:
+        """Forget layout and preferences. What the user has written stays, also if it could not be moved to its own file yet."""
+        for key in self._store.allKeys():
+            if not key.startswith(OLD_KEYS):
+                self._store.remove(key)
 
-    def groups(self, key: str) -> list[str]:
-        """The names of the groups within a group."""
-        self._store.beginGroup(key)
-        names = self._store.childGroups()
-        self._store.endGroup()
-        return names
+    def open_saved_items(self) -> SavedItems:
+        """The file beside this one, with the items that an earlier version kept here."""
+        items = SavedItems(Path(self.path).with_name(FILE_NAME))
+        items.take_from(self._store)
+        return items
 
     def save(self) -> None:
         """Write the file."""

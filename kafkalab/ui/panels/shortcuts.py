@@ -5,17 +5,17 @@ from __future__ import annotations
 from PySide6.QtCore import QObject
 from PySide6.QtGui import QKeySequence
 
-from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.panels.saved_items import SavedItems
 from kafkalab.ui.widgets.actions import ActionRegistry, RegisteredAction
 
 
 class Shortcuts(QObject):
     """Applies saved keys to actions as they are registered. No two actions get the same keys, for Qt would run neither."""
 
-    def __init__(self, registry: ActionRegistry, settings: WindowSettings) -> None:
+    def __init__(self, registry: ActionRegistry, saved: SavedItems) -> None:
         super().__init__(registry)
         self._registry = registry
-        self._settings = settings
+        self._saved = saved
         self.defaults: dict[str, QKeySequence] = {}
         registry.added.connect(self._load)
 
@@ -30,20 +30,17 @@ class Shortcuts(QObject):
         if (other := self.holder(keys, name)) is not None:
             self.assign(other.name, QKeySequence())
         self._registry[name].setShortcut(keys)
-        if keys == self.defaults[name]:
-            self._settings.forget(f"shortcuts/{name}")
-        else:
-            self._settings.put(f"shortcuts/{name}", keys.toString())
+        self._saved.put(f"shortcuts/{name}", None if keys == self.defaults[name] else keys.toString())
 
     def reset(self) -> None:
         """Give all actions their original keys."""
-        self._settings.forget("shortcuts")
+        self._saved.change({f"shortcuts/{name}": None for name in self._saved.under("shortcuts/")})
         for name, keys in self.defaults.items():
             self._registry[name].setShortcut(keys)
 
     def _load(self, entry: RegisteredAction) -> None:
         default = self.defaults[entry.name] = entry.action.shortcut()
-        saved = self._settings.text(f"shortcuts/{entry.name}", default.toString())
+        saved = self._saved.text(f"shortcuts/{entry.name}", default.toString())
         keys = QKeySequence(saved)
         if saved and not keys.toString():
             keys = default

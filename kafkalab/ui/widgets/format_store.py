@@ -17,7 +17,7 @@ class Settings(Protocol):
 
 
 class FormatStore(QObject):
-    """A *part* is "key" or "value". The registry's password is kept in memory only: the settings are a plain file."""
+    """A *part* is "key" or "value". The registry's password is kept in memory only: the rest is in a plain file."""
 
     changed = Signal()
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QCoreApplication, QEvent, QSettings
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QMenu, QMessageBox, QPushButton
+from PySide6.QtWidgets import QMenu, QPushButton
 from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.telemetry import events as ev
@@ -17,6 +17,7 @@ from kafkalab.ui.bridge.calls import COMMANDS
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.dialogs.any_command import AnyCommandDialog
 from kafkalab.ui.dialogs.command_dialogs import DiskDialog, LinkFaultDialog
+from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.faults import CLIENTS
@@ -255,19 +256,21 @@ def test_settings_of_the_selected_topic_are_changed(qtbot: QtBot, window: MainWi
     window.registry["command.alter_topic"].trigger()
     dialog = window.commands.faults.dialog
     assert isinstance(dialog, AnyCommandDialog)
-    dialog.set_value("config", "retention.ms=60000")
+    dialog.set_value("config", "segment.ms=60000")
     _done(qtbot, window, dialog.submit)
-    assert host.asked == [("alter_topic", "orders", {"retention.ms": "60000"})]
+    assert host.asked == [("alter_topic", "orders", {"segment.ms": "60000"})]
 
 
 def test_a_typed_order_that_deletes_records_asks_first(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
-    entry = window.commands.faults.typed_entry("empty-topic orders")
+    entry = window.commands.faults.typed_entry("empty-topic unseen")
     assert entry is not None
     entry.run()
-    (box,) = window.findChildren(QMessageBox)
-    assert not window.gateway.under_way and not host.asked and box.defaultButton().text() == "Cancel"
-    _done(qtbot, window, next(button for button in box.buttons() if button.text() == "Delete").click)
-    assert host.asked == [("empty_topic", "orders")]
+    (dialog,) = window.findChildren(ConfirmDialog)
+    dialog.submit()
+    assert not window.gateway.under_way and not host.asked
+    dialog.confirmation.setText("unseen")
+    _done(qtbot, window, dialog.submit)
+    assert host.asked == [("empty_topic", "unseen")]
 
 
 def test_an_order_typed_into_the_palette_is_carried_out(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:

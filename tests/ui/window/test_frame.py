@@ -77,7 +77,7 @@ def test_shortcuts_are_changed_without_collisions(window: MainWindow, make_windo
     editor.keys.setKeySequence(QKeySequence("Ctrl+K"))
     assert "Command palette" in editor.note.text()
     editor.assign.click()
-    window.settings.put("shortcuts/help.here", "no such key")
+    window.context.saved.put("shortcuts/help.here", "no such key")
     assert keys(window) == keys(make_window()) == ["Ctrl+K", "", "F1"]
     dialog.restore.click()
     assert keys(window) == ["", "Ctrl+K", "F1"]

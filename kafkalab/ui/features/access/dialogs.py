@@ -9,14 +9,15 @@ from PySide6.QtWidgets import QCheckBox, QCompleter, QLineEdit
 
 from kafkalab.engine.common.acl_input import checked, parse_acl
 from kafkalab.engine.common.acls import CLUSTER_NAME, EVERY_USER, OPERATIONS, WILDCARD, Acl, AclOperation, Permission, ResourceType
-from kafkalab.ui.bridge.calls import Call
+from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.features.access.changes import AclChange
 from kafkalab.ui.features.access.listing import AclListing
 from kafkalab.ui.features.access.verdicts import acl_words
-from kafkalab.ui.features.administration.change_dialog import ChangeDialog, ConfirmDialog
+from kafkalab.ui.features.administration.change_dialog import ChangeDialog, confirm
 from kafkalab.ui.features.administration.parts import text_field
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.questions import Order
 from kafkalab.ui.widgets.basic import Chooser
 
 FIELD_WIDTH: Final = 320
@@ -106,6 +107,10 @@ def ask_to_remove(context: WindowContext, acl: Acl) -> None:
     """Open the dialog that removes an ACL."""
     change = AclChange(acl, adds=False)
     note = tr("This applies at once to all clients and resources that the ACL matches. Undo restores it.")
-    dialog = ConfirmDialog(context, change.call, tr("Remove ACL"), note, tool=change.tool, undo=change.reverse.call)
-    dialog.effect.setText(acl_words(acl))
-    dialog.open()
+    confirm(context, change.call, tr("Remove ACL"), acl_words(acl), note=note, tool=change.tool, undo=change.reverse.call)
+
+
+def ask_about_removal(context: WindowContext, order: Order) -> None:
+    """Ask before a typed command removes an ACL."""
+    asked = order.asked
+    confirm(context, asked, tr("Remove ACL"), undo=call("add_acl", *asked.args, **asked.named))

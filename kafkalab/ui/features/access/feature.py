@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QWidget
 from kafkalab.ui.features.administration.actions import add_change
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.questions import Order
 
 if TYPE_CHECKING:
     from kafkalab.ui.features.access.listing import AclListing
@@ -42,9 +43,15 @@ def install(context: WindowContext) -> None:
         listing().ask_if_due()
         AddAclDialog(context, listing()).open()
 
+    def ask_about_removal(order: Order) -> None:
+        from kafkalab.ui.features.access.dialogs import ask_about_removal
+
+        ask_about_removal(context, order)
+
     def why_not() -> str:
         return "" if context.gateway.bootstrap_servers() else tr("The cluster is not running.")
 
+    context.questions.add("remove_acl", ask_about_removal)
     context.add_view(ACCESS, tr("Access"), order=90, help_page="authorization.md")
     context.add_tab(ACCESS, "refusals", tr("Refusals"), refusals, order=10)
     context.add_tab(ACCESS, "acls", tr("ACLs"), acls, order=20)

@@ -142,3 +142,25 @@ class ConfirmDialog(ChangeDialog):
 
     def undo(self) -> Call | None:
         return self._undo
+
+
+def confirm(
+    context: WindowContext,
+    asked: Call,
+    button: str,
+    effect: str = "",
+    *,
+    note: str = "",
+    tool: Sequence[str] = (),
+    undo: Call | None = None,
+    name: str = "",
+) -> ConfirmDialog:
+    """Open the dialog for a change without fields.
+
+    :param note: by default the command's own description.
+    :param name: has to be typed, because records are lost.
+    """
+    dialog = ConfirmDialog(context, asked, button, note or tr(asked.command.marks.tip), tool=tool, undo=undo, confirm=name)
+    dialog.effect.setText(effect)
+    dialog.open()
+    return dialog

@@ -7,6 +7,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.questions import Order
 
 
 def install(context: WindowContext) -> None:
@@ -34,6 +35,16 @@ def install(context: WindowContext) -> None:
         if (node := selected()) is not None:
             RemoveBrokerDialog(context, node).open()
 
+    def ask_about_removal(order: Order) -> None:
+        from kafkalab.ui.features.administration.change_dialog import confirm
+        from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
+
+        if (node := cluster.nodes.get(order.asked.values["node_id"])) is not None and not node.is_controller:
+            RemoveBrokerDialog(context, node).open()
+        else:
+            confirm(context, order.asked, tr("Remove"))
+
+    context.questions.add("remove_broker", ask_about_removal)
     context.registry.add(
         "broker.add",
         tr("Add broker"),

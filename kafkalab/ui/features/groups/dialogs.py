@@ -7,12 +7,13 @@ from pathlib import Path
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.dialogs.saving import ask_path
 from kafkalab.ui.features.administration import tool_lines
-from kafkalab.ui.features.administration.change_dialog import ChangeDialog, ConfirmDialog
+from kafkalab.ui.features.administration.change_dialog import ChangeDialog, confirm
 from kafkalab.ui.features.groups.lanes import member_names, partition_words
 from kafkalab.ui.features.groups.offset_files import write_offsets
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.widgets.basic import Chooser
 
 
@@ -40,17 +41,20 @@ class RemoveMembersDialog(ChangeDialog):
         super().check()
 
 
+def committed_offsets(group: Group) -> dict[str, tuple[int, str]]:
+    """The group's offsets as ``set_offsets`` takes them."""
+    return {str(tp): (place.committed, place.metadata) for tp, place in group.partitions.items() if place.committed >= 0}
+
+
 def ask_to_delete(context: WindowContext, group: Group) -> None:
     """Open the dialog that deletes a group."""
-    name = group.group_id
-    offsets = {str(tp): (place.committed, place.metadata) for tp, place in group.partitions.items() if place.committed >= 0}
+    name, offsets = group.group_id, committed_offsets(group)
     note = tr("Its consumers then begin where auto.offset.reset says. No records are deleted, and Undo restores the offsets.")
     undo = call("set_offsets", name, offsets) if offsets else None
-    dialog = ConfirmDialog(context, call("delete_group", name), tr("Delete group"), note, tool=tool_lines.delete_group(name), undo=undo)
-    dialog.effect.setText(
-        trn("Deletes {group} with {n} committed offset.", "Deletes {group} with {n} committed offsets.", len(offsets), group=name)
+    effect = trn(
+        "Deletes {group} with {n} committed offset.", "Deletes {group} with {n} committed offsets.", len(offsets), group=visible(name)
     )
-    dialog.open()
+    confirm(context, call("delete_group", name), tr("Delete group"), effect, note=note, tool=tool_lines.delete_group(name), undo=undo)
 
 
 def ask_to_export(context: WindowContext, group: Group) -> None:

@@ -10,6 +10,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.questions import Order
 from kafkalab.ui.panels.stage import GROUPS
 
 
@@ -32,6 +33,13 @@ def install(context: WindowContext) -> None:
 
         return RebalancesTab(context, chosen)
 
+    def ask(order: Order) -> None:
+        from kafkalab.ui.features.groups.questions import ask_about_group
+
+        ask_about_group(context, order)
+
+    for command in ("reset_offsets", "set_offsets", "remove_members", "delete_group"):
+        context.questions.add(command, ask)
     context.set_overview(GROUPS, overview, help_page="groups.md")
     context.add_tab(GROUPS, "offsets", tr("Offsets"), offsets, order=20, help_page="groups.md#offsets")
     context.add_tab(GROUPS, "rebalances", tr("Rebalances"), rebalances, order=30, help_page="groups.md#rebalances")

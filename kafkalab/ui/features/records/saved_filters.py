@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from functools import partial
 from typing import Final
 
@@ -11,8 +10,9 @@ from PySide6.QtWidgets import QInputDialog, QLineEdit, QMenu, QPushButton
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.saved_items import FILTERS
+from kafkalab.ui.theme.plain_text import caption, visible_lines
 
-SETTING: Final = "records/filters"
 EXAMPLES: Final = (
     "key = eu-180586",
     "/timeout|refused/i",
@@ -26,7 +26,7 @@ EXAMPLES: Final = (
 
 
 class SavedFilters(QPushButton):
-    """Filters are kept by name in the window's settings, for all topics and clusters."""
+    """Filters are kept by name, for all topics and clusters."""
 
     def __init__(self, context: WindowContext, field: QLineEdit) -> None:
         super().__init__(tr("Filters") + " ▾")
@@ -35,24 +35,20 @@ class SavedFilters(QPushButton):
         self.clicked.connect(lambda: self.build_menu().popup(self.mapToGlobal(self.rect().bottomLeft())))
 
     def saved(self) -> dict[str, str]:
-        try:
-            stored = json.loads(self._context.settings.text(SETTING, "{}"))
-        except ValueError:
-            return {}
-        return {name: text for name, text in stored.items() if isinstance(text, str)} if isinstance(stored, dict) else {}
+        return {name: text for name, text in self._context.saved.under(FILTERS).items() if isinstance(text, str)}
 
     def build_menu(self) -> QMenu:
         menu, saved = QMenu(self), self.saved()
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         menu.setToolTipsVisible(True)
         for name in sorted(saved):
-            menu.addAction(name.replace("&", "&&"), partial(self._use, saved[name])).setToolTip(saved[name])
+            menu.addAction(caption(name), partial(self._use, saved[name])).setToolTip(visible_lines(saved[name]))
         menu.addSeparator()
         menu.addAction(tr("Save this filter…"), self._ask_name).setEnabled(bool(self._field.text().strip()))
         if saved:
             removals = menu.addMenu(tr("Delete a saved filter"))
             for name in sorted(saved):
-                removals.addAction(name.replace("&", "&&"), partial(self._change, tr("Delete the filter {name}"), name, None))
+                removals.addAction(caption(name), partial(self._change, tr("Delete the filter {name}"), name, None))
         menu.addSeparator()
         examples = menu.addMenu(tr("Examples"))
         for text in EXAMPLES:
@@ -81,6 +77,4 @@ class SavedFilters(QPushButton):
         self._context.undo.push(title.format(name=name), partial(self._store, name, before), partial(self._store, name, text))
 
     def _store(self, name: str, text: str | None) -> None:
-        filters = {**self.saved(), name: text}
-        self._context.settings.put(SETTING, json.dumps({name: text for name, text in filters.items() if text is not None}))
-        self._context.settings.save()
+        self._context.saved.put(FILTERS + name, text)

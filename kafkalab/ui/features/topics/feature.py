@@ -11,6 +11,7 @@ from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.entities import Partition
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.panels.questions import Order
 from kafkalab.ui.panels.stage import TOPIC
 
 
@@ -18,11 +19,22 @@ def install(context: WindowContext) -> None:
     """Add the feature to a window."""
     _add_pages(context)
     _TopicActions(context).register()
+    _add_questions(context)
     context.add_menu_entries([LinkKind.TOPIC], "topics.settings", "topics.add_partitions", "topics.plan", "topics.elect")
     context.add_menu_entries(TOPIC_KINDS, "topics.delete_records", "topics.empty")
     context.add_inspector_button([LinkKind.TOPIC], "topics.settings", tr("Settings"))
     context.add_inspector_button([LinkKind.TOPIC], "topics.delete_records")
     context.add_inspector_button([LinkKind.TOPIC], "topics.empty")
+
+
+def _add_questions(context: WindowContext) -> None:
+    def ask(order: Order) -> None:
+        from kafkalab.ui.features.topics.questions import ASKERS
+
+        ASKERS[order.asked.name](context, order)
+
+    for command in ("alter_topic", "empty_topic", "delete_records", "elect_leaders"):
+        context.questions.add(command, ask)
 
 
 def _add_pages(context: WindowContext) -> None:

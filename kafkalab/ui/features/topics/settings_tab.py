@@ -14,12 +14,11 @@ from kafkalab.engine.common.config.definition import ConfigSource
 from kafkalab.records.times import format_time
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandResult
-from kafkalab.ui.bridge.undo import Change
 from kafkalab.ui.features.administration import tool_lines
-from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
 from kafkalab.ui.features.administration.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column, text_field
 from kafkalab.ui.features.administration.query import Query
-from kafkalab.ui.features.topics.forecast import SegmentForecast, forecast, loss_words, risk_words
+from kafkalab.ui.features.topics.forecast import SegmentForecast, forecast, loss_words
+from kafkalab.ui.features.topics.questions import confirm_settings, loss_by, push_undo
 from kafkalab.ui.features.topics.setting_values import choices_of, exact_words, read_value, show_value
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, tr_message, translatable
@@ -243,12 +242,11 @@ class SettingsTab(StageView):
 
     def _apply(self, value: str | None) -> None:
         topic, setting = self._topic, self._settings[self._name]
-        asked = call("alter_topic", topic, {setting.name: value})
+        settings, changes = self._settings, {setting.name: value}
         draft = self._drafts.get((topic, setting.name))
 
         def applied() -> None:
-            undo, redo = self._replay(topic, setting, value, setting.own_value), self._replay(topic, setting, setting.own_value, value)
-            self._context.undo.push(tr_message(asked.text()), undo, redo)
+            push_undo(self._context, topic, settings, changes)
             if self._drafts.get((topic, setting.name)) == draft:
                 self._drafts.pop((topic, setting.name), None)
 
@@ -262,25 +260,9 @@ class SettingsTab(StageView):
                 self._context.tell_failure(result)
             self._show()
 
-        if loss := self._forecast(setting.default if value is None else value)[1]:
-            self._confirm(topic, setting.name, value, loss).accepted.connect(applied)
+        if loss := loss_by(self._context, topic, settings, changes):
+            confirm_settings(self._context, topic, changes, loss).accepted.connect(applied)
         else:
             self._is_applying, self._refusal = True, ""
-            self._context.gateway.do(asked, finished)
+            self._context.gateway.do(call("alter_topic", topic, changes), finished)
             self._show()
-
-    def _replay(self, topic: str, setting: Setting, old: str | None, new: str | None) -> Change:
-        """A step of Undo or Redo. One key must not delete records, so a step to a stricter value asks first."""
-        before, after = (setting.default or "" if value is None else value for value in (old, new))
-        if risk := risk_words(setting.name, before, after):
-            return partial(self._confirm, topic, setting.name, new, risk)
-        return call("alter_topic", topic, {setting.name: new})
-
-    def _confirm(self, topic: str, name: str, value: str | None, loss: str) -> ConfirmDialog:
-        note, tool = tr("Undo restores the setting, but not the records."), tool_lines.alter_setting(topic, name, value)
-        dialog = ConfirmDialog(
-            self._context, call("alter_topic", topic, {name: value}), tr("Apply"), note, tool=tool, undo=None, confirm=topic
-        )
-        dialog.effect.setText(f"▲ {loss}")
-        dialog.open()
-        return dialog

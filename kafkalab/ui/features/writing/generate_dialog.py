@@ -55,7 +55,7 @@ class GenerateDialog(BulkDialog):
         for part, editor in self._editors.items():
             kind = editor.format.choice().kind
             first = _FIRST_TEMPLATES[part] if kind is Kind.TEXT or (part, kind) == ("value", Kind.JSON) else ""
-            if text := context.settings.text(f"templates/{topic}/{part}", first):
+            if text := context.saved.text(f"templates/{topic}/{part}", first):
                 editor.text.setPlainText(text)
             elif editor.format.choice().may_block:
                 editor.insert_example()
@@ -71,7 +71,7 @@ class GenerateDialog(BulkDialog):
         self._check.cancel()
         topic, records = self.topic.currentText(), self.record.draft().records()
         for part, editor in self._editors.items():
-            self.context.settings.put(f"templates/{topic}/{part}", "" if editor.null.isChecked() else editor.text.toPlainText())
+            self.context.saved.put(f"templates/{topic}/{part}", "" if editor.null.isChecked() else editor.text.toPlainText())
         return records, self.count.value()
 
     def _insert(self, example: str) -> None:

@@ -1,7 +1,7 @@
 """The editors of keys, values and headers, and the chooser of their format."""
 
 import pytest
-from PySide6.QtCore import QMimeData, QSettings
+from PySide6.QtCore import QMimeData
 from PySide6.QtTest import QTest
 
 from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
@@ -9,7 +9,7 @@ from kafkalab.records.writing.drafts import Draft
 from kafkalab.ui.bridge.jobs import Jobs
 from kafkalab.ui.features.writing.content_editor import ContentEditor
 from kafkalab.ui.features.writing.headers_editor import HeadersEditor
-from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.panels.saved_items import SavedItems
 from kafkalab.ui.widgets.format_chooser import ASK_FILE, FormatChooser
 from kafkalab.ui.widgets.format_store import FormatStore
 from kafkalab.ui.widgets.schema_dialogs import SchemaFileDialog
@@ -21,7 +21,7 @@ WAIT_MS = 60_000
 
 @pytest.fixture
 def settings(tmp_path):
-    return WindowSettings(QSettings(str(tmp_path / "window.ini"), QSettings.Format.IniFormat))
+    return SavedItems(tmp_path / "saved-items.json")
 
 
 @pytest.fixture
@@ -108,10 +108,9 @@ def test_a_schema_is_chosen_and_remembered_for_its_topic_but_no_password(qtbot, 
     qtbot.waitUntil(lambda: '"n": 0' in dialog.example.toPlainText(), timeout=WAIT_MS)
     dialog.submit_button.click()
     store.set_registry(RegistryAddress("http://registry.invalid", "app", "secret"))
-    settings.save()
 
     later = FormatStore(None, settings, store.jobs, "own")
     assert other.choice() == later.choice("orders", "value") == FormatChoice(Kind.PROTOBUF, str(path), "B")
     assert later.choice("payments", "value") == FormatChoice(registry=RegistryAddress("http://registry.invalid", "app"))
     assert FormatStore(None, settings, store.jobs, "attached").choice("orders", "value") == FormatChoice()
-    assert "secret" not in (tmp_path / "window.ini").read_text()
+    assert "secret" not in (tmp_path / "saved-items.json").read_text()

@@ -1,0 +1,30 @@
+"""The questions before a typed command replaces a group's offsets, removes its members or deletes it."""
+
+from __future__ import annotations
+
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.features.administration.change_dialog import confirm
+from kafkalab.ui.features.groups.dialogs import ask_to_delete, committed_offsets
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.panels.questions import Order
+
+
+def ask_about_group(context: WindowContext, order: Order) -> None:
+    """Open the dialog for an order. A dry run changes nothing, and needs none."""
+    asked = order.asked
+    group = context.cluster.groups.get(asked.values["group"])
+    if asked.values.get("dry_run"):
+        order.send()
+    elif asked.name == "remove_members":
+        confirm(context, asked, tr("Remove"))
+    elif asked.name == "delete_group" and group is not None:
+        ask_to_delete(context, group)
+    elif asked.name == "delete_group":
+        confirm(context, asked, tr("Delete group"))
+    else:
+        given, topic = asked.values.get("offsets"), asked.values.get("topic")
+        offsets = {} if group is None else committed_offsets(group)
+        old = {name: one for name, one in offsets.items() if (name in given if given else topic in (None, name.rpartition("-")[0]))}
+        effect = trn("Replaces {n} committed offset. Undo restores it.", "Replaces {n} committed offsets. Undo restores them.", len(old))
+        confirm(context, asked, tr("Apply"), effect if old else "", undo=call("set_offsets", asked.values["group"], old) if old else None)

@@ -1,0 +1,38 @@
+"""Remembers the programs that the user has set up for a cluster."""
+
+from __future__ import annotations
+
+from kafkalab.ui.bridge.programs import PROGRAMS_MAX, Programs, ProgramSpec
+from kafkalab.ui.panels.context import WindowContext
+
+
+def keep_programs(context: WindowContext, cluster_key: str) -> None:
+    """List the cluster's saved programs as stopped, and save each change from now on."""
+    programs, prefix = context.services["programs"], f"programs/{cluster_key}/"
+    assert isinstance(programs, Programs)
+    if specs := list(filter(None, map(_spec_of, context.saved.under(prefix).values())))[:PROGRAMS_MAX]:
+        programs.add(specs, start=False)
+    saved = {spec.name: spec for spec in specs}
+
+    def save() -> None:
+        nonlocal saved
+        before, saved = saved, {one.spec.name: one.spec for one in programs.all}
+        # Only the differences, because another window may be attached to the same cluster.
+        changed = {name: saved.get(name) for name in {**before, **saved} if before.get(name) != saved.get(name)}
+        if changed:
+            context.saved.change({prefix + name: spec and _item_of(spec) for name, spec in changed.items()})
+
+    programs.changed.connect(save)
+
+
+def _item_of(spec: ProgramSpec) -> dict[str, object]:
+    return {"name": spec.name, "kind": spec.kind, "topic": spec.topic, "values": dict(spec.values)}
+
+
+def _spec_of(item: object) -> ProgramSpec | None:
+    """None for an item that is not a valid program. It stays in the file."""
+    match item:
+        case {"name": str(name), "kind": "producer" | "consumer" as kind, "topic": str(topic), "values": dict(values)}:
+            spec = ProgramSpec(name, kind, topic, {key: str(value) for key, value in values.items()})
+            return None if spec.problems() else spec
+    return None

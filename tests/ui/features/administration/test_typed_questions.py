@@ -1,0 +1,141 @@
+"""A command that destroys data asks first, also when it is typed into the palette or given in the general dialog."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QDialog
+
+from kafkalab.engine.client.configs import describe_topic
+from kafkalab.ui.bridge.calls import COMMANDS
+from kafkalab.ui.dialogs.delete_topic import DeleteTopicDialog
+from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
+from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
+from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
+from kafkalab.ui.model.links import Link
+from tests.support.administration import client_of, hourly_topic, offsets_of
+from tests.support.live_window import LiveWindow
+from tests.ui.features.administration.test_live_administration import lab, live, settle
+
+__all__ = ["lab", "live"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+FAULTS = "kill stop restart pause resume power_loss fill_disk break_disk heal_disk isolate cut delay lose slow heal jump_clock"
+KEEP_ALL_DATA = (
+    "set_rack add_broker add_controller remove_controller create_topic add_partitions add_acl"
+    " reassign move_replicas propose_plan throttle_moves cancel_moves"
+)
+
+
+def type_order(live: LiveWindow, order: str) -> None:
+    entry = live.window.commands.faults.typed_entry(order)
+    assert entry is not None
+    entry.run()
+
+
+def shown(live: LiveWindow, kind: type[QDialog] = QDialog) -> list[Any]:
+    return [one for one in live.window.findChildren(kind) if one.isVisible()]
+
+
+def question(live: LiveWindow, kind: type[QDialog] = ConfirmDialog) -> Any:
+    live.wait(lambda: shown(live, kind))
+    assert not live.context.gateway.under_way
+    (dialog,) = shown(live)
+    return dialog
+
+
+def setting(live: LiveWindow, topic: str, name: str) -> str | None:
+    with client_of(live.lab) as client:
+        return describe_topic(client, topic)[name].own_value
+
+
+def see_segments(live: LiveWindow, topic: str) -> None:
+    def is_known() -> bool:
+        partitions = [live.context.cluster.partition(topic, number) for number in range(2)]
+        return all(one and one.leader_replica and len(one.leader_replica.segment_list) == 5 for one in partitions)
+
+    live.wait(is_known)
+
+
+def test_every_command_has_a_question_or_is_known_to_need_none(live: LiveWindow) -> None:
+    assert {name for name in COMMANDS if name not in live.context.questions} == {*FAULTS.split(), *KEEP_ALL_DATA.split()}
+
+
+def test_shorter_retention_asks_for_the_name_and_can_be_undone(live: LiveWindow) -> None:
+    hourly_topic(live.lab, "typed")
+    see_segments(live, "typed")
+    type_order(live, "alter-topic typed max.message.bytes=9000 retention.ms=10800000")
+    dialog = question(live)
+    assert "Deletes 40 records" in dialog.effect.text()
+    dialog.submit()
+    assert not live.context.gateway.under_way and setting(live, "typed", "retention.ms") is None
+    dialog.confirmation.setText("typed")
+    dialog.submit()
+    live.wait(lambda: live.context.undo.undo_text and setting(live, "typed", "retention.ms") == "10800000")
+    live.context.undo.undo()
+    live.wait(lambda: live.context.undo.redo_text and setting(live, "typed", "max.message.bytes") is None)
+    live.context.undo.redo()
+    question(live).reject()
+
+
+def test_a_setting_that_deletes_nothing_asks_nothing(live: LiveWindow) -> None:
+    hourly_topic(live.lab, "longer")
+    see_segments(live, "longer")
+    type_order(live, "alter-topic longer retention.ms=-1")
+    live.wait(lambda: setting(live, "longer", "retention.ms") == "-1")
+    type_order(live, "alter-topic longer retention.ms=soon")
+    live.wait(lambda: "soon" in live.window.stage.banner.text())
+    assert not shown(live)
+
+
+def test_the_general_dialog_asks_too(live: LiveWindow) -> None:
+    see_segments(live, "orders")
+    live.context.selection.select(Link.topic("orders"))
+    live.trigger("command.alter_topic")
+    (general,) = shown(live)
+    general.set_value("config", "cleanup.policy=compact")
+    general.submit()
+    dialog = question(live)
+    assert "Compaction deletes" in dialog.effect.text()
+    dialog.reject()
+    assert setting(live, "orders", "cleanup.policy") is None
+
+
+@pytest.mark.parametrize(
+    ("order", "kind", "effect"),
+    [
+        ("alter-topic orders retention.bytes=0", ConfirmDialog, "Deletes 100 records"),
+        ("alter-topic missing retention.ms=1", ConfirmDialog, "may delete records"),
+        ("delete-topic orders", DeleteTopicDialog, ""),
+        ("empty-topic orders", DeleteRecordsDialog, ""),
+        ("delete-records orders-0=15 orders-1=5", ConfirmDialog, "Deletes 20 records"),
+        ("elect-leaders unclean", ConfirmDialog, "are lost"),
+        ("remove-broker 2", RemoveBrokerDialog, ""),
+        ("remove-members nobody", ConfirmDialog, ""),
+        ("delete-group nobody", ConfirmDialog, ""),
+        ("remove-acl User:alice Read topic orders", ConfirmDialog, ""),
+    ],
+)
+def test_an_order_that_destroys_opens_its_dialog(live: LiveWindow, order: str, kind: type[QDialog], effect: str) -> None:
+    see_segments(live, "orders")
+    type_order(live, order)
+    dialog = question(live, kind)
+    assert not effect or effect in dialog.effect.text()
+    dialog.reject()
+    assert not live.context.gateway.under_way
+
+
+@pytest.mark.parametrize("order", ["reset-offsets {} offset=3", "set-offsets {} orders-0=none", "delete-group {}"])
+def test_offsets_that_an_order_replaces_return_by_undo(live: LiveWindow, order: str) -> None:
+    group, offsets = order.split()[0], {"orders-0": 7, "orders-1": 9}
+    live.lab.set_offsets(group, offsets)
+    groups = live.context.cluster.groups
+    live.wait(lambda: group in groups and sorted(one.committed for one in groups[group].partitions.values()) == [7, 9])
+    type_order(live, order.format(group))
+    question(live).submit()
+    settle(live)
+    live.wait(lambda: live.context.undo.undo_text)
+    assert offsets_of(live.lab, group) != offsets
+    live.context.undo.undo()
+    live.wait(lambda: offsets_of(live.lab, group) == offsets)

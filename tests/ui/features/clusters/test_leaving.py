@@ -1,0 +1,69 @@
+"""Opening another cluster while programs use this one, and starting again with a reset window."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from confluent_kafka import Consumer
+from PySide6.QtWidgets import QMessageBox
+from pytestqt.qtbot import QtBot
+
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.ui.bridge.programs import Programs, ProgramSpec, ProgramState
+from kafkalab.ui.bridge.saved_clusters import Switch
+from tests.support.whole_program import Steps, User, use_program
+
+pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300)]
+
+SMALL = ClusterOptions(brokers=1, controllers=1, port=0)
+WRITER = ProgramSpec("writer", "producer", "notes", {"linger.ms": "7"})
+
+
+def programs_of(user: User) -> Programs:
+    programs = user.session.window.context.services["programs"]
+    assert isinstance(programs, Programs)
+    return programs
+
+
+def press(user: User, text: str) -> None:
+    next(button for button in user.dialog(QMessageBox).buttons() if button.text() == text).click()
+
+
+def test_a_switch_asks_under_connected_programs_and_keeps_those_of_the_user(qtbot: QtBot, tmp_path: Path) -> None:
+    def script(user: User) -> Steps:
+        yield user.sees("Default")
+        first, switcher = user.session, user.session.switcher
+        yield lambda: {"order-producer", "billing-1"} <= {one.level.client_id for one in first.cluster.connections.values()}
+        yield lambda: not first.programs_in_use()
+        other = switcher.library.create("Other", SMALL, "")
+        programs_of(user).add([replace(WRITER, name="removed"), replace(WRITER, values={})], start=False)
+        programs_of(user).remove("removed")
+        programs_of(user).change(programs_of(user).all[0], WRITER)
+        settings = {"bootstrap.servers": first.gateway.bootstrap_servers(), "group.id": "shop", "client.id": "shop-app", "log_level": "0"}
+        with closing(Consumer(settings)) as consumer:
+            consumer.subscribe(["orders"])
+            yield lambda: first.programs_in_use() == ["shop-app", "writer"]
+            switcher.switch_asked.emit(Switch(other))
+            assert "shop-app, writer" in user.dialog(QMessageBox).text()
+            press(user, "Keep working")
+            assert first.host.running().is_alive and programs_of(user).all[0].is_alive
+        switcher.switch_asked.emit(Switch(other))
+        press(user, "Stop and leave")
+        yield user.sees("Other")
+        assert not programs_of(user).all
+        yield lambda: not user.session.programs_in_use()
+        user.session.switcher.switch_asked.emit(Switch(user.session.switcher.library.entries()[0]))
+        yield user.sees("Default")
+        assert [(one.spec, one.state) for one in programs_of(user).all] == [(WRITER, ProgramState.STOPPED)]
+        user.session.window.set_theme_choice("contrast-light")
+
+    def after_reset(user: User) -> Steps:
+        yield user.sees("Default")
+        assert [one.spec for one in programs_of(user).all] == [WRITER]
+        assert user.session.window.context.appearance.choice == "system"
+
+    use_program(SMALL, tmp_path, script)
+    use_program(SMALL, tmp_path, after_reset, resets_window=True)

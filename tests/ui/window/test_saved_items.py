@@ -1,0 +1,124 @@
+"""What a user has written outlasts a reset of the window, an update, a second window and a file that cannot be used."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QSettings
+from PySide6.QtWidgets import QLineEdit
+
+from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
+from kafkalab.ui.features.records.saved_filters import SavedFilters
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.panels.docks import TIMELINE
+from kafkalab.ui.panels.formats import formats_of
+from kafkalab.ui.panels.saved_items import FILE_NAME, SavedItems
+from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.widgets.format_store import FormatStore
+from tests.ui.window.test_main_window import MakeWindow, gateway, host, make_window, model
+
+__all__ = ["gateway", "host", "make_window", "model"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+OLD_SETTINGS = Path(__file__).with_name("window-of-1897e5f.ini")
+"""Written by the window of that commit."""
+
+
+def settings_in(folder: Path) -> WindowSettings:
+    return WindowSettings(QSettings(str(folder / "window.ini"), QSettings.Format.IniFormat))
+
+
+def assert_has_old_items(window: MainWindow) -> None:
+    context = window.context
+    filters = {"big orders": "value.amount > 100", "주문 / a, b": 'key ~ "^eu-\\d"; x=1'}
+    assert SavedFilters(context, QLineEdit()).saved() == filters
+    templates = {"orders/value": '{"id": {{seq}},\n "note": "가, b"}', "orders/key": "", "Orders/key": "@{{uuid}}"}
+    assert context.saved.under("templates/") == templates
+    assert formats_of(context).registry == RegistryAddress("http://registry.invalid:8081", "app")
+    assert formats_of(context).choice("orders", "value") == FormatChoice(Kind.PROTOBUF, "C:\\schemas\\order.proto", "shop.Order")
+    attached = FormatStore(None, context.saved, context.jobs, "a.invalid:9092,b.invalid:9092")
+    assert attached.choice("pay.v1", "key") == FormatChoice(Kind.AVRO, "key.avsc")
+    assert [window.registry[name].shortcut().toString() for name in ("help.about", "go.palette")] == ["Ctrl+K", ""]
+    assert window.layouts.names == ["수업 / A"] and window.docks[TIMELINE].isVisible()
+    window.layouts.switch_to("수업 / A")
+    assert window.docks[TIMELINE].isHidden()
+
+
+@pytest.mark.parametrize("is_moved_first", [False, True])
+def test_a_reset_keeps_all_that_was_written_in_an_earlier_version(make_window: MakeWindow, tmp_path: Path, is_moved_first: bool) -> None:
+    shutil.copy(OLD_SETTINGS, tmp_path / "window.ini")
+    if is_moved_first:
+        assert make_window().context.appearance.choice == "light"
+    settings_in(tmp_path).reset()
+    assert settings_in(tmp_path).text("theme", "none") == "none"
+    assert_has_old_items(make_window())
+    assert "orders" not in (tmp_path / "window.ini").read_text("utf-8")
+    assert json.loads((tmp_path / FILE_NAME).read_bytes())["version"] == 1
+
+
+def test_a_deleted_item_does_not_return_and_a_later_one_of_the_old_version_is_added(tmp_path: Path) -> None:
+    shutil.copy(OLD_SETTINGS, tmp_path / "window.ini")
+    settings_in(tmp_path).open_saved_items().put("filters/big orders", None)
+    settings_in(tmp_path).put("records/filters", '{"late": "key = 1"}')
+    assert list(settings_in(tmp_path).open_saved_items().under("filters/")) == ["주문 / a, b", "late"]
+
+
+def test_old_values_that_were_edited_by_hand_are_kept(tmp_path: Path) -> None:
+    (tmp_path / "window.ini").write_text("[records]\nfilters={broken\n[templates]\nt\\value=[1, 2]\n")
+    assert settings_in(tmp_path).open_saved_items().under("") == {"records/filters": "{broken", "templates/t/value": "[1, 2]"}
+
+
+@pytest.mark.parametrize(
+    ("content", "reason"),
+    [
+        (b'{"version": 2, "items": {}}', "a newer KafkaLab"),
+        (b'{"version": 1,\n"items": {"filters/a": "b', "damaged in line 2"),
+        (b'{"version": 1, "items": []}', "damaged"),
+        (b"\xff\x80 no text", "damaged"),
+    ],
+)
+def test_a_file_that_cannot_be_used_is_never_replaced(make_window: MakeWindow, tmp_path: Path, content: bytes, reason: str) -> None:
+    shutil.copy(OLD_SETTINGS, tmp_path / "window.ini")
+    (path := tmp_path / FILE_NAME).write_bytes(content)
+    settings_in(tmp_path).reset()
+    window = make_window()
+    assert reason in window.stage.banner.text() and str(path) in window.stage.banner.text()
+    assert_has_old_items(window)
+    window.stage.banner.dismiss()
+    window.context.saved.put("filters/big orders", "changed")
+    window.save_settings()
+    assert reason in window.stage.banner.text() and path.read_bytes() == content
+    assert "big orders" in (tmp_path / "window.ini").read_text("utf-8")
+
+    path.unlink()
+    window.leave()
+    assert settings_in(tmp_path).open_saved_items().text("filters/big orders", "") == "changed"
+
+
+def test_windows_that_save_at_once_lose_nothing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.ui.panels.saved_items.LOCK_TIMEOUT_MS", 60_000)
+    watcher = SavedItems(tmp_path / FILE_NAME)
+    watcher.put("filters/first", "한\ud800")
+
+    def save(name: str) -> None:
+        items = SavedItems(tmp_path / FILE_NAME)
+        for number in range(20):
+            items.put(f"filters/{name}{number}", name)
+
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(save, "ab"))
+    assert watcher.under("filters/") == {"first": "한\ud800", **{f"{name}{number}": name for name in "ab" for number in range(20)}}
+
+
+def test_a_replaced_layout_returns_by_undo(make_window: MakeWindow) -> None:
+    window = make_window()
+    window.layouts.save_as("mine")
+    window.docks[TIMELINE].hide()
+    window.layouts.save_as("mine")
+    window.context.undo.undo()
+    window.layouts.switch_to("mine")
+    assert window.docks[TIMELINE].isVisible()
