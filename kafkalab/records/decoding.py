@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from typing import Any, Final, Literal
 
@@ -16,6 +15,7 @@ from kafkalab.engine.protocol.primitives import DecodeError
 from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
 from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
+from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats import Decoded, FormatChoice, Kind, decode_or_guess, guess, open_format
 from kafkalab.records.record import Standing, TopicRecord
 
@@ -76,7 +76,7 @@ class Decoder:
 
 
 def compact_json(data: Any) -> str:
-    return json.dumps(data, separators=(",", ":"), ensure_ascii=False)
+    return write_json(data, compact=True)
 
 
 def _decoded(data: Any, label: str) -> Decoded:

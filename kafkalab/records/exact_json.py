@@ -14,6 +14,9 @@ from typing import Any, Final, Self
 
 from kafkalab.engine.common.texts import translatable
 
+DIGITS_MAX: Final = 4300
+"""Python's own limit for whole numbers. Arithmetic takes quadratic time in the digits."""
+
 _NEGATIVE_ZERO: Final = re.compile(r"-0(?![.\d])")
 _REASONS: Final = (
     ("Expecting property name", translatable("a name in double quotes is expected")),
@@ -36,6 +39,8 @@ class Number(Decimal):
     _spelling: str
 
     def __new__(cls, spelling: str) -> Self:
+        if len(spelling) > DIGITS_MAX:
+            raise ValueError(len(spelling))
         number = super().__new__(cls, spelling)
         number._spelling = spelling
         return number
@@ -146,8 +151,18 @@ def write_json(data: Any, *, compact: bool = False, indent: int | None = None) -
     return "".join(json_pieces(data, compact=compact, indent=indent))
 
 
+def json_beginning(data: Any, length_max: int, *, indent: int | None = None) -> str:
+    """The JSON, cut after ``length_max`` characters. What lies beyond is not written at all."""
+    text = ""
+    for piece in json_pieces(data, indent=indent):
+        text += piece
+        if len(text) >= length_max:
+            break
+    return text[:length_max]
+
+
 def json_pieces(data: Any, *, compact: bool = False, indent: int | None = None) -> Iterator[str]:
-    """What :func:`write_json` joins, for a caller that needs only the beginning."""
+    """What :func:`write_json` joins."""
     comma, colon = "," if compact or indent is not None else ", ", ":" if compact else ": "
 
     def new_line(depth: int) -> str:

@@ -2,107 +2,117 @@
 
 from __future__ import annotations
 
-import struct
-from collections.abc import Callable, Iterable, Mapping
-from io import BytesIO
+import os
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
-import fastavro
-from fastavro import _read_py
-from fastavro.schema import SchemaParseException, UnknownType
-
+from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.formats.avro_types import TypeBuilder
+from kafkalab.records.exact_json import write_json
+from kafkalab.records.formats.avro_parsing import parse_schema
+from kafkalab.records.formats.avro_types import VALUE_CHARACTERS, Bytes, LimitError, NoExampleError, Sink, Sketch, Source
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.plain import parse_json
-from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, invalid_schema, json_text
+from kafkalab.records.formats.schema import SCHEMA_BYTES_MAX, Reading, Schema, brief, file_text, invalid_schema, no_example
+
+FOLDERS_MAX: Final = 500
+FILES_MAX: Final = 2000
 
 
 class AvroSchema(Schema):
     title = "Avro"
 
-    def __init__(self, text: str, others: Callable[[], Iterable[str]]) -> None:
-        """``others`` gives the schemas that may define further types."""
-        named: dict[str, Any] = {}
+    def __init__(self, text: str, others: Callable[[], Iterable[str]], where_looked: str = "") -> None:
+        """``others`` gives the schemas that may define further types, and ``where_looked`` says where they are from."""
         try:
-            parsed = _parse(text, others, named, {text})
-            builder = TypeBuilder(named)
-            self._type, equivalent = builder.build(parsed)
-            self._parsed = fastavro.parse_schema(equivalent)
-        except KeyError as error:
-            raise invalid_schema(self.title, translatable("The attribute {name} is missing.").format(name=error)) from None
-        except (SchemaParseException, ValueError, TypeError, AttributeError, RecursionError) as error:
+            self._type = parse_schema(text, others, where_looked)
+        except FormatError as error:
             raise invalid_schema(self.title, error) from None
-        # The compiled reader does not limit its depth: deeply nested data would overflow the stack and end the process.
-        self._read = _read_py.schemaless_reader if builder.is_recursive else fastavro.schemaless_reader
 
     def read(self, payload: bytes, message: str, *, is_framed: bool) -> Reading:
-        stream = BytesIO(payload)
+        # A registry's serializers write a record of the type bytes without its length.
+        if is_framed and isinstance(self._type, Bytes):
+            data, problem = self._type.shown(payload), ""
+        else:
+            source = Source(payload)
+            data, problem = self._read(source, 1)[0], source.problem
+        return Reading(data, write_json(data), problem=problem)
+
+    def read_many(self, payload: bytes, count: int) -> list[Any]:
+        """Records that follow each other, as in a block of a container file."""
+        return self._read(Source(payload), count)
+
+    def _read(self, source: Source, count: int) -> list[Any]:
         try:
-            data = self._type.shown(self._read(stream, self._parsed, None))
-            if stream.tell() == len(payload):
-                return Reading(data, json_text(data))
-        except (EOFError, ValueError, LookupError, TypeError, OverflowError, RecursionError, struct.error):
-            pass  # The library's reasons, such as an index out of range, would tell the user nothing more.
-        raise FormatError(translatable("The bytes do not fit the schema {name}.").format(name=self._type.name))
+            source.spend(count * VALUE_CHARACTERS)
+            records = [self._type.read(source) for _ in range(count)]
+            if source.is_at_end:
+                return records
+        except LimitError:
+            message = translatable("By the schema {name} these few bytes stand for more data than can be shown.")
+            raise FormatError(message.format(name=brief(self._type.name))) from None
+        except RecursionError:
+            message = translatable("The bytes do not fit the schema {name}, or are nested too deeply.")
+            raise FormatError(message.format(name=brief(self._type.name))) from None
+        except (IndexError, ApiError):
+            pass  # Where the bytes run out says little about where they began to differ.
+        raise FormatError(translatable("The bytes do not fit the schema {name}.").format(name=brief(self._type.name)))
 
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
-        stream = BytesIO()
+        data = parse_json(text)
+        if is_framed and isinstance(self._type, Bytes):
+            return self._type.stored(data, "$")
+        sink = Sink(len(text))
         try:
-            fastavro.schemaless_writer(stream, self._parsed, self._type.taken(parse_json(text), "$"))
-        except (UnicodeError, RecursionError) as error:
-            raise FormatError(brief(error)) from None
-        return stream.getvalue()
+            self._type.write(data, "$", sink)
+        except LimitError:
+            reason = translatable("The schema's defaults make this record too large, or its unions too ambiguous. Write more of it out.")
+            raise FormatError(reason) from None
+        except RecursionError:
+            raise FormatError(translatable("The record, with the defaults of its schema, is nested too deeply.")) from None
+        return bytes(sink.content)
 
     def example(self, message: str) -> Any:
-        return self._type.example(())
+        for is_full in (True, False):
+            with suppress(LimitError, NoExampleError, RecursionError):
+                return self._type.example(Sketch(is_full=is_full))
+        raise no_example()
+
+    def fingerprint(self) -> bytes:
+        """CRC-64-AVRO of the canonical form, as the header of the single-object encoding has it."""
+        from fastavro.schema import fingerprint
+
+        try:
+            canonical = write_json(self._type.canonical(set()), compact=True)
+            return bytes.fromhex(fingerprint(canonical.encode(errors="replace").decode(), "CRC-64-AVRO"))
+        except RecursionError:
+            raise invalid_schema(self.title, translatable("it is nested too deeply")) from None
 
 
 def from_file(path: Path) -> Schema:
-    """A type that the file does not define is looked for in the ``.avsc`` files beside it."""
-    return AvroSchema(file_text(path), lambda: (file_text(other, "replace") for other in sorted(path.parent.glob("*.avsc"))))
+    """A type that the file does not define is looked for in the ``.avsc`` files beside and below it."""
+    where_looked = translatable("It was looked for in the .avsc files of the schema's folder and of the folders below.")
+    return AvroSchema(file_text(path), lambda: _neighbours(path), where_looked)
 
 
 def from_registry(text: str, references: Mapping[str, str]) -> Schema:
     return AvroSchema(text, references.values)
 
 
-def _defining(full_name: str, texts: Iterable[str]) -> list[str]:
-    def defines(node: Any, namespace: str) -> bool:
-        if isinstance(node, dict):
-            if node.get("type") in ("record", "enum", "fixed"):
-                name = str(node.get("name"))
-                name = name if "." in name else f"{node.get('namespace', namespace) or ''}.{name}".lstrip(".")
-                if name == full_name:
-                    return True
-                namespace = name.rpartition(".")[0]
-            node = list(node.values())
-        return isinstance(node, list) and any(defines(child, namespace) for child in node)
-
-    found = []
-    for text in texts:
-        try:
-            if defines(parse_json(text), ""):
-                found.append(text)
-        except FormatError:
-            continue  # A broken neighbour need not concern this schema.
-    return found
-
-
-def _parse(text: str, others: Callable[[], Iterable[str]], named: dict[str, Any], used: set[str]) -> Any:
-    document = parse_json(text)
-    while True:
-        attempt = dict(named)
-        try:
-            parsed = fastavro.parse_schema(document, attempt, _ignore_default_error=True)
-        except UnknownType as error:
-            name = str(error.name.get("type") if isinstance(error.name, dict) else error.name)
-            source = next((source for source in _defining(name, others()) if source not in used), None)
-            if source is None:
-                raise FormatError(translatable("The type {name} is not defined.").format(name=name)) from None
-            used.add(source)
-            _parse(source, others, named, used)
-        else:
-            named.update(attempt)
-            return parsed
+def _neighbours(path: Path) -> Iterator[str]:
+    """The nearest first. The folder may be a whole home directory, so the search is bounded."""
+    folders, files_left, characters_left = [path.parent], FILES_MAX, SCHEMA_BYTES_MAX
+    for folder in folders:
+        _, below, names = next(os.walk(folder), ("", [], []))
+        folders += [folder / name for name in sorted(below) if not name.startswith(".")][: FOLDERS_MAX - len(folders)]
+        for other in (folder / name for name in sorted(names) if name.lower().endswith(".avsc")):
+            if files_left <= 0 or characters_left <= 0:
+                return
+            try:
+                text = file_text(other, "replace") if other != path else ""
+            except FormatError:
+                continue  # An unreadable neighbour need not concern this schema.
+            files_left, characters_left = files_left - 1, characters_left - len(text)
+            yield text

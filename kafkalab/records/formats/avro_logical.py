@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+import re
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from fractions import Fraction
@@ -15,20 +17,25 @@ _BASE_TYPES: Final = {
     "time-millis": ("int",),
     **dict.fromkeys(("time-micros", "timestamp-millis", "timestamp-micros", "local-timestamp-millis", "local-timestamp-micros"), ("long",)),
 }
-_DIGITS_MAX: Final = 1000
+DECIMAL_DIGITS_MAX: Final = 1000
+_BELOW_MICROSECONDS: Final = re.compile(r"[.,]\d{6}0*[1-9]")
 
 
 def logical_type(schema: dict[str, Any]) -> str:
-    """Empty for an unknown or misplaced one, which the specification tells readers to ignore."""
+    """Empty for an unknown, misplaced or invalid one, which the specification tells readers to ignore."""
     name = str(schema.get("logicalType"))
-    return name if schema["type"] in _BASE_TYPES.get(name, ()) else ""
+    return name if schema["type"] in _BASE_TYPES.get(name, ()) and (name != "decimal" or _is_valid_decimal(schema)) else ""
 
 
-def to_text(schema: dict[str, Any], stored: Any) -> Any:
+def _is_valid_decimal(schema: dict[str, Any]) -> bool:
+    room = math.floor(math.log10(2) * (8 * schema["size"] - 1)) if schema["type"] == "fixed" else 2**31
+    precision, scale = schema.get("precision", room), schema.get("scale", 0)
+    return type(precision) is int and type(scale) is int and 0 < precision <= room and 0 <= scale <= min(precision, DECIMAL_DIGITS_MAX)
+
+
+def shown_time(logical: str, stored: int) -> int | str:
     """A time outside the calendar or the day stays a number."""
-    what, _, unit = schema["logicalType"].rpartition("-")
-    if unit == "decimal":
-        return format(Decimal(f"{int.from_bytes(stored, signed=True)}e-{schema.get('scale', 0)}"), "f")
+    what, _, unit = logical.rpartition("-")
     try:
         moment = _START + timedelta(**{_UNITS.get(unit, "days"): stored})
     except OverflowError:
@@ -40,27 +47,41 @@ def to_text(schema: dict[str, Any], stored: Any) -> Any:
     return moment.isoformat(timespec=_UNITS[unit]).replace("+00:00", "Z" if what == "timestamp" else "")
 
 
-def from_text(schema: dict[str, Any], text: str) -> int | bytes:
+def stored_time(logical: str, text: str) -> int:
     """A timestamp without a zone is in UTC.
 
-    :raises ValueError, ArithmeticError: when the text is not of the type, or a decimal would be rounded.
+    :raises ValueError, OverflowError: when the text is not of the type, or would be rounded.
     """
-    what, _, unit = schema["logicalType"].rpartition("-")
-    if unit == "decimal":
-        return _decimal_bytes(schema, Decimal(text))
+    what, _, unit = logical.rpartition("-")
     if unit == "date":
         return (date.fromisoformat(text) - _START.date()).days
     moment = datetime.combine(_START, time.fromisoformat(text)) if what == "time" else datetime.fromisoformat(text)
     if what != "timestamp" or moment.tzinfo is None:
         moment = moment.replace(tzinfo=UTC)
-    return (moment - _START) // timedelta(**{_UNITS[unit]: 1})
+    stored, rest = divmod(moment - _START, timedelta(**{_UNITS[unit]: 1}))
+    if rest or _BELOW_MICROSECONDS.search(text):
+        raise ValueError(text)
+    return stored
 
 
-def _decimal_bytes(schema: dict[str, Any], number: Decimal) -> bytes:
-    if abs(number.adjusted()) > _DIGITS_MAX:
-        raise ValueError(number)
+def shown_decimal(schema: dict[str, Any], stored: bytes) -> str:
+    """Empty for a number of more than a thousand digits."""
+    unscaled = int.from_bytes(stored, signed=True)
+    if unscaled.bit_length() > DECIMAL_DIGITS_MAX * math.log2(10) + 1:
+        return ""
+    return format(Decimal(f"{unscaled}e-{schema.get('scale', 0)}"), "f")
+
+
+def stored_decimal(schema: dict[str, Any], text: str) -> bytes:
+    """:raises ValueError, ArithmeticError: when the text is no decimal, or would be rounded."""
+    number = Decimal(text)
+    if len(text) > 3 * DECIMAL_DIGITS_MAX or abs(number.adjusted()) > DECIMAL_DIGITS_MAX:
+        raise ValueError(text)
     scaled = Fraction(number) * 10 ** schema.get("scale", 0)
-    if scaled.denominator != 1 or abs(scaled) >= 10 ** schema.get("precision", _DIGITS_MAX):
-        raise ValueError(number)
+    if scaled.denominator != 1 or abs(scaled) >= 10 ** min(schema.get("precision", DECIMAL_DIGITS_MAX), DECIMAL_DIGITS_MAX + 1):
+        raise ValueError(text)
     unscaled = int(scaled)
-    return unscaled.to_bytes(schema.get("size", max(unscaled, ~unscaled).bit_length() // 8 + 1), signed=True)
+    size = schema["size"] if schema["type"] == "fixed" else max(unscaled, ~unscaled).bit_length() // 8 + 1
+    if size > DECIMAL_DIGITS_MAX:
+        raise ValueError(size)
+    return unscaled.to_bytes(size, signed=True)

@@ -1,265 +1,510 @@
-"""Avro data as JSON that can be edited and written back to the same bytes.
+"""The types of Avro. Each reads its bytes as JSON that can be edited, and writes that JSON back to the same bytes.
 
-fastavro reads and writes the bytes. It does not report which branch of a union it read, and cannot hold every timestamp,
-so it is given an equivalent schema: without logical types, and with each branch of a union wrapped in a record of one
-field, which adds no byte.
+fastavro cannot do this for bytes from outside: its compiled reader ends the process on deeply nested data, builds an array of
+any length from ten bytes, and does not report which branch of a union it read. The encoding is that of the Avro specification,
+section "Binary Encoding". Bytes that do not fit raise ``IndexError`` or ``ApiError``.
 """
 
 from __future__ import annotations
 
+import math
 import struct
-from itertools import count
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from decimal import Decimal
 from typing import Any, Final
 
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.record.batch import VARLONG_BYTES_MAX, encode_varint, read_varint
 from kafkalab.records.formats import avro_logical
 from kafkalab.records.formats.base import FormatError
-from kafkalab.records.formats.schema import brief, json_text
+from kafkalab.records.formats.plain import TEXT
+from kafkalab.records.formats.schema import EXAMPLE_CHARACTERS_MAX, NIL_UUID, brief, brief_json
 
-_ZEROS: Final = {"null": None, "boolean": False, "int": 0, "long": 0, "float": 0.0, "double": 0.0, "string": "", "bytes": b""}
-_INTEGER_LIMITS: Final = {"int": 2**31, "long": 2**63}
+VALUE_CHARACTERS: Final = 8
+"""What a value is reckoned to add to the JSON, besides its name."""
+SHOWN_CHARACTERS_MIN: Final = 2_000_000
+SHOWN_CHARACTERS_PER_BYTE: Final = 64
+"""Names, symbols and nulls take no bytes, so the JSON of a record is bounded by these two."""
+WRITTEN_VALUES_MIN: Final = 200_000
+WRITTEN_VALUES_PER_CHARACTER: Final = 10
+"""Defaults and the trials of union branches take no text, so the work on a record is bounded by these two."""
+DEFAULT_BYTES_MAX: Final = 50_000_000
 
 
-class AvroType:
+class LimitError(Exception):
+    """An allowance is used up."""
+
+
+class NoExampleError(Exception):
+    """The type has no value, or none that ends."""
+
+
+class Allowance:
+    def __init__(self, amount: int) -> None:
+        self._left = amount
+
+    def spend(self, amount: int) -> None:
+        self._left -= amount
+        if self._left < 0:
+            raise LimitError
+
+
+class Source(Allowance):
+    """The bytes being read. Its allowance is in characters of JSON."""
+
+    def __init__(self, payload: bytes) -> None:
+        super().__init__(SHOWN_CHARACTERS_MIN + SHOWN_CHARACTERS_PER_BYTE * len(payload))
+        self._payload, self._at = payload, 0
+        self.problem = ""
+
+    @property
+    def is_at_end(self) -> bool:
+        return self._at == len(self._payload)
+
+    def long(self) -> int:
+        number, self._at = read_varint(self._payload, self._at, VARLONG_BYTES_MAX)
+        return number
+
+    def size(self) -> int:
+        if (size := self.long()) < 0:
+            raise IndexError(size)
+        return size
+
+    def take(self, size: int) -> bytes:
+        begin, self._at = self._at, self._at + size
+        if self._at > len(self._payload):
+            raise IndexError(size)
+        return self._payload[begin : self._at]
+
+    def text(self) -> str:
+        content = self.take(self.size())
+        try:
+            return content.decode()
+        except UnicodeDecodeError:
+            self.problem = translatable("A string of this record is not UTF-8. Its wrong bytes are shown as �, and editing loses them.")
+            return content.decode(errors="replace")
+
+    def items(self) -> Iterator[int]:
+        """A step for each item of an array or a map. Items come in blocks, and a negative count is followed by the block's size."""
+        while count := self.long():
+            if count < 0:
+                self.long()
+            for index in range(abs(count)):
+                self.spend(VALUE_CHARACTERS)
+                yield index
+
+
+class Sink(Allowance):
+    """The bytes being written. Its allowance is in values."""
+
+    def __init__(self, text_length: int) -> None:
+        super().__init__(WRITTEN_VALUES_MIN + WRITTEN_VALUES_PER_CHARACTER * text_length)
+        self.content = bytearray()
+        self.is_in_default = False
+        self._bytes = Allowance(DEFAULT_BYTES_MAX + 4 * text_length)
+
+    def put(self, content: bytes) -> None:
+        self._bytes.spend(len(content))
+        self.content += content
+
+    def long(self, number: int) -> None:
+        self.content += encode_varint(number)
+
+    def sized(self, content: bytes) -> None:
+        self.long(len(content))
+        self.put(content)
+
+
+class Sketch(Allowance):
+    """An example being made. Unless it ``is_full``, it has only what the schema demands. Its allowance is in characters."""
+
+    def __init__(self, *, is_full: bool) -> None:
+        super().__init__(EXAMPLE_CHARACTERS_MAX)
+        self.is_full = is_full
+        self.within: list[AvroType] = []
+
+
+class AvroType(ABC):
     name: str
     """Names the branch of a union, as in Avro's JSON encoding."""
-    is_empty = False
-    """Whether a datum takes no byte."""
 
-    def shown(self, datum: Any) -> Any:
-        """JSON data for what fastavro has read."""
-        raise NotImplementedError
+    @abstractmethod
+    def read(self, source: Source) -> Any: ...
 
-    def taken(self, data: Any, path: str) -> Any:
-        """What fastavro writes for JSON data; ``path`` names the place in a :class:`FormatError`."""
-        raise NotImplementedError
+    @abstractmethod
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        """``path`` names the place in a :class:`FormatError`."""
 
-    def default(self, data: Any, path: str) -> Any:
-        """Like :meth:`taken`, for the default of a field."""
-        return self.taken(data, path)
+    @abstractmethod
+    def example(self, sketch: Sketch) -> Any: ...
 
-    def example(self, within: tuple[AvroType, ...]) -> Any:
-        raise NotImplementedError
+    def canonical(self, defined: set[str]) -> Any:
+        """The specification's Parsing Canonical Form. ``defined`` has the names that are written out already."""
+        return self.name
+
+    def _definition(self, defined: set[str], kind: str, attributes: Callable[[], dict[str, Any]]) -> Any:
+        if self.name in defined:
+            return self.name
+        defined.add(self.name)
+        return {"name": self.name, "type": kind, **attributes()}
 
     def _mismatch(self, data: Any, path: str, expected: str = "") -> FormatError:
         message = translatable("{field} must be {expected}, not {found}.")
-        return FormatError(message.format(field=path, expected=brief(expected or self.name), found=brief(json_text(data), 40)))
+        return FormatError(message.format(field=brief(path), expected=brief(expected or self.name), found=brief_json(data)))
 
 
-class _Simple(AvroType):
-    """A primitive, an enum or a fixed."""
-
-    def __init__(self, schema: dict[str, Any]) -> None:
-        self._schema = schema
-        self._type: str = schema["type"]
+class _Scalar(AvroType):
+    def __init__(self, name: str, schema: dict[str, Any]) -> None:
+        self.name, self._schema = name, schema
         self._logical = avro_logical.logical_type(schema)
-        self.name = self._type if self._type in _ZEROS else schema["name"]
-        self.is_empty = self._type == "null" or schema.get("size") == 0
 
-    def shown(self, datum: Any) -> Any:
-        if self._logical:
-            return avro_logical.to_text(self._schema, datum)
-        if self._type == "float":
-            # The shortest digits that give the same four bytes: 0.1, not 0.10000000149.
-            short = float(f"{datum:.7g}")
-            return short if struct.pack(">f", short) == struct.pack(">f", datum) else datum
-        return datum.decode("latin-1") if type(datum) is bytes else datum
 
-    def taken(self, data: Any, path: str) -> Any:
-        try:
-            if self._logical == "decimal" or (self._logical and isinstance(data, str)):
-                return avro_logical.from_text(self._schema, str(data))
-            return self._stored(data)
-        except (ValueError, ArithmeticError):
-            raise self._mismatch(data, path, self._expected()) from None
+class _Null(_Scalar):
+    def read(self, source: Source) -> None:
+        return None
 
-    def default(self, data: Any, path: str) -> Any:
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        if data is not None:
+            raise self._mismatch(data, path)
+
+    def example(self, sketch: Sketch) -> None:
+        return None
+
+
+class _Boolean(_Scalar):
+    def read(self, source: Source) -> bool:
+        return source.take(1) != b"\0"
+
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        if not isinstance(data, bool):
+            raise self._mismatch(data, path)
+        sink.put(bytes([data]))
+
+    def example(self, sketch: Sketch) -> bool:
+        return False
+
+
+class _Integer(_Scalar):
+    """An int or a long, which may stand for a date or a time."""
+
+    def read(self, source: Source) -> int | str:
+        return self._shown(source.long())
+
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        number = 0 if isinstance(data, Decimal) and str(data) == "-0" else data
+        if self._logical and isinstance(data, str):
+            with suppress(ValueError, OverflowError):
+                number = avro_logical.stored_time(self._logical, data)
+        limit = 2**31 if self.name == "int" else 2**63
+        if type(number) is not int or not -limit <= number < limit:
+            raise self._mismatch(data, path, self._logical and f"{self._logical} ({self._shown(0)})")
+        sink.long(number)
+
+    def example(self, sketch: Sketch) -> int | str:
+        return self._shown(0)
+
+    def _shown(self, number: int) -> int | str:
+        return avro_logical.shown_time(self._logical, number) if self._logical else number
+
+
+class _Floating(_Scalar):
+    """A float or a double. A typed number becomes the nearest one, which is what these types mean."""
+
+    def __init__(self, name: str, schema: dict[str, Any]) -> None:
+        super().__init__(name, schema)
+        self._layout = struct.Struct("<f" if name == "float" else "<d")
+
+    def read(self, source: Source) -> float:
+        return self._shown(source.take(self._layout.size))
+
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        content = self._stored(data)
+        if content is None:
+            raise self._mismatch(data, path)
+        sink.put(content)
+
+    def example(self, sketch: Sketch) -> float:
+        return 0.0
+
+    def would_round(self, data: Any) -> bool:
+        content = self._stored(data) if isinstance(data, int | Decimal) else None
+        return content is not None and Decimal(repr(self._shown(content))) != data
+
+    def _stored(self, data: Any) -> bytes | None:
+        if isinstance(data, float) or data in ("NaN", "Infinity", "-Infinity"):
+            return self._layout.pack(float(data))
+        if type(data) is int or isinstance(data, Decimal):
+            with suppress(OverflowError):
+                content = self._layout.pack(float(data))
+                (nearest,) = self._layout.unpack(content)
+                return content if math.isfinite(nearest) and (nearest == 0) == (data == 0) else None
+        return None
+
+    def _shown(self, content: bytes) -> float:
+        number: float = self._layout.unpack(content)[0]
+        # The shortest digits that give the same four bytes: 0.1, not 0.10000000149.
+        for digits in (6, 7, 8, 9) if self.name == "float" else ():
+            with suppress(OverflowError):
+                if self._layout.pack(short := float(f"{number:.{digits}g}")) == content:
+                    return short
+        return number
+
+
+class _String(_Scalar):
+    def read(self, source: Source) -> str:
+        return source.text()
+
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        if not isinstance(data, str):
+            raise self._mismatch(data, path)
+        sink.sized(TEXT.encode(data))
+
+    def example(self, sketch: Sketch) -> str:
+        return NIL_UUID if self._schema.get("logicalType") == "uuid" else ""
+
+
+class _Binary(_Scalar):
+    """A character for each byte, or a decimal. A decimal of absurd length is ``{"bytes": characters}``."""
+
+    _size: int | None = None
+
+    def shown(self, content: bytes) -> Any:
+        if not self._logical:
+            return content.decode("latin-1")
+        return avro_logical.shown_decimal(self._schema, content) or {"bytes": content.decode("latin-1")}
+
+    def stored(self, data: Any, path: str, *, is_default: bool = False) -> bytes:
+        characters = data.get("bytes") if self._logical and isinstance(data, dict) and len(data) == 1 else None
         # A schema spells the default of a decimal as bytes.
-        return data.encode("latin-1") if self._logical == "decimal" and isinstance(data, str) else self.taken(data, path)
-
-    def example(self, within: tuple[AvroType, ...]) -> Any:
-        if self._type == "enum":
-            return next(iter(self._schema["symbols"]), "")
-        return self.shown(bytes(self._schema["size"]) if self._type == "fixed" else _ZEROS[self._type])
-
-    def _stored(self, data: Any) -> Any:
-        match self._type:
-            case "int" | "long" if type(data) is int and -_INTEGER_LIMITS[self._type] <= data < _INTEGER_LIMITS[self._type]:
-                return data
-            case "float" | "double" if type(data) in (int, float) or data in ("NaN", "Infinity", "-Infinity"):
-                struct.pack(">f" if self._type == "float" else ">d", float(data))
-                return float(data)
-            case "bytes" | "fixed" if isinstance(data, str) and len(data) == self._schema.get("size", len(data)):
-                return data.encode("latin-1")
-            case "enum" if data in self._schema["symbols"]:
-                return data
-            case "null" | "boolean" | "string" if type(data) is type(_ZEROS[self._type]):
-                return data
-        raise ValueError(data)
-
-    def _expected(self) -> str:
-        if self._logical == "decimal":
-            return f"decimal({self._schema.get('precision')}, {self._schema.get('scale', 0)})"
+        if not self._logical or (is_default and isinstance(data, str)):
+            characters = data
+        with suppress(ValueError, ArithmeticError):
+            if isinstance(characters, str) and self._size in (None, len(characters)):
+                return characters.encode("latin-1")
+            if self._logical and characters is None and isinstance(data, str | int | Decimal):
+                return avro_logical.stored_decimal(self._schema, str(data))
         if self._logical:
-            return f"{self._logical} ({self.example(())})"
-        return f"fixed({self._schema['size']})" if self._type == "fixed" else " | ".join(self._schema.get("symbols", ()))
+            raise self._mismatch(data, path, f"decimal({self._schema.get('precision', '…')}, {self._schema.get('scale', 0)})")
+        raise self._mismatch(data, path, "" if self._size is None else f"fixed({self._size})")
+
+    def read(self, source: Source) -> Any:
+        data = self.shown(source.take(source.size() if self._size is None else self._size))
+        source.spend(len(data))
+        return data
+
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        (sink.sized if self._size is None else sink.put)(self.stored(data, path, is_default=sink.is_in_default))
+
+    def example(self, sketch: Sketch) -> Any:
+        sketch.spend(len("\\u0000") * (self._size or 0))
+        return self.shown(bytes(self._size or 0))
 
 
-class _Array(AvroType):
+class Bytes(_Binary):
+    pass
+
+
+class Fixed(_Binary):
+    def __init__(self, name: str, schema: dict[str, Any]) -> None:
+        super().__init__(name, schema)
+        self._size = schema["size"]
+
+    def canonical(self, defined: set[str]) -> Any:
+        return self._definition(defined, "fixed", lambda: {"size": self._size})
+
+
+PRIMITIVES: Final[dict[str, type[_Scalar]]] = {
+    "null": _Null,
+    "boolean": _Boolean,
+    "int": _Integer,
+    "long": _Integer,
+    "float": _Floating,
+    "double": _Floating,
+    "string": _String,
+    "bytes": Bytes,
+}
+
+
+class Enum(AvroType):
+    def __init__(self, name: str, symbols: list[str]) -> None:
+        self.name, self._symbols = name, symbols
+        self._positions = {symbol: position for position, symbol in enumerate(symbols)}
+
+    def read(self, source: Source) -> str:
+        symbol = self._symbols[source.size()]
+        source.spend(len(symbol))
+        return symbol
+
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        if not isinstance(data, str) or data not in self._positions:
+            raise self._mismatch(data, path, " | ".join(self._symbols[:100]))
+        sink.long(self._positions[data])
+
+    def example(self, sketch: Sketch) -> str:
+        if not self._symbols:
+            raise NoExampleError
+        sketch.spend(len(self._symbols[0]))
+        return self._symbols[0]
+
+    def canonical(self, defined: set[str]) -> Any:
+        return self._definition(defined, "enum", lambda: {"symbols": self._symbols})
+
+
+class Array(AvroType):
     name = "array"
 
     def __init__(self, items: AvroType) -> None:
         self._items = items
 
-    def shown(self, datum: Any) -> Any:
-        return [self._items.shown(item) for item in datum]
+    def read(self, source: Source) -> list[Any]:
+        return [self._items.read(source) for _ in source.items()]
 
-    def taken(self, data: Any, path: str) -> Any:
+    def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, list):
             raise self._mismatch(data, path)
-        return [self._items.taken(item, f"{path}[{index}]") for index, item in enumerate(data)]
+        sink.spend(len(data))
+        if data:
+            sink.long(len(data))
+        for index, item in enumerate(data):
+            self._items.write(item, f"{path}[{index}]", sink)
+        sink.long(0)
 
-    def example(self, within: tuple[AvroType, ...]) -> Any:
-        return [] if self._items in within else [self._items.example(within)]
+    def example(self, sketch: Sketch) -> list[Any]:
+        with suppress(NoExampleError):
+            return [self._items.example(sketch)] if sketch.is_full else []
+        return []
+
+    def canonical(self, defined: set[str]) -> Any:
+        return {"type": "array", "items": self._items.canonical(defined)}
 
 
-class _Map(AvroType):
+class Map(AvroType):
     name = "map"
 
     def __init__(self, values: AvroType) -> None:
         self._values = values
 
-    def shown(self, datum: Any) -> Any:
-        return {key: self._values.shown(value) for key, value in datum.items()}
+    def read(self, source: Source) -> dict[str, Any]:
+        return {source.text(): self._values.read(source) for _ in source.items()}
 
-    def taken(self, data: Any, path: str) -> Any:
+    def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, dict):
             raise self._mismatch(data, path)
-        return {key: self._values.taken(value, f"{path}.{key}") for key, value in data.items()}
+        sink.spend(len(data))
+        if data:
+            sink.long(len(data))
+        for key, value in data.items():
+            sink.sized(TEXT.encode(key))
+            self._values.write(value, f"{path}.{key[:100]}", sink)
+        sink.long(0)
 
-    def example(self, within: tuple[AvroType, ...]) -> Any:
+    def example(self, sketch: Sketch) -> dict[str, Any]:
         return {}
 
+    def canonical(self, defined: set[str]) -> Any:
+        return {"type": "map", "values": self._values.canonical(defined)}
 
-class _Record(AvroType):
-    def __init__(self, schema: dict[str, Any]) -> None:
-        self.name = schema["name"]
+
+class Record(AvroType):
+    def __init__(self, name: str) -> None:
+        self.name = name
         self.fields: dict[str, AvroType] = {}
-        self._defaults = {field["name"]: field["default"] for field in schema["fields"] if "default" in field}
+        self.defaults: dict[str, Any] = {}
+        self._characters = 0
 
-    def shown(self, datum: Any) -> Any:
-        return {name: field.shown(datum[name]) for name, field in self.fields.items()}
+    def add_field(self, name: str, kind: AvroType) -> None:
+        self.fields[name] = kind
+        self._characters += len(name) + VALUE_CHARACTERS
 
-    def taken(self, data: Any, path: str) -> Any:
+    def read(self, source: Source) -> dict[str, Any]:
+        source.spend(self._characters)
+        return {name: field.read(source) for name, field in self.fields.items()}
+
+    def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, dict):
             raise self._mismatch(data, path)
-        if unknown := [name for name in data if name not in self.fields]:
+        sink.spend(len(self.fields))
+        if (unknown := next((name for name in data if name not in self.fields), None)) is not None:
             message = translatable("The schema has no field {field}. It has: {names}")
-            raise FormatError(message.format(field=brief(f"{path}.{unknown[0]}"), names=brief(", ".join(self.fields))))
-        datum = {}
+            raise FormatError(message.format(field=brief(f"{path}.{unknown}"), names=brief(", ".join(self.fields))))
         for name, field in self.fields.items():
             if name in data:
-                datum[name] = field.taken(data[name], f"{path}.{name}")
-            elif name in self._defaults:
-                datum[name] = field.default(self._defaults[name], f"{path}.{name}")
+                field.write(data[name], f"{path}.{name}", sink)
+            elif name in self.defaults:
+                was_in_default, sink.is_in_default = sink.is_in_default, True
+                try:
+                    field.write(self.defaults[name], f"{path}.{name}", sink)
+                finally:
+                    sink.is_in_default = was_in_default
             else:
-                raise FormatError(translatable("{field} is missing, and has no default.").format(field=f"{path}.{name}"))
-        return datum
+                raise FormatError(translatable("{field} is missing, and has no default.").format(field=brief(f"{path}.{name}")))
 
-    def example(self, within: tuple[AvroType, ...]) -> Any:
-        return None if self in within else {name: field.example((*within, self)) for name, field in self.fields.items()}
+    def example(self, sketch: Sketch) -> dict[str, Any]:
+        if self in sketch.within:
+            raise NoExampleError
+        sketch.spend(self._characters + len(self.fields) * 4 * (len(sketch.within) + 1))  # With the indentation.
+        sketch.within.append(self)
+        try:
+            return {name: field.example(sketch) for name, field in self.fields.items()}
+        finally:
+            sketch.within.pop()
+
+    def canonical(self, defined: set[str]) -> Any:
+        def attributes() -> dict[str, Any]:
+            return {"fields": [{"name": name, "type": field.canonical(defined)} for name, field in self.fields.items()]}
+
+        return self._definition(defined, "record", attributes)
 
 
-class _Union(AvroType):
+class Union(AvroType):
     """An optional value is shown bare, a choice among several types as ``{"type": value}``. Both forms are accepted."""
 
-    def __init__(self, branches: dict[str, AvroType]) -> None:
+    def __init__(self, branches: list[AvroType]) -> None:
         self._branches = branches
-        """By the name of the wrapping record, which is the name of its field too."""
-        self._is_choice = sum(branch.name != "null" for branch in branches.values()) > 1
-        self.name = " | ".join(branch.name for branch in branches.values())
+        self._is_choice = sum(branch.name != "null" for branch in branches) > 1
+        self.name = " | ".join(branch.name for branch in branches) or "[]"
 
-    def shown(self, datum: Any) -> Any:
-        ((wrapper, inner),) = datum.items()
-        branch = self._branches[wrapper]
-        return {branch.name: branch.shown(inner)} if self._is_choice and inner is not None else branch.shown(inner)
+    def read(self, source: Source) -> Any:
+        branch = self._branches[source.size()]
+        return self._shown(branch, branch.read(source), source)
 
-    def taken(self, data: Any, path: str) -> Any:
-        bare = [(wrapper, data) for wrapper, branch in self._branches.items() if (branch.name == "null") == (data is None)]
-        tag = list(data) if isinstance(data, dict) else None
-        tagged = [(wrapper, data[branch.name]) for wrapper, branch in self._branches.items() if tag == [branch.name]]
-        attempts = (tagged or bare) if self._is_choice else bare + tagged
-        for wrapper, inner in attempts:
+    def write(self, data: Any, path: str, sink: Sink) -> None:
+        sink.spend(len(self._branches))
+        attempts, size = self._attempts(data, is_default=sink.is_in_default), len(sink.content)
+        for position, inner in attempts:
             try:
-                return wrapper, {wrapper: self._branches[wrapper].taken(inner, path)}
+                sink.long(position)
+                return self._branches[position].write(inner, path, sink)
             except FormatError:
+                del sink.content[size:]
                 if len(attempts) == 1:
                     raise
         raise self._mismatch(data, path)
 
-    def default(self, data: Any, path: str) -> Any:
-        wrapper, first = next(iter(self._branches.items()))
-        try:
-            return wrapper, {wrapper: first.default(data, path)}
-        except FormatError:
-            return self.taken(data, path)
+    def example(self, sketch: Sketch) -> Any:
+        for branch in sorted(self._branches, key=lambda branch: (branch.name == "null") == sketch.is_full):
+            sketch.spend(1)
+            with suppress(NoExampleError):
+                return self._shown(branch, branch.example(sketch), sketch)
+        raise NoExampleError
 
-    def example(self, within: tuple[AvroType, ...]) -> Any:
-        usable = (branch for branch in self._branches.values() if branch.name != "null" and branch not in within)
-        return next((branch.example(within) for branch in usable), None)
+    def canonical(self, defined: set[str]) -> Any:
+        return [branch.canonical(defined) for branch in self._branches]
 
+    def _shown(self, branch: AvroType, data: Any, allowance: Allowance) -> Any:
+        if not self._is_choice or data is None:
+            return data
+        allowance.spend(len(branch.name))
+        return {branch.name: data}
 
-class TypeBuilder:
-    """Builds the type of a parsed schema, and the equivalent schema for fastavro."""
-
-    def __init__(self, named_schemas: dict[str, Any]) -> None:
-        self._named_schemas = named_schemas
-        self._built: dict[str, tuple[AvroType, str]] = {}
-        self._unfinished: set[str] = set()
-        self._aliases = (f"t{number}" for number in count())
-        self.is_recursive = False
-
-    def build(self, schema: Any) -> tuple[AvroType, Any]:
-        if isinstance(schema, list):
-            return self._union(schema)
-        if isinstance(schema, str):
-            if schema in self._built:
-                self.is_recursive |= schema in self._unfinished
-                return self._built[schema]
-            schema = {"type": schema} if schema in _ZEROS else self._named_schemas[schema]
-        match schema["type"]:
-            case "record" | "error":
-                return self._record(schema)
-            case "array":
-                items, equivalent = self.build(schema["items"])
-                if items.is_empty:
-                    # Ten bytes could then stand for more items than fit in memory.
-                    raise FormatError(translatable("Arrays whose items take no bytes are not supported."))
-                return _Array(items), {"type": "array", "items": equivalent}
-            case "map":
-                values, equivalent = self.build(schema["values"])
-                return _Map(values), {"type": "map", "values": equivalent}
-            case "enum" | "fixed":
-                simple, alias = self._built[schema["name"]] = _Simple(schema), next(self._aliases)
-                return simple, {"name": alias} | {key: schema[key] for key in ("type", "symbols", "size") if key in schema}
-        return _Simple(schema), schema["type"]
-
-    def _record(self, schema: dict[str, Any]) -> tuple[AvroType, Any]:
-        record, alias = _Record(schema), next(self._aliases)
-        self._built[record.name] = record, alias
-        self._unfinished.add(record.name)
-        fields = []
-        for field in schema["fields"]:
-            record.fields[field["name"]], equivalent = self.build(field["type"])
-            fields.append({"name": field["name"], "type": equivalent})
-        self._unfinished.discard(record.name)
-        record.is_empty = all(field.is_empty for field in record.fields.values())
-        return record, {"type": "record", "name": alias, "fields": fields}
-
-    def _union(self, schemas: list[Any]) -> tuple[AvroType, Any]:
-        branches, wrappers = {}, []
-        for schema in schemas:
-            alias = next(self._aliases)
-            branches[alias], equivalent = self.build(schema)
-            wrappers.append({"type": "record", "name": alias, "fields": [{"name": alias, "type": equivalent}]})
-        return _Union(branches), wrappers
+    def _attempts(self, data: Any, *, is_default: bool) -> list[tuple[int, Any]]:
+        """The branches to try, each with the data for it. A branch that would round a number comes last."""
+        branches = list(enumerate(self._branches))
+        tag = next(iter(data)) if isinstance(data, dict) and len(data) == 1 else None
+        tagged = [(position, data[tag]) for position, branch in branches if branch.name == tag]
+        if self._is_choice and not is_default:
+            branches.sort(key=lambda one: isinstance(one[1], _Floating) and one[1].would_round(data))
+        bare = [(position, data) for position, branch in branches if (branch.name == "null") == (data is None)]
+        return (tagged or bare) if self._is_choice and not is_default else bare + tagged

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import json
 import re
 from typing import Any, Final
 
 from kafkalab.engine.common.texts import translatable
+from kafkalab.records.exact_json import JsonError, read_json
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind
 
 PARSED_BYTES_MAX: Final = 2_000_000
@@ -19,19 +19,11 @@ _SNIFFED_BYTES: Final = 4096
 
 
 def parse_json(text: str, *, allow_nan: bool = True) -> Any:
+    """Numbers keep their digits: see :mod:`kafkalab.records.exact_json`."""
     try:
-        return json.loads(text) if allow_nan else json.loads(text, parse_constant=_refuse_constant)
-    except json.JSONDecodeError as error:
-        message = translatable("Not JSON at line {line}, column {column}: {reason}")
-        raise FormatError(message.format(line=error.lineno, column=error.colno, reason=error.msg)) from None
-    except FormatError:
-        raise
-    except (RecursionError, ValueError):
-        raise FormatError(translatable("The JSON is nested too deeply, or has a number with thousands of digits.")) from None
-
-
-def _refuse_constant(name: str) -> None:
-    raise FormatError(translatable("JSON has no {name}. Put it in quotes, or write null.").format(name=name))
+        return read_json(text, allow_nan=allow_nan)
+    except JsonError as error:
+        raise FormatError(str(error)) from None
 
 
 def _text_of(content: bytes) -> str:

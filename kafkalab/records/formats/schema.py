@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
-import json
+import re
 from abc import ABC, abstractmethod
 from pathlib import Path
 from typing import Any, ClassVar, Final, NamedTuple
 
 from kafkalab.engine.common.texts import translatable
+from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.text_files import encoding_of
 
 SCHEMA_BYTES_MAX: Final = 16_000_000
 FRAME_BYTES: Final = 5
 """The wire format begins with a zero byte and the schema's id in four bytes."""
+EXAMPLE_CHARACTERS_MAX: Final = 200_000
+"""What the editor of a record holds without stalling."""
+NIL_UUID: Final = "00000000-0000-0000-0000-000000000000"
+_STRING_OR_COMMENT: Final = re.compile(r"""("(?:[^"\\]++|\\.)*+"?)|//[^\r\n]*|/\*.*?(?:\*/|\Z)""", re.DOTALL)
 
 
 class Reading(NamedTuple):
@@ -40,7 +45,7 @@ class Schema(ABC):
         """Data with each field of the schema."""
 
     def example_text(self, message: str) -> str:
-        return json.dumps(self.example(message), ensure_ascii=False, indent=2)
+        return write_json(self.example(message), indent=2)
 
 
 def schema_id_of(content: bytes) -> int | None:
@@ -55,7 +60,14 @@ def frame(schema_id: int) -> bytes:
     return schema_id.to_bytes(FRAME_BYTES)
 
 
-json_text: Final = json.JSONEncoder(ensure_ascii=False).encode
+json_text: Final = write_json
+
+
+def without_comments(text: str) -> str:
+    """JSON with blanks in place of ``//`` and ``/* */`` comments, which Avro's Java parser allows. Lines and columns stay."""
+    if "//" not in text and "/*" not in text:
+        return text
+    return _STRING_OR_COMMENT.sub(lambda found: found[1] or re.sub(r"[^\n]", " ", found[0]), text)
 
 
 def brief(thing: object, length_max: int = 200) -> str:
@@ -64,8 +76,16 @@ def brief(thing: object, length_max: int = 200) -> str:
     return text if len(text) <= length_max else text[:length_max] + "…"
 
 
+def brief_json(data: Any, length_max: int = 40) -> str:
+    return brief(json_beginning(data, 4 * length_max), length_max)
+
+
 def invalid_schema(title: str, reason: object) -> FormatError:
-    return FormatError(translatable("The schema is not valid {language}: {reason}").format(language=title, reason=brief(reason)))
+    return FormatError(translatable("The schema is not valid {language}: {reason}").format(language=title, reason=brief(reason, 300)))
+
+
+def no_example() -> FormatError:
+    return FormatError(translatable("No example of moderate size was found that passes this schema. Write the record by hand."))
 
 
 def file_bytes(path: Path) -> bytes:

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from itertools import islice
 from typing import Any, Final
 
 from kafkalab.records.decoding import Decoder, Side, compact_json
+from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats import guess
 from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Cell, Content, Detail, Node, Row
 from kafkalab.records.record import TopicRecord
@@ -101,20 +100,15 @@ def _content(record: TopicRecord, decoder: Decoder, side: Side) -> Content | Non
     content = Content(decoded.label, decoded.problem[:TEXT_CHARACTERS], decoded.text[: TEXT_CHARACTERS + 1])
     if not isinstance(decoded.data, dict | list):
         return content
-    pretty = ""
-    with suppress(RecursionError):
-        for piece in json.JSONEncoder(indent=2, ensure_ascii=False).iterencode(decoded.data):
-            pretty += piece
-            if len(pretty) > TEXT_CHARACTERS:
-                break
-    return content._replace(pretty=pretty[: TEXT_CHARACTERS + 1], tree=_node(side, decoded.data, iter(range(TREE_NODES)), 0))
+    pretty = json_beginning(decoded.data, TEXT_CHARACTERS + 1, indent=2)
+    return content._replace(pretty=pretty, tree=_node(side, decoded.data, iter(range(TREE_NODES)), 0))
 
 
 def _node(name: str | int, data: Any, allowance: Iterator[int], depth: int) -> Node:
     name = name[:CELL_CHARACTERS] if isinstance(name, str) else name
     if not isinstance(data, dict | list):
         is_cut = isinstance(data, str) and len(data) > CELL_CHARACTERS
-        return Node(name, json.dumps(data[:CELL_CHARACTERS] + "…" if is_cut else data, ensure_ascii=False), is_cut=is_cut)
+        return Node(name, write_json(data[:CELL_CHARACTERS] + "…" if is_cut else data), is_cut=is_cut)
     members = islice(data.items() if isinstance(data, dict) else enumerate(data), TREE_CHILDREN if depth < TREE_DEPTH else 0)
     # Siblings take their share of the allowance before any of their children do.
     listed = [member for member, _ in zip(members, allowance, strict=False)]

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Callable
 from functools import partial
 from operator import attrgetter
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder, Side, compact_json
+from kafkalab.records.exact_json import read_json
 from kafkalab.records.formats import guess
 from kafkalab.records.formats.schema import schema_id_of
 from kafkalab.records.record import Standing, TopicRecord
-from kafkalab.records.search.syntax import FIELDS, QUOTED, FilterError, quote
+from kafkalab.records.search.syntax import FIELDS
 
 Getter = Callable[[TopicRecord], Any]
 
@@ -32,7 +31,6 @@ NUMBERS: Final[dict[str, Getter]] = {
     "producer": lambda record: record.batch.producer_id if record.batch else -1,
 }
 MEMBERS_ONLY: Final = re.compile(r"\w+(?:\.[\w-]+)*")
-_parse_json: Final = json.JSONDecoder().decode
 
 
 class Fields:
@@ -81,29 +79,12 @@ class Fields:
         return get
 
     def _jmespath(self, field: str) -> Getter:
-        import jmespath
+        # Imported late, because most filters do without JMESPath.
+        from kafkalab.records.search.expressions import compile_expression
 
-        # JMESPath wants quotes around names with a hyphen or with letters beyond ASCII.
-        quoted = re.sub(rf"{QUOTED}|'[^']*'|`[^`]*`|\.([\w-]++)(?!\()", lambda m: f".{quote(m[1])}" if m[1] else m[0], field)
-        try:
-            expression = jmespath.compile(quoted)
-            if _may_grow(expression.parsed):
-                raise ValueError(translatable("It could take too long. Build no lists or objects, and call at most four functions."))
-            expression.search({})
-        except jmespath.exceptions.JMESPathTypeError:
-            pass  # The trial run is for unknown functions; types depend on the record.
-        except (ValueError, RecursionError) as error:
-            message = translatable("The JMESPath expression “{field}” cannot be used: {reason}")
-            raise FilterError(message.format(field=field, reason=str(error).partition("\n")[0].partition(", for expression")[0])) from None
+        search = compile_expression(field)
         roots = {name: self._roots[name] for name in FIELDS if name in field}
-
-        def get(record: TopicRecord) -> Any:
-            try:
-                return expression.search({name: get_root(record) for name, get_root in roots.items()})
-            except (ValueError, TypeError, OverflowError, RecursionError):
-                return None
-
-        return get
+        return lambda record: search({name: get_root(record) for name, get_root in roots.items()})
 
     def _content(self, side: Side, record: TopicRecord) -> bytes | None:
         if self.is_verbatim[side] and record.standing is not Standing.CONTROL:
@@ -124,20 +105,11 @@ class Fields:
         content = record.key if side == "key" else record.value
         if content and content[0] in b"{[" and self.is_verbatim[side]:
             try:
-                return _parse_json(content.decode())
-            except (ValueError, RecursionError):
+                return read_json(content.decode())
+            except ValueError:
                 pass  # The format decides what else it is.
         decoded = self._decoder.decode(record, side)
         return None if decoded is None else decoded.data
-
-
-def _may_grow(tree: dict[str, Any]) -> bool:
-    """Each list that an expression builds, and each function, can double the size of its result."""
-    nodes = [tree]
-    for node in nodes:
-        nodes += [child for child in node["children"] if isinstance(child, dict)]
-    kinds = [node["type"] for node in nodes]
-    return kinds.count("function_expression") > 4 or any(kind.startswith("multi_select") for kind in kinds)
 
 
 def elements(data: Any) -> list[Any]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import operator
 import re
 from collections.abc import Callable
+from decimal import Decimal
 from typing import Any, Final, NamedTuple
 
 import re2
@@ -15,14 +16,14 @@ from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import guess
 from kafkalab.records.record import TopicRecord
 from kafkalab.records.search import screens, sieves
-from kafkalab.records.search.fields import MEMBERS_ONLY, NUMBERS, TRANSACTION_WORDS, Fields, elements, text_of
+from kafkalab.records.search.comparing import Literal, typed_number
+from kafkalab.records.search.fields import MEMBERS_ONLY, NUMBERS, TRANSACTION_WORDS, Fields
 from kafkalab.records.search.screens import Screen
 from kafkalab.records.search.sieves import Sieve
 from kafkalab.records.search.syntax import Comparison, FilterError, Junction, parse
 from kafkalab.records.times import TimeError, parse_time
 
 _ORDERS: Final = {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
-_NUMBER: Final = re.compile(r"-?(?:0|[1-9][0-9]{0,99})(\.[0-9]+)?")
 _ESCAPE: Final = re.compile(rb"\\\\|((?:\\u[0-9a-fA-F]{4})+)")
 _MAY_MATCH_ESCAPED: Final = re.compile(r"""[^ -~]|[.<>&='"`]|\[[:^]|\[[^]]*\+|\\[DPSWpx+]""")
 """The parts of a regular expression that can match a character which JSON writers escape by its number."""
@@ -160,42 +161,29 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
         sieve = sieves.either([sieves.exactly(form) for form in forms])
         return _on_contents(node.field, forms.__contains__, fields)._replace(sieve=sieve, marks=_marking(_escaped(text[:200])))
 
-    number = None if node.is_quoted else _number(text)
+    literal = Literal(node, holds, now_ms)
+    fits_one = literal.fits
 
     def fits(data: Any) -> bool:
-        for one in elements(data):
-            if number is None:
-                if one is not None and holds(text_of(one), text):
-                    return True
-            elif (found := _number(one)) is not None and holds(found, number):
-                return True
-        return False
+        return any(map(fits_one, data)) if isinstance(data, list) else fits_one(data)
 
     root, _, name = node.field.rpartition(".")
     is_member = bool(root) and not root.startswith("headers") and MEMBERS_ONLY.fullmatch(name) is not None
     marks = _marking(rf'"{_escaped(name)}": ?("[^"]*"|[^,\]}}]*)' if is_member else _escaped(text[:200]))
     made = _on_data(node.field, fits, fields)._replace(marks=marks)
-    if number is not None:
-        return made._replace(sieve=sieves.json_number(name, holds, number) if is_member and name.isascii() else None)
-    return made._replace(sieve=_word_sieve(text) if node.operator == "=" and not re.fullmatch(r"[-+.0-9e]+", text) else None)
+    if literal.number is not None:
+        return made._replace(sieve=sieves.json_number(name, holds, literal.number) if is_member and name.isascii() else None)
+    return made._replace(sieve=_word_sieve(text) if node.operator == "=" and literal.is_text else None)
 
 
-def _limit(node: Comparison, now_ms: int) -> float:
+def _limit(node: Comparison, now_ms: int) -> int | Decimal:
     try:
-        limit = parse_time(node.text, now_ms) if node.field == "timestamp" else _number(re.sub("[,_]", "", node.text))
+        limit = parse_time(node.text, now_ms) if node.field == "timestamp" else typed_number(node.text)
     except TimeError as error:
         raise FilterError(str(error)) from None
     if limit is None:
         raise FilterError(translatable("Compare {field} with a number, not with “{text}”.").format(field=node.field, text=node.text))
     return limit
-
-
-def _number(data: Any) -> float | None:
-    """Numbers in quotes count too, because that is how headers, decimals and Protobuf's 64-bit integers appear."""
-    if isinstance(data, str):
-        match = _NUMBER.fullmatch(data)
-        return None if match is None else float(data) if match[1] else int(data)
-    return data if isinstance(data, int | float) and not isinstance(data, bool) else None
 
 
 def _is_whole(field: str) -> bool:

@@ -9,6 +9,8 @@ from typing import Any, Final
 
 import msgspec
 
+from kafkalab.records.exact_json import Number
+
 UNREAD: Final = object()
 """Stands for content that is not plainly a JSON object. What it is depends on the format."""
 
@@ -16,11 +18,11 @@ UNREAD: Final = object()
 class MemberReader:
     def __init__(self, name: str) -> None:
         holder = msgspec.defstruct("Holder", [("member", Any, None)], rename={"member": name}, gc=False)
-        self._decode = msgspec.json.Decoder[Any](holder).decode
+        self._decode = msgspec.json.Decoder[Any](holder, float_hook=Number).decode
 
     def read(self, contents: Sequence[bytes]) -> list[Any]:
         """The member of each; None where it is missing."""
-        with suppress(ValueError, RecursionError):
+        with suppress(ValueError, ArithmeticError, RecursionError):
             # msgspec skips blanks before an object and invalid UTF-8 in other members; the test of a record does neither.
             if contents and min(contents)[:1] == b"{" and b"\n".join(contents).decode():
                 return list(map(attrgetter("member"), map(self._decode, contents)))
@@ -29,5 +31,5 @@ class MemberReader:
     def _read_one(self, content: bytes) -> Any:
         try:
             return self._decode(content.decode()).member if content[:1] == b"{" else UNREAD
-        except (ValueError, RecursionError):
+        except (ValueError, ArithmeticError, RecursionError):
             return UNREAD

@@ -8,11 +8,13 @@ from __future__ import annotations
 import operator
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Sequence
+from decimal import Decimal
 from itertools import compress, repeat
 from typing import Any, Final
 
 from kafkalab.records.formats.schema import schema_id_of
 from kafkalab.records.search.columns import Batch, Columns
+from kafkalab.records.search.comparing import Order
 from kafkalab.records.search.members import UNREAD, MemberReader
 from kafkalab.records.search.sieves import NOWHERE, Sieve
 
@@ -57,7 +59,7 @@ def _by_batch(columns: Columns, verdicts: Sequence[Verdict]) -> Verdict:
     return where(HOLDS), where(FAILS)
 
 
-def of_number(field: str, holds: Callable[[float, float], bool], limit: float) -> Screen:
+def of_number(field: str, holds: Order, limit: int | Decimal) -> Screen:
     def by_offsets(batch: Batch) -> Verdict:
         first, last = batch.header.base_offset, batch.header.last_offset
         return UNKNOWN if first <= limit <= last else HOLDS if holds(first, limit) else FAILS

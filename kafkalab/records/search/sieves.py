@@ -9,9 +9,12 @@ import json
 import re
 import sys
 from collections.abc import Callable, Iterable, Sequence
+from decimal import Decimal
 from typing import Any, Final
 
 import re2
+
+from kafkalab.records.search.comparing import Order
 
 NOWHERE: Final = sys.maxsize
 
@@ -80,11 +83,11 @@ def matching(pattern: Any) -> Sieve:
     return sieve
 
 
-def json_number(name: str, holds: Callable[[float, float], bool], limit: float) -> Sieve:
+def json_number(name: str, holds: Order, limit: int | Decimal) -> Sieve:
     """Finds JSON members of this name, but for those whose value is plainly a number for which the comparison fails."""
     # Most numbers are ruled out by their leading digits, without a step in Python.
     failing = ["(?!)"]
-    if 0 <= limit < 1e9:
+    if 0 <= limit < 10**9:
         digits = str(int(limit))
         places = [(digits[:at], int(digit), len(digits) - at - 1) for at, digit in enumerate(digits)]
         if not holds(limit - 1, limit):
@@ -94,14 +97,13 @@ def json_number(name: str, holds: Callable[[float, float], bool], limit: float) 
             failing += [rf"{head}[{digit + 1}-9]\d{{{rest}}}" for head, digit, rest in places if digit < 9]
             failing.append(rf"\d{{{len(digits) + 1},}}")
     ruled_out = rf": ?(?:{'|'.join(failing)})(?:[,}}\s]|\.\d{{1,6}}[,}}\s])"
-    # A float holds 15 digits exactly; longer numbers are left to the test of the record.
-    pattern = re.compile(rf'"{re.escape(name)}"(?!{ruled_out})(?:: ?(-?\d{{1,15}}(?:\.\d+)?)[,}}\s])?'.encode())
+    pattern = re.compile(rf'"{re.escape(name)}"(?!{ruled_out})(?:: ?(-?\d+(?:\.\d+)?)[,}}\s])?'.encode())
 
     def sieve(data: bytes) -> Finder:
         def find(at: int) -> int:
             for match in pattern.finditer(data, at):
                 number = match[1]
-                if number is None or holds(float(number), limit):
+                if number is None or holds(Decimal(number.decode()), limit):
                     return match.start()
             return NOWHERE
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from typing import Final, NamedTuple
 
@@ -10,6 +9,7 @@ from PySide6.QtCore import QMimeData, Signal
 from PySide6.QtGui import QTextOption
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPlainTextEdit, QVBoxLayout, QWidget
 
+from kafkalab.records.exact_json import json_beginning
 from kafkalab.records.formats import FormatChoice, Kind, decode_or_guess, open_format
 from kafkalab.records.formats.plain import HEX
 from kafkalab.records.writing.drafts import Content, Typed
@@ -41,7 +41,7 @@ def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
         text, kind = decoded.text, decoded.choice.kind
         # The text of JSON is its bytes, and stays as it is. That of binary data is free to be indented.
         if (kind.needs_file or kind is Kind.REGISTRY) and not content.endswith(text.encode()):
-            text = json.dumps(decoded.data, ensure_ascii=False, indent=2)
+            text = json_beginning(decoded.data, EDITED_LENGTH_MAX + 1, indent=2)
         line_break = "\r\n" if 0 < text.count("\r\n") == text.count("\n") else "\n"
         shown = Typed(text.replace(line_break, "\n"), decoded.choice)
         if _CHANGED_BY_QT.search(shown.text):

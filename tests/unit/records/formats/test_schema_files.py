@@ -212,7 +212,6 @@ def test_the_example_fits_and_damaged_bytes_give_a_reason(schema, files):
         ({"a.avsc": "{\n,"}, "line 2"),
         ({"a.avsc": {"name": "A"}}, "'type' is missing"),
         ({"a.avsc": record("A", b="strng")}, "strng is not defined"),
-        ({"a.avsc": {"type": "array", "items": "null"}}, "no bytes"),
         ({"a.avsc": b"\x89PNG\r\n"}, "not UTF-8"),
         ({"a.proto": 'syntax = "proto3";\nmessage A {\n int32 a 1; }'}, "a.proto, line 3"),
         ({"a.proto": PROTO}, "Money is not defined.*shop/common.proto"),

@@ -1,0 +1,150 @@
+"""From the JSON of an Avro schema to its types. What Avro's Java parser takes is taken here.
+
+That includes comments, any letters in names, types that are used before they are defined, and invalid logical types and defaults.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats import avro_types
+from kafkalab.records.formats.avro_types import AvroType
+from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.plain import parse_json
+from kafkalab.records.formats.schema import brief, brief_json, without_comments
+
+_NAMED: Final = ("record", "error", "enum", "fixed")
+
+
+def parse_schema(text: str, others: Callable[[], Iterable[str]], where_looked: str) -> AvroType:
+    """:raises FormatError: with the reason alone."""
+    try:
+        return _Builder(others, where_looked).build(parse_json(without_comments(text)))
+    except RecursionError:
+        raise FormatError(translatable("it is nested too deeply")) from None
+
+
+class _Scope(NamedTuple):
+    """A place in a schema document."""
+
+    namespace: str
+    definitions: dict[str, dict[str, Any]]
+    """The named types of the whole document, by their full names."""
+
+
+class _Builder:
+    def __init__(self, others: Callable[[], Iterable[str]], where_looked: str) -> None:
+        self._unread = _scopes_of(others)
+        self._where_looked = where_looked
+        self._defined_in: dict[str, _Scope] = {}
+        self._built: dict[int, AvroType] = {}
+        """By the identity of their definitions."""
+        self._unfinished: list[tuple[avro_types.Record, dict[str, Any], _Scope]] = []
+
+    def build(self, document: Any) -> AvroType:
+        scope = _scope_of(document)
+        self._defined_in = dict.fromkeys(scope.definitions, scope)
+        root = self._type(document, scope)
+        # Fields wait in a list, because recursion through a chain of hundreds of records would pass Python's limit.
+        while self._unfinished:
+            self._add_fields(*self._unfinished.pop())
+        return root
+
+    def _type(self, schema: Any, scope: _Scope) -> AvroType:
+        if isinstance(schema, list):
+            return avro_types.Union([self._type(branch, scope) for branch in schema])
+        if isinstance(schema, str):
+            schema = {"type": schema}
+        if not isinstance(schema, dict):
+            raise FormatError(translatable("{found} is not a type.").format(found=brief_json(schema)))
+        kind = _attribute(schema, "type", object)
+        if not isinstance(kind, str):
+            return self._type(kind, scope)
+        if kind in avro_types.PRIMITIVES:
+            return avro_types.PRIMITIVES[kind](kind, schema)
+        if kind == "array":
+            return avro_types.Array(self._type(_attribute(schema, "items", object), scope))
+        if kind == "map":
+            return avro_types.Map(self._type(_attribute(schema, "values", object), scope))
+        name, scope = (_full_name(schema, scope.namespace), scope) if kind in _NAMED else self._find(kind, scope)
+        return self._named(name, scope)
+
+    def _find(self, name: str, scope: _Scope) -> tuple[str, _Scope]:
+        """A name without a dot is in the enclosing namespace, or else in none."""
+        candidates = [name.lstrip(".")] if "." in name else [f"{scope.namespace}.{name}".lstrip("."), name]
+        for candidate in candidates:
+            if candidate in scope.definitions:
+                return candidate, scope
+        for candidate in candidates:
+            while candidate not in self._defined_in and (other := next(self._unread, None)):
+                for defined in other.definitions:
+                    self._defined_in.setdefault(defined, other)
+            if candidate in self._defined_in:
+                return candidate, self._defined_in[candidate]
+        message = translatable("The type {name} is not defined. {reason}")
+        raise FormatError(message.format(name=brief(candidates[0], 100), reason=self._where_looked).strip())
+
+    def _named(self, name: str, scope: _Scope) -> AvroType:
+        schema = scope.definitions[name]
+        if id(schema) not in self._built:
+            built: AvroType
+            if schema["type"] == "enum":
+                built = avro_types.Enum(name, _attribute(schema, "symbols", list, lambda symbols: all(type(one) is str for one in symbols)))
+            elif schema["type"] == "fixed":
+                _attribute(schema, "size", int, lambda size: 0 <= size < 2**31)
+                built = avro_types.Fixed(name, schema)
+            else:
+                built = avro_types.Record(name)
+                self._unfinished.append((built, schema, scope._replace(namespace=name.rpartition(".")[0])))
+            self._built[id(schema)] = built
+        return self._built[id(schema)]
+
+    def _add_fields(self, record: avro_types.Record, schema: dict[str, Any], scope: _Scope) -> None:
+        for field in _attribute(schema, "fields", list, lambda fields: all(isinstance(one, dict) for one in fields)):
+            name = _attribute(field, "name", str)
+            if name in record.fields:
+                raise FormatError(translatable("{name} is defined twice.").format(name=brief(f"{record.name}.{name}", 100)))
+            record.add_field(name, self._type(_attribute(field, "type", object), scope))
+            if "default" in field:
+                record.defaults[name] = field["default"]
+
+
+def _attribute(schema: dict[str, Any], name: str, kind: type, is_valid: Callable[[Any], bool] = lambda value: True) -> Any:
+    if name not in schema:
+        raise FormatError(translatable("The attribute '{name}' is missing in {found}").format(name=name, found=brief_json(schema, 80)))
+    if not isinstance(schema[name], kind) or not is_valid(schema[name]):
+        raise FormatError(translatable("The attribute '{name}' cannot be {found}.").format(name=name, found=brief_json(schema[name], 80)))
+    return schema[name]
+
+
+def _full_name(schema: dict[str, Any], enclosing: str) -> str:
+    name: str = _attribute(schema, "name", str)
+    namespace = own if isinstance(own := schema.get("namespace"), str) else enclosing
+    return (name if "." in name else f"{namespace}.{name}").lstrip(".")
+
+
+def _scope_of(document: Any) -> _Scope:
+    definitions: dict[str, dict[str, Any]] = {}
+    places = [(document, "")]
+    for schema, namespace in places:
+        if isinstance(schema, list):
+            places += [(branch, namespace) for branch in schema]
+        elif isinstance(schema, dict) and schema.get("type") in _NAMED:
+            name = _full_name(schema, namespace)
+            if definitions.setdefault(name, schema) != schema:
+                raise FormatError(translatable("{name} is defined twice.").format(name=brief(name, 100)))
+            if isinstance(fields := schema.get("fields"), list):
+                places += [(field.get("type"), name.rpartition(".")[0]) for field in fields if isinstance(field, dict)]
+        elif isinstance(schema, dict):
+            kind = schema.get("type")
+            places.append((schema.get("items" if kind == "array" else "values" if kind == "map" else "type"), namespace))
+    return _Scope("", definitions)
+
+
+def _scopes_of(others: Callable[[], Iterable[str]]) -> Iterator[_Scope]:
+    for text in others():
+        with suppress(FormatError):  # A broken neighbour need not concern this schema.
+            yield _scope_of(parse_json(without_comments(text)))

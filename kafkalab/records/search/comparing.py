@@ -1,0 +1,168 @@
+"""Compares a field of a record with the right side of a condition: numbers as numbers, times as times, texts as texts.
+
+Times and durations are counted in nanoseconds, the finest unit that records use.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import datetime
+from decimal import Decimal
+from typing import Any, Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.exact_json import DIGITS_MAX
+from kafkalab.records.search.fields import text_of
+from kafkalab.records.search.syntax import Comparison, FilterError
+from kafkalab.records.times import TimeError, parse_duration, parse_time
+
+Order = Callable[[Any, Any], bool]
+Measure = Callable[[Any], int | Decimal | None]
+"""The size of data on one scale; None for data of another kind."""
+
+_NS_PER_S: Final = 10**9
+_NS_PER_MS: Final = 10**6
+_TIME_LENGTH_MAX: Final = 80
+_NUMBER: Final = re.compile(r"[-+]?(?:[0-9]++\.?[0-9]*+|\.[0-9]+)(?:[eE][-+]?[0-9]{1,9})?")
+_PLAIN_NUMBER: Final = re.compile(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?")
+_STORED_NUMBER: Final = re.compile(rf"{_PLAIN_NUMBER.pattern}(?:E[-+][0-9]+)?")
+"""As programs write a number in quotes, Java's BigDecimal included. "007" and "0e12" are rather identifiers."""
+_GROUPED: Final = re.compile(r"[-+]?[1-9][0-9]{0,2}(?:,[0-9]{3})+(?:\.[0-9]+)?|[-+]?[0-9]+(?:_[0-9]+)+(?:\.[0-9]+)?")
+_ISO: Final = re.compile(r"(\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d)?)?)(?:[.,](\d{1,9}))? ?(Z|[-+]\d\d(?::?\d\d)?)?(?:\[[\w/+-]+\])?")
+_DATED: Final = re.compile(r"\d{4}[-/.년] ?\d\d?[-/.월] ?\d|\d\d?\.\d\d?\.\d{4}|(?:\w{3}, )?\d\d? \w{3} \d{4} ")
+_CLOCK: Final = re.compile(r"(\d\d?):(\d\d)(?::(\d\d(?:\.\d{1,9})?))?")
+_SECONDS: Final = re.compile(r"(\d{1,12}(?:\.\d{1,9})?)s")
+
+
+class Literal:
+    """The right side of ``=``, ``<``, ``<=``, ``>`` or ``>=``.
+
+    :raises FilterError: for what is meant as a number or a time, but is neither.
+    """
+
+    def __init__(self, node: Comparison, holds: Order, now_ms: int) -> None:
+        self._text, self._is_quoted, self._holds = node.text, node.is_quoted, holds
+        self._is_equality = node.operator == "="
+        self.number = typed_number(node.text)
+        self._limits: list[tuple[Measure, int | Decimal]] = []
+        """The literal on each scale that it can be read on. The first scale that measures a field decides."""
+        if self.number is not None:
+            self._limits.append((self._number_measure(), self.number))
+        if not (self._is_equality and node.is_quoted):
+            self._limits += _times(node.text, self.number, now_ms)
+        self.is_text = not self._limits
+        if self.is_text and not self._is_equality and not node.is_quoted and _begins_like_a_number(node.text):
+            message = translatable(
+                "“{text}” is neither a number nor a time. Write it like 1000.5, -2h or 2026-03-01T13:50, or in quotes to compare texts."
+            )
+            raise FilterError(message.format(text=node.text))
+
+    def fits(self, data: Any) -> bool:
+        if data is None:
+            return False
+        if self._is_equality and isinstance(data, str) and data == self._text:
+            return True
+        for measure, limit in self._limits:
+            if (size := measure(data)) is not None:
+                return self._holds(size, limit)
+        if self._is_equality:
+            return text_of(data) == self._text
+        return self._is_ordered_as_text(data) and self._holds(data, self._text)
+
+    def _number_measure(self) -> Measure:
+        if not self._is_equality:
+            return number_in
+        if self._is_quoted or not _PLAIN_NUMBER.fullmatch(self._text.replace(",", "").replace("_", "")):
+            return lambda data: None if isinstance(data, str) else number_in(data)
+        return lambda data: None if isinstance(data, str) and not _STORED_NUMBER.fullmatch(data) else number_in(data)
+
+    def _is_ordered_as_text(self, data: Any) -> bool:
+        if not isinstance(data, str):
+            return False
+        if self.is_text and self._is_quoted:
+            return True
+        may_be_text = self.is_text or (self._is_quoted and self.number is not None)
+        return may_be_text and number_in(data) is None and _moment(data) is None
+
+
+def number_in(data: Any) -> int | Decimal | None:
+    """Numbers in quotes count too, because that is how headers, decimals and Protobuf's 64-bit integers appear."""
+    if type(data) is int or isinstance(data, Decimal):
+        return data
+    if isinstance(data, str):
+        return Decimal(data) if len(data) <= DIGITS_MAX and _NUMBER.fullmatch(data) else None
+    # The float of a binary format counts as the digits that are shown for it. NaN is not equal to itself.
+    return Decimal(repr(data)) if isinstance(data, float) and data == data else None
+
+
+def typed_number(text: str) -> int | Decimal | None:
+    """A number as people type it: 1000.5, 1e3, 1,000 or 1_000. A comma groups thousands, so 1,5 is no number."""
+    text = text.replace("−", "-")
+    if _GROUPED.fullmatch(text):
+        text = re.sub("[,_]", "", text)
+    return int(text) if re.fullmatch(r"[-+]?[0-9]+", text) else number_in(text)
+
+
+def _begins_like_a_number(text: str) -> bool:
+    return text[0].isdigit() or text[0] in "-+−.," or unicodedata.category(text[0]) == "Sc" or re.match("now[-+]", text) is not None
+
+
+def _times(text: str, number: int | Decimal | None, now_ms: int) -> list[tuple[Measure, int | Decimal]]:
+    """The text 13:50 can be a time of day or a moment, and 2h a duration or a moment."""
+    if number is not None:
+        limits: list[tuple[Measure, int | Decimal | None]] = [(_moment, _epoch(number))]
+    else:
+        moment = _moment(f"{text}-01" if re.fullmatch(r"\d{4}-\d\d", text) else text)
+        if moment is None:
+            with suppress(TimeError):
+                moment = parse_time(text, now_ms) * _NS_PER_MS
+        limits = [(_time_of_day, _time_of_day(text)), (_duration, _duration(text)), (_moment, moment)]
+    return [(measure, limit) for measure, limit in limits if limit is not None]
+
+
+def _moment(data: Any) -> int | None:
+    """A date with or without a time, or a Unix timestamp. Without a zone it is the computer's local time, as in a filter."""
+    if (number := number_in(data)) is not None:
+        return _epoch(number)
+    if isinstance(data, str) and len(data) <= _TIME_LENGTH_MAX:
+        with suppress(ValueError, OverflowError, OSError):
+            if iso := _ISO.fullmatch(data):
+                moment = datetime.fromisoformat(iso[1] + ("T00:00" if len(iso[1]) == len("2026-03-01") else "") + (iso[3] or ""))
+                return _seconds(moment) * _NS_PER_S + int((iso[2] or "").ljust(9, "0"))
+            if _DATED.match(data):
+                return parse_time(data, 0) * _NS_PER_MS
+    return None
+
+
+def _seconds(moment: datetime) -> int:
+    try:
+        return round(moment.timestamp())
+    except (ValueError, OverflowError, OSError):
+        # Windows has no local time before 1970, and no system has one at the ends of the calendar.
+        return round(moment.replace(tzinfo=datetime.now().astimezone().tzinfo).timestamp())
+
+
+def _epoch(number: int | Decimal) -> int | None:
+    """The size tells seconds, milliseconds, microseconds and nanoseconds apart, for the years 1973 to 5138."""
+    for unit_ns in (_NS_PER_S, _NS_PER_MS, 1000, 1):
+        if 10**17 // unit_ns <= number < 10**20 // unit_ns:
+            return int(number * unit_ns)
+    return None
+
+
+def _time_of_day(data: Any) -> int | None:
+    clock = _CLOCK.fullmatch(data) if isinstance(data, str) else None
+    return None if clock is None else int((int(clock[1]) * 3600 + int(clock[2]) * 60 + Decimal(clock[3] or 0)) * _NS_PER_S)
+
+
+def _duration(data: Any) -> int | None:
+    if isinstance(data, str) and len(data) <= _TIME_LENGTH_MAX and data[:1].isdigit():
+        # Protobuf's Duration has nanoseconds.
+        if seconds := _SECONDS.fullmatch(data):
+            return int(Decimal(seconds[1]) * _NS_PER_S)
+        with suppress(TimeError):
+            return parse_duration(data) * _NS_PER_MS
+    return None
