@@ -1,47 +1,151 @@
-"""Matches the patterns of JSON Schemas in bounded time.
+"""The patterns of JSON Schemas: matched in bounded time, and spelled out for examples.
 
 Python's own engine can backtrack for hours, and holds the interpreter's lock meanwhile, which freezes the window.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import lru_cache, partial
-from importlib import import_module
-from types import SimpleNamespace
-from typing import Final
+import math
+import re
+import string
+from collections.abc import Callable, Iterator
+from functools import lru_cache
+from itertools import chain, islice
+from typing import Any, Final
 
 import re2
 
-TIMEOUT_S: Final = 0.5
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.schema import EXAMPLE_CHARACTERS_MAX, brief
+
+REPETITIONS_MAX: Final = 100_000
+_TOKEN: Final = re.compile(
+    r"(?P<atom>\[(?:[^\]\\]|\\.)*\]|\\[pPxu]\{[^}]*\}|\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2}|\\[pP].|\\.|\(\?[a-z]+\)"
+    r"|\((?:\?(?:[a-z]*:|<?[=!]|P?<\w+>|>))?|.)(?P<count>(?:[*+?]|\{(?P<least>\d{1,9})(?P<comma>,(?P<most>\d{0,9}))?\})[?+]?)?",
+    re.DOTALL,
+)
+_COMMON_CHARACTERS: Final = string.ascii_lowercase + string.ascii_uppercase + "1234567890" + string.punctuation + " \t\néÉ가あア中ЖжΩ😀"
 
 
-def use_in_jsonschema() -> None:
-    """The library has no option for its engine, and its helpers call ``re.search`` for four keywords of each draft."""
-    for name in ("_keywords", "_legacy_keywords", "_utils"):
-        vars(import_module(f"jsonschema.{name}"))["re"] = SimpleNamespace(search=_search)
+def matches(pattern: str, text: str, timeout_s: float) -> bool:
+    """Whether the pattern is found anywhere in the text.
 
-
-def _search(pattern: str, text: str) -> object:
-    """:raises TimeoutError: with the pattern."""
-    try:
-        return _compiled(pattern)(text)
-    except TimeoutError:
-        raise TimeoutError(pattern) from None
+    :raises TimeoutError: when the time is over.
+    :raises FormatError: when the pattern is no regular expression.
+    """
+    return _compiled(pattern)(text, timeout_s) is not None
 
 
 @lru_cache(maxsize=256)
-def _compiled(pattern: str) -> Callable[[str], object]:
+def _compiled(pattern: str) -> Callable[[str, float], Any]:
     """RE2 takes linear time. It lacks look-around and back-references, which are left to an engine with a time-out."""
     options = re2.Options()
     options.log_errors = False
     try:
-        search: Callable[[str], object] = re2.compile(pattern, options).search
+        linear = re2.compile(pattern.encode(errors="replace"), options)
     except re2.error:
         import regex
 
+        if _unrolled(pattern) > REPETITIONS_MAX:
+            raise TimeoutError from None
         try:
-            search = partial(regex.compile(pattern).search, timeout=TIMEOUT_S, concurrent=True)
-        except regex.error as error:
-            raise ValueError(f"{pattern}: {error}") from None
-    return search
+            backtracking = regex.compile(pattern)
+        except (regex.error, ValueError, OverflowError):
+            raise FormatError(translatable("The pattern {pattern} is no regular expression.").format(pattern=brief(pattern, 60))) from None
+        return lambda text, timeout_s: backtracking.search(text, timeout=timeout_s, concurrent=True)
+    return lambda text, timeout_s: linear.search(text.encode(errors="replace"))
+
+
+def _unrolled(pattern: str) -> int:
+    """The size of a pattern with its required repetitions written out, which ``regex`` does without a time-out."""
+    sizes = [0]
+    for token in _TOKEN.finditer(pattern):
+        if _opens(token["atom"]):
+            sizes.append(0)
+        else:
+            size = sizes.pop() if token["atom"] == ")" and len(sizes) > 1 else 1
+            sizes[-1] += size * max(1, int(token["least"] or 1))
+    return sum(sizes)
+
+
+def _opens(atom: str) -> bool:
+    return atom.startswith("(") and not atom.endswith(")")
+
+
+def texts_for(pattern: str, length_min: int, variant: int, tick: Callable[[], None]) -> Iterator[str]:
+    """Texts that are likely to match. Each ``variant`` gives others. Look-around is met only by trying several characters."""
+    for choice in range(variant, variant + 6):
+        shortest = _Speller(pattern, choice, 0, tick).text()
+        longer = _Speller(pattern, choice, max(1, length_min - len(shortest)), tick).text()
+        yield from (shortest or longer, longer, shortest.ljust(length_min, "a"), shortest.rjust(length_min, "a"))
+        yield from (_Speller(pattern, choice, extra, tick).text() for extra in (8, 16))
+
+
+class _Speller:
+    """Takes the required repetitions, and further ones until they have added ``extra`` characters."""
+
+    def __init__(self, pattern: str, choice: int, extra: int, tick: Callable[[], None]) -> None:
+        self._tokens, self._choice, self._extra, self._tick = _TOKEN.finditer(pattern), choice, extra, tick
+        self._captured: list[str] = []
+        self._wants_variety = "(?=" in pattern
+
+    def text(self) -> str:
+        return self._group()[0]
+
+    def _group(self) -> tuple[str, re.Match[str] | None]:
+        """One of the alternatives up to the closing bracket, and that bracket with its count."""
+        alternatives, closing = [""], None
+        for token in self._tokens:
+            self._tick()
+            atom = token["atom"]
+            if atom == ")":
+                closing = token
+                break
+            if atom == "|":
+                alternatives.append("")
+            elif _opens(atom):
+                alternatives[-1] += self._bracketed(atom)
+            elif re.fullmatch(r"\\[1-9]", atom):
+                alternatives[-1] += "".join(self._captured[int(atom[1]) - 1 :][:1])
+            elif not re.fullmatch(r"[$^]|\\[AbBzZ]|\(.*\)", atom):
+                alternatives[-1] += self._characters(atom, self._count(token, 1))
+            alternatives[-1] = alternatives[-1][: EXAMPLE_CHARACTERS_MAX + 1]
+        return alternatives[self._choice % len(alternatives)], closing
+
+    def _bracketed(self, opening: str) -> str:
+        extra, place = self._extra, len(self._captured)
+        if is_captured := opening == "(" or opening[-1] == ">":
+            self._captured.append("")
+        text, closing = self._group()
+        if is_captured:
+            self._captured[place] = text
+        count = 0 if opening[-1] in "=!" or closing is None else self._count(closing, len(text))
+        if not count:
+            self._extra = extra
+        return text * count
+
+    def _count(self, token: re.Match[str], length: int) -> int:
+        least, most = {"": (1, 1), "?": (0, 1), "*": (0, math.inf), "+": (1, math.inf)}.get((token["count"] or "")[:1]) or (
+            int(token["least"]),
+            int(token["most"]) if token["most"] else math.inf if token["comma"] else int(token["least"]),
+        )
+        more = int(max(0, min(most - least, math.ceil(self._extra / length)))) if length else 0
+        self._extra -= more * length
+        return min(least + more, EXAMPLE_CHARACTERS_MAX // max(1, length) + 1)
+
+    def _characters(self, atom: str, count: int) -> str:
+        allowed = _allowed_by(atom) if atom[0] in "[\\." else atom
+        if self._wants_variety:
+            # A password's pattern looks ahead for a character of each kind.
+            kinds = "".join(one for one in "aA1!@#_-" if one in allowed) or allowed
+            return (kinds * count)[:count]
+        return allowed[self._choice % len(allowed)] * count
+
+
+@lru_cache(maxsize=1024)
+def _allowed_by(atom: str) -> str:
+    """Some characters that a class or an escape stands for."""
+    escaped = (chr(int(code, 16)) for code in re.findall(r"\\[ux]\{?([0-9a-fA-F]{2,4})", atom))
+    tried = dict.fromkeys(chain(_COMMON_CHARACTERS, islice(escaped, 20), atom[:100]))
+    return "".join(one for one in tried if matches(atom, one, 1)) or "a"

@@ -1,30 +1,32 @@
-"""JSON that is checked against a JSON Schema. References are never fetched from the network."""
+"""JSON that is checked against a JSON Schema."""
 
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Mapping
-from functools import cache
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, Final
 from urllib.parse import unquote, urlsplit
 
-from jsonschema import Draft7Validator, SchemaError, validators
-from jsonschema.exceptions import UnknownType, best_match
-from referencing import Registry, Resource
+from jsonschema.exceptions import UnknownType
 from referencing.exceptions import Unresolvable
-from referencing.jsonschema import DRAFT7
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.base import FormatError
-from kafkalab.records.formats.json_patterns import use_in_jsonschema
-from kafkalab.records.formats.plain import JSON, parse_json
-from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, invalid_schema
+from kafkalab.records.formats.json_checks import Check, explained
+from kafkalab.records.formats.json_documents import Documents, address_of, meta_schemas
+from kafkalab.records.formats.json_examples import examples_of
+from kafkalab.records.formats.plain import JSON, TEXT, parse_json
+from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, invalid_schema, no_example, without_comments
 
-_ZEROS: Final = {"string": "", "integer": 0, "number": 0.0, "boolean": False, "array": [], "object": {}}
-_EXAMPLE_DEPTH_MAX: Final = 6
-
-use_in_jsonschema()
+CHECK_S: Final = 0.5
+CHECK_AFTER_TIMEOUT_S: Final = 0.05
+"""For reading, once a check was given up: each row of a list could take as long."""
+WRITING_S_PER_CHARACTER: Final = 20e-6
+"""Added for writing, where a record that is not checked is refused. A megabyte of ordinary JSON takes some seconds."""
+SCHEMA_CHECK_S: Final = 3.0
+EXAMPLE_S: Final = 2.0
 
 
 class JsonSchema(Schema):
@@ -32,57 +34,70 @@ class JsonSchema(Schema):
 
     def __init__(self, text: str, address: str, source_of: Callable[[str], str]) -> None:
         """``source_of`` gives the text of a referenced schema, by its path relative to this one or else by its URI."""
+        self._reading_s = CHECK_S
         try:
-            self._document = document = parse_json(text)
-            # Draft 7 is what a schema registry assumes.
-            draft: Any = validators.validator_for(document, Draft7Validator)
-            draft.check_schema(document, format_checker=None)
-            root = Resource.from_contents(document, DRAFT7)
-            base = root.id() or address
-        except SchemaError as error:
-            raise invalid_schema(self.title, f"{error.json_path}: {error.message}") from None
-        except (ValueError, TypeError, AttributeError, RecursionError) as error:
+            document = _document(text)
+        except FormatError as error:
             raise invalid_schema(self.title, error) from None
-
-        @cache
-        def retrieve(uri: str) -> Resource[Any]:
-            return Resource.from_contents(parse_json(source_of(_relative(uri, base))), DRAFT7)
-
-        registry: Registry[Any] = Registry(retrieve=retrieve).with_resource(base, root).crawl()  # type: ignore[call-arg]
-        self._resolver = registry.resolver(base)
-        self._validator = draft({"$ref": base}, registry=registry)
-        self._too_slow = ""
-        """Set when a pattern has timed out. Reading checks no more then, or each row of a list would wait as long."""
+        with self._explaining():
+            self._documents = documents = Documents(document, address, lambda uri, base: _document(source_of(_relative(uri, base))))
+            # A schema that is too large to check is used as it is.
+            with suppress(TimeoutError):
+                check = Check(documents, SCHEMA_CHECK_S, meta_schemas()[0])
+                if mistake := check.violation(document, {"$ref": address_of(documents.draft)}):
+                    raise FormatError(f"{mistake.json_path}: {explained(mistake)}")
+            self._resolver = documents.registry.resolver(documents.address)
 
     def read(self, payload: bytes, message: str, *, is_framed: bool) -> Reading:
         decoded = JSON.decode(payload)
-        return Reading(decoded.data, decoded.text, problem=self._too_slow or self._violation(decoded.data))
+        try:
+            has_constant = "NaN" in decoded.text or "Infinity" in decoded.text
+            self._check(parse_json(decoded.text, allow_nan=False) if has_constant else decoded.data, self._reading_s)
+        except FormatError as error:
+            return Reading(decoded.data, decoded.text, problem=str(error))
+        return Reading(decoded.data, decoded.text)
 
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
-        if violation := self._violation(parse_json(text)):
-            raise FormatError(violation)
-        return JSON.encode(text)
+        self._check(parse_json(text, allow_nan=False), CHECK_S + WRITING_S_PER_CHARACTER * len(text))
+        return TEXT.encode(text)
 
     def example(self, message: str) -> Any:
-        return _example(self._document, self._resolver, _EXAMPLE_DEPTH_MAX)
+        for is_full in (True, False):
+            with self._explaining(), suppress(TimeoutError, RecursionError, *[Unresolvable] * is_full):
+                for example in examples_of(Check(self._documents, EXAMPLE_S), is_full=is_full):
+                    return example
+        raise no_example()
 
-    def _violation(self, data: Any) -> str:
+    def _check(self, data: Any, allowance_s: float) -> None:
         try:
-            violation = best_match(self._validator.iter_errors(data))
+            with self._explaining():
+                violation = Check(self._documents, allowance_s).violation(data, self._documents.root, self._resolver)
+        except TimeoutError:
+            self._reading_s = CHECK_AFTER_TIMEOUT_S
+            raise FormatError(translatable("The record was not checked: with this schema, that takes too long.")) from None
+        if violation is not None:
+            message = translatable("{field} violates the schema: {reason}")
+            raise FormatError(message.format(field=brief(violation.json_path), reason=explained(violation)))
+
+    @contextmanager
+    def _explaining(self) -> Iterator[None]:
+        """The libraries' reasons for a bad schema are Python's, such as an attribute that a list lacks."""
+        try:
+            yield
         except Unresolvable as error:
             message = translatable("The reference {name} cannot be resolved. Nothing is downloaded: put that schema beside this one.")
-            return message.format(name=error.ref)
-        except TimeoutError as error:
-            message = translatable("The data cannot be checked, because the schema's pattern {pattern} takes too long. Simplify it.")
-            self._too_slow = message.format(pattern=brief(error, 60))
-            return self._too_slow
-        except (RecursionError, UnknownType, TypeError, AttributeError, ValueError, ArithmeticError) as error:
-            return str(invalid_schema(self.title, error))
-        if violation is None:
-            return ""
-        # The library's message begins with the data, which must not crowd out the reason.
-        reason = violation.message.replace(repr(violation.instance), brief(repr(violation.instance), 40), 1)
-        return translatable("{field} violates the schema: {reason}").format(field=violation.json_path, reason=brief(reason))
+            raise FormatError(message.format(name=brief(error.ref))) from None
+        except FormatError as error:
+            raise invalid_schema(self.title, error) from None
+        except RecursionError:
+            reason = translatable("The record was not checked: it is nested too deeply, or the schema refers to itself without end.")
+            raise FormatError(reason) from None
+        except (UnknownType, TypeError, AttributeError, LookupError, ValueError, ArithmeticError):
+            raise invalid_schema(self.title, translatable("a keyword in it, or in a schema that it refers to, has a wrong value")) from None
+
+
+def _document(text: str) -> Any:
+    return parse_json(without_comments(text), allow_nan=False)
 
 
 def from_file(path: Path) -> Schema:
@@ -96,9 +111,26 @@ def from_file(path: Path) -> Schema:
 
 def from_registry(text: str, references: Mapping[str, str]) -> Schema:
     def source_of(name: str) -> str:
-        return references.get(name) or next(source for known, source in references.items() if known.endswith("/" + name))
+        """A reference is delivered under a name, but may be written relative to another one, or as its ``$id``."""
+        wanted = _steps(name)
+        for known, source in references.items():
+            if _steps(known) == wanted:
+                return source
+        for source in references.values():
+            document = _document(source)
+            if isinstance(document, dict) and _steps(str(document.get("$id", document.get("id")))) == wanted:
+                return source
+        for length in range(len(wanted), 0, -1):
+            for known, source in references.items():
+                if _steps(known)[-length:] == wanted[-length:]:
+                    return source
+        raise KeyError(name)
 
     return JsonSchema(text, "file:///schema", source_of)
+
+
+def _steps(name: str) -> list[str]:
+    return [step for step in unquote(name.partition("#")[0]).split("/") if step not in ("", ".", "..")]
 
 
 def _relative(uri: str, base: str) -> str:
@@ -107,25 +139,3 @@ def _relative(uri: str, base: str) -> str:
     if target[:2] != origin[:2] or not target.path.startswith("/"):
         return target.geturl()
     return posixpath.relpath(target.path, posixpath.dirname(origin.path) or "/")
-
-
-def _example(schema: Any, resolver: Any, depth: int) -> Any:
-    if not isinstance(schema, dict) or depth == 0:
-        return None
-    if "$ref" in schema:
-        try:
-            resolved = resolver.lookup(schema["$ref"])
-        except Unresolvable:
-            return None
-        return _example(resolved.contents, resolved.resolver, depth - 1)
-    for keyword in ("const", "default", "minimum"):
-        if keyword in schema:
-            return schema[keyword]
-    if listed := schema.get("enum") or schema.get("examples"):
-        return next(iter(listed))
-    if "properties" in schema:
-        return {name: _example(child, resolver, depth - 1) for name, child in schema["properties"].items()}
-    if choices := schema.get("oneOf") or schema.get("anyOf") or schema.get("allOf"):
-        return _example(choices[0], resolver, depth - 1)
-    types = schema.get("type", "object")
-    return _ZEROS.get(types if isinstance(types, str) else types[0])

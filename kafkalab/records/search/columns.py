@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from functools import cached_property
 from typing import Any, Final, NamedTuple
 
-from kafkalab.engine.record.batch import VARINT_BYTES_MAX, VARLONG_BYTES_MAX, BatchHeader, read_varint
+from kafkalab.engine.record.batch import VARINT_BYTES_MAX, VARLONG_BYTES_MAX, BatchHeader, header_name, read_varint
 from kafkalab.records.record import Headers, Standing, size_of_headers
 
 ARRAY_RECORDS_MIN: Final = 80
@@ -113,7 +113,7 @@ def read_headers(payload: bytes, at: int) -> Headers:
     for _ in range(count):
         name, at = read_field(payload, at)
         content, at = read_field(payload, at)
-        headers.append(((name or b"").decode(errors="replace"), content))
+        headers.append((header_name(name or b""), content))
     return tuple(headers)
 
 

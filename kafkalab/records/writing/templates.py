@@ -12,12 +12,17 @@ import uuid
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from decimal import Decimal
+from fractions import Fraction
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats import FormatError
 
 TEXT_LENGTH_MAX: Final = 50_000_000
+"""Of all that the generators put into one record."""
+ARGUMENTS_LENGTH_MAX: Final = 100_000
+DIGITS_MAX: Final = 100
 _PLACEHOLDER: Final = re.compile(r"\{\{\s*([^\W\d]\w*)([^{}]*)(\}\})?")
 _LETTERS: Final = (string.ascii_lowercase * 10)[:256].encode()
 
@@ -28,39 +33,60 @@ class Turn:
 
     index: int = 0
     key: str = ""
+    generated_length: int = 0
 
 
 Generate = Callable[[Turn], object]
 
 
+def _exact(text: str) -> Fraction:
+    if len(text) > DIGITS_MAX or abs(Decimal(text).adjusted()) > DIGITS_MAX:
+        raise ValueError
+    return Fraction(Decimal(text))
+
+
+def _whole(text: str) -> int:
+    if len(text) > DIGITS_MAX:
+        raise ValueError
+    return int(text)
+
+
 def _sequence(start: str = "1", step: str = "1") -> Generate:
-    first, stride = int(start), int(step)
+    first, stride = _whole(start), _whole(step)
     return lambda turn: first + turn.index * stride
 
 
 def _integer(low: str, high: str) -> Generate:
-    bounds = int(low), int(high)
+    bounds = _whole(low), _whole(high)
+    if bounds[0] > bounds[1]:
+        raise ValueError
     return lambda turn: random.randint(*bounds)
 
 
 def _decimal(low: str, high: str, places: str = "2") -> Generate:
-    bounds, digits = (float(low), float(high)), int(places)
-    if not 0 <= digits <= 17 or not math.isfinite(bounds[1] - bounds[0]):
+    digits = _whole(places)
+    if not 0 <= digits <= DIGITS_MAX:
         raise ValueError
-    return lambda turn: f"{random.uniform(*bounds):.{digits}f}"
+    least, most = sorted((_exact(low) * 10**digits, _exact(high) * 10**digits))
+    bounds = math.ceil(least), math.floor(most)
+    if bounds[0] > bounds[1]:
+        raise ValueError
+    return lambda turn: format(Decimal(f"{random.randint(*bounds)}e-{digits}"), "f")
 
 
-def _choice(*words: str) -> Generate:
+def _choice(first: str, *others: str) -> Generate:
+    words = (first, *others)
     return lambda turn: random.choice(words)
 
 
-def _cycle(*words: str) -> Generate:
+def _cycle(first: str, *others: str) -> Generate:
+    words = (first, *others)
     return lambda turn: words[turn.index % len(words)]
 
 
 def _text(length: str) -> Generate:
-    count = int(length)
-    if count > TEXT_LENGTH_MAX:
+    count = _whole(length)
+    if not 0 <= count <= TEXT_LENGTH_MAX:
         raise ValueError
     return lambda turn: random.randbytes(count).translate(_LETTERS).decode()
 
@@ -100,20 +126,33 @@ class Template:
         self._tail = text[at:]
 
     def render(self, turn: Turn) -> str:
-        return "".join([f"{before}{generate(turn)}" for before, generate in self._parts]) + self._tail
+        """:raises FormatError: when the record grows too large."""
+        pieces = []
+        for before, generate in self._parts:
+            generated = str(generate(turn))
+            turn.generated_length += len(generated)
+            if turn.generated_length > TEXT_LENGTH_MAX:
+                message = translatable("The generators of one record may give at most {count} characters.")
+                raise FormatError(message.format(count=f"{TEXT_LENGTH_MAX:,}"))
+            pieces += before, generated
+        return "".join(pieces) + self._tail
 
 
 def _compile(name: str, arguments: str, *, is_closed: bool) -> Generate:
     generator = GENERATORS.get(name.lower())
     if generator is None:
-        raise FormatError(translatable("There is no generator {name}. There are: {names}").format(name=name, names=", ".join(GENERATORS)))
+        raise FormatError(
+            translatable("There is no generator {name}. There are: {names}").format(name=name[:40], names=", ".join(GENERATORS))
+        )
+    if len(arguments) > ARGUMENTS_LENGTH_MAX:
+        message = translatable("The arguments of the generator {name} may have at most {count} characters.")
+        raise FormatError(message.format(name=name, count=f"{ARGUMENTS_LENGTH_MAX:,}"))
     words = shlex.shlex(arguments.strip().removeprefix("(").removesuffix(")"), posix=True)
     words.whitespace, words.whitespace_split, words.commenters = " \t\n,", True, ""
     try:
         generate = generator.make(*words)
-        generate(Turn())
         if is_closed:
             return generate
-    except (TypeError, ValueError, IndexError, ArithmeticError):
+    except (TypeError, ValueError, ArithmeticError):
         pass  # The example explains more than Python's reason.
     raise FormatError(translatable("Write the generator {name} like {example}.").format(name=name, example=generator.example))

@@ -220,7 +220,7 @@ def test_the_example_fits_and_damaged_bytes_give_a_reason(schema, files):
         ({"a.proto": ""}, "no message"),
         ({"a.json": {"type": "objekt"}}, "not valid JSON Schema"),
         ({"a.json": {"id": 1}}, "neither"),
-        ({"a.json": {"$ref": "#"}}, "not valid JSON Schema"),
+        ({"a.json": {"$ref": "#"}}, "refers to itself without end"),
     ],
 )
 def test_a_bad_schema_is_explained(schema, files, reason):
@@ -244,5 +244,6 @@ def test_a_pattern_that_would_backtrack_for_ever_is_given_up(schema, draft, keyw
     assert "violates" in checked.decode(b'{"aa": "x"}').problem
     with pytest.raises(FormatError, match="takes too long"):
         checked.encode(json.dumps({"a" * 80 + "!": 1}))
-    assert "takes too long" in checked.decode(b'{"aa": 1}').problem
+    assert "takes too long" in checked.decode(json.dumps({"a" * 80 + "!": 1}).encode()).problem
+    assert checked.decode(b'{"aa": 1}').problem == ""
     assert checked.encode('{"aa": 1}') == b'{"aa": 1}'

@@ -1,0 +1,96 @@
+"""A JSON Schema and the schemas that it refers to. References are never fetched from the network."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from copy import deepcopy
+from functools import cache, cached_property
+from typing import Any, Final
+
+import jsonschema
+from jsonschema_specifications import REGISTRY as META_SCHEMAS
+from referencing import Registry, Resource
+from referencing.jsonschema import specification_with
+
+Draft = Any
+"""One of the library's validator classes."""
+
+DRAFTS: Final[dict[str, Draft]] = {
+    "draft-03": jsonschema.Draft3Validator,
+    "draft-04": jsonschema.Draft4Validator,
+    "draft-06": jsonschema.Draft6Validator,
+    "draft-07": jsonschema.Draft7Validator,
+    "2019-09": jsonschema.Draft201909Validator,
+    "2020-12": jsonschema.Draft202012Validator,
+}
+_DRAFT_NAME: Final = re.compile("|".join(DRAFTS))
+_BY_NAME: Final = ("properties", "patternProperties", "definitions", "$defs", "dependencies", "dependentSchemas")
+_DATA: Final = ("const", "default", "enum", "examples")
+
+
+def address_of(draft: Draft) -> str:
+    address: str = draft.ID_OF(draft.META_SCHEMA)
+    return address
+
+
+class Documents:
+    """Knows the draft of each part of a schema.
+
+    ``$schema`` is taken out of the documents: where the library meets it, it changes to a validator without our bounds.
+    """
+
+    def __init__(self, document: Any, address: str, fetch: Callable[[str, str], Any]) -> None:
+        """``fetch`` gives a referenced document by its URI and by that of this one."""
+        known, drafts = meta_schemas()
+        self._drafts = dict(drafts)
+        self.root = document
+        # Draft 7 is what a schema registry assumes.
+        resource = _adopted(document, jsonschema.Draft7Validator, self._drafts)
+        self.draft = self._drafts.get(id(document), (None, jsonschema.Draft7Validator))[1]
+        own = document.get("$id", document.get("id")) if isinstance(document, dict) else None
+        self.address: str = (isinstance(own, str) and (resource.id() or "").partition("#")[0]) or address
+
+        @cache
+        def retrieve(uri: str) -> Resource[Any]:
+            return _adopted(fetch(uri, self.address), self.draft, self._drafts)
+
+        registry: Registry[Any] = Registry(retrieve=retrieve)  # type: ignore[call-arg]
+        self._registry = registry.combine(known).with_resource(self.address, resource)
+
+    @cached_property
+    def registry(self) -> Registry[Any]:
+        """Only for a root that is a valid schema."""
+        return self._registry.crawl()
+
+    def draft_of(self, schema: Any) -> Draft:
+        return self._drafts.get(id(schema), (None, self.draft))[1]
+
+    def keywords_of(self, schema: dict[str, Any]) -> dict[str, Any]:
+        """Up to draft 7, the siblings of a reference do not count."""
+        if "$ref" in schema and "unevaluatedItems" not in self.draft_of(schema).VALIDATORS:
+            return {"$ref": schema["$ref"]}
+        return schema
+
+
+def _adopted(document: Any, default: Draft, drafts: dict[int, tuple[Any, Draft]]) -> Resource[Any]:
+    """Notes the draft of each object by its identity. The object is kept with it, so that the identity stays its own."""
+    places = [(document, default)]
+    for schema, draft in places:
+        if isinstance(schema, list):
+            places += [(one, draft) for one in schema]
+        elif isinstance(schema, dict):
+            named = _DRAFT_NAME.search(str(schema.pop("$schema", "")))
+            own = DRAFTS[named[0]] if named else draft
+            drafts[id(schema)] = schema, own
+            for keyword, value in schema.items():
+                if keyword not in _DATA:
+                    places.append((list(value.values()) if keyword in _BY_NAME and isinstance(value, dict) else value, own))
+    return specification_with(address_of(drafts.get(id(document), (None, default))[1])).create_resource(document)
+
+
+@cache
+def meta_schemas() -> tuple[Registry[Any], dict[int, tuple[Any, Draft]]]:
+    drafts: dict[int, tuple[Any, Draft]] = {}
+    copies = [(uri, _adopted(deepcopy(META_SCHEMAS.contents(uri)), jsonschema.Draft7Validator, drafts)) for uri in META_SCHEMAS]
+    return Registry().with_resources(copies).crawl(), drafts
