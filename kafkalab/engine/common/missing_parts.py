@@ -1,0 +1,29 @@
+"""What to say when something is asked of ``kafkalab-headless`` for which it lacks a package."""
+
+from __future__ import annotations
+
+from importlib.util import find_spec
+from typing import Final
+
+WINDOW: Final = "kafkalab.app"
+_WHOLE_PROGRAM: Final = "This needs the whole program, and only kafkalab-headless is installed: run pip install . in KafkaLab's sources."
+_SECURITY: Final = "TLS and SASL need the extra [secure] of kafkalab-headless: pip install cryptography joserfc"
+_BY_PACKAGE: Final = {
+    "cryptography": _SECURITY,
+    "joserfc": _SECURITY,
+    "confluent_kafka": "This needs a client library, which kafkalab-headless leaves to you: pip install confluent-kafka",
+}
+
+
+def require_window() -> None:
+    """:raises ModuleNotFoundError: in ``kafkalab-headless``."""
+    if find_spec(WINDOW) is None:
+        raise ModuleNotFoundError(f"No module named {WINDOW!r}", name=WINDOW)
+
+
+def explain_missing(error: ModuleNotFoundError) -> str:
+    """A sentence that says what to install."""
+    name = error.name or ""
+    if find_spec(WINDOW) is not None:
+        return f"The module {name} is missing. Install KafkaLab again."
+    return _BY_PACKAGE.get(name.partition(".")[0], _WHOLE_PROGRAM)
