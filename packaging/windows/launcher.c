@@ -29,9 +29,6 @@ static int start(int argc, wchar_t **argv) {
     if (!length || length >= sizeof home / sizeof *home - 64) return fail(L"The program's folder has no name that Windows tells.", L"");
     *wcsrchr(home, L'\\') = 0;
     wcscat(home, L"\\" HOME L"python");
-    /* What another Python on this machine was told is not meant for this one. */
-    SetEnvironmentVariableW(L"PYTHONHOME", NULL);
-    SetEnvironmentVariableW(L"PYTHONPATH", NULL);
     SetDllDirectoryW(home);
     swprintf(file, sizeof file / sizeof *file, L"%ls\\" PYTHON_DLL, home);
     HMODULE python = LoadLibraryExW(file, NULL, LOAD_WITH_ALTERED_SEARCH_PATH);
@@ -43,6 +40,7 @@ static int start(int argc, wchar_t **argv) {
     swprintf(file, sizeof file / sizeof *file, L"%ls\\python.exe", home);
     set_home(home);
     set_name(file);
+    /* With -I this Python ignores PYTHONPATH and its relatives, which stay set for the command of `kafkalab exec`. */
     static const wchar_t *before[] = {L"-I", L"-m", L"kafkalab"};
     wchar_t **all = HeapAlloc(GetProcessHeap(), HEAP_ZERO_MEMORY, (argc + 4) * sizeof *all);
     all[0] = file;

@@ -39,16 +39,13 @@ class ChildProcess:
     """
 
     def __init__(self, module: str) -> None:
-        # The child must find this package wherever it was imported from.
-        root = str(Path(__file__).parents[3])
-        path = os.pathsep.join(part for part in (root, os.environ.get("PYTHONPATH", "")) if part)
         self._process = subprocess.Popen(
             # Without -P the child would import from the folder that the program was started in.
             [sys.executable, "-P", "-m", module],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=_standard_error(),
-            env={**os.environ, "PYTHONPATH": path},
+            env=python_environment(),
             # Ctrl+C in a terminal is for the parent, which stops its children in order.
             start_new_session=sys.platform != "win32",
             creationflags=_CREATION_FLAGS,
@@ -170,6 +167,16 @@ class ChildProcess:
     def _close_output(self) -> None:
         assert self._process.stdout is not None
         self._process.stdout.close()
+
+
+def python_environment() -> dict[str, str]:
+    """The variables for another process of this Python, which must find this package wherever it was imported from."""
+    environment = dict(os.environ)
+    if sys.flags.isolated:
+        # An installer's Python runs with -I: PYTHONHOME, PYTHONPATH and the user's packages are meant for another one.
+        environment = {name: value for name, value in environment.items() if not name.startswith("PYTHON")} | {"PYTHONNOUSERSITE": "1"}
+    parts = (str(Path(__file__).parents[3]), environment.get("PYTHONPATH", ""))
+    return {**environment, "PYTHONPATH": os.pathsep.join(part for part in parts if part)}
 
 
 def _standard_error() -> int | None:
