@@ -7,10 +7,11 @@ from typing import Final
 
 WINDOW: Final = "kafkalab.app"
 _WHOLE_PROGRAM: Final = "This needs the whole program, and only kafkalab-headless is installed: run pip install . in KafkaLab's sources."
-_SECURITY: Final = "TLS and SASL need the extra [secure] of kafkalab-headless: pip install cryptography joserfc"
+_SECURITY: Final = "TLS and SASL need the extra [secure] of kafkalab-headless: pip install cryptography joserfc regex"
 _BY_PACKAGE: Final = {
     "cryptography": _SECURITY,
     "joserfc": _SECURITY,
+    "regex": "This needs a package of the extra [secure] of kafkalab-headless: pip install regex",
     "confluent_kafka": "This needs a client library, which kafkalab-headless leaves to you: pip install confluent-kafka",
 }
 
