@@ -1,0 +1,48 @@
+"""Builds ``kafkalab-headless`` from the sources and the metadata of the whole program.
+
+The package ``kafkalab`` is installed below ``site-packages/kafkalab_headless``, which a ``.pth`` file puts at the end of the
+module path. So the two distributions share no module: where both are installed the whole program's are used, and either can be
+removed or updated without breaking the other.
+"""
+
+from __future__ import annotations
+
+import re
+import runpy
+import tomllib
+from pathlib import Path
+from typing import Any, Final
+
+from hatchling.builders.hooks.plugin.interface import BuildHookInterface
+from hatchling.metadata.plugin.interface import MetadataHookInterface
+
+HERE: Final = Path(__file__).resolve().parent
+IN_SDIST: Final = "whole"
+WHOLE: Final = HERE / IN_SDIST if (HERE / IN_SDIST).is_dir() else HERE.parents[1]
+
+
+class Metadata(MetadataHookInterface):
+    """The version, and the whole program's requirement for each package that is named."""
+
+    def update(self, metadata: dict[str, Any]) -> None:
+        whole = tomllib.loads((WHOLE / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+        lines = {re.split(r"[^\w.-]", line)[0]: line for line in whole["dependencies"]}
+        metadata["version"] = runpy.run_path(str(WHOLE / "kafkalab" / "version.py"))["__version__"]
+        metadata["requires-python"] = whole["requires-python"]
+        metadata["dependencies"] = [lines[name] for name in self.config["dependencies"]]
+        extras = self.config["optional-dependencies"]
+        metadata["optional-dependencies"] = {extra: [lines[name] for name in names] for extra, names in extras.items()}
+
+
+class Sources(BuildHookInterface):  # type: ignore[type-arg]
+    """All of the package but its window."""
+
+    def initialize(self, version: str, build_data: dict[str, Any]) -> None:
+        if version == "editable":
+            raise SystemExit("kafkalab-headless copies its sources when it is built. To work on them: pip install --editable .")
+        left_out = {*self.config["left-out"], "__pycache__"}
+        paths = [WHOLE / "LICENSE", *(path for path in (WHOLE / "kafkalab").iterdir() if path.name not in left_out)]
+        into = "kafkalab_headless"
+        if self.target_name == "sdist":
+            paths, into = [*paths, WHOLE / "pyproject.toml"], IN_SDIST
+        build_data["force_include"] |= {str(path): f"{into}/{path.relative_to(WHOLE).as_posix()}" for path in paths}
