@@ -26,7 +26,7 @@ help:
 	@echo "make try-windows  installs the Windows program under Wine, uses its clusters and its window, runs unit tests with its Python, updates and removes it"
 	@echo "make try-linux  uses what make installers made for Linux in a bare Debian, and times its start (as root)"
 	@echo "make setup    only the environment in $(VENV) (setup-dev: with the tools for development; setup-installers: with those for installers)"
-	@echo "make clean    removes $(VENV) and all caches"
+	@echo "make clean    removes the caches, the installers, and $(VENV) if make has made it"
 
 setup: $(STAMPS)/run
 
@@ -81,7 +81,7 @@ try-linux: $(STAMPS)/installers
 	$(BIN)/python packaging/linux/try_in_bare_root.py
 
 $(STAMPS)/venv:
-	sh packaging/linux/make-venv.sh $(VENV)
+	sh packaging/linux/make-venv.sh "$(VENV)"
 	@mkdir -p $(STAMPS)
 	@touch $@
 
@@ -102,5 +102,9 @@ $(STAMPS)/installers: $(STAMPS)/run
 	@touch $@
 
 clean:
-	rm -rf $(VENV) build dist .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
-	find kafkalab tests -name __pycache__ -type d -exec rm -rf {} +
+	sh packaging/linux/remove-venv.sh "$(VENV)"
+	rm -rf build/installers .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
+	rm -f dist/KafkaLab-*-windows-x64-setup.exe dist/KafkaLab-*-windows-x64.zip dist/KafkaLab-*-macos-arm64.zip
+	rm -f dist/KafkaLab-*-linux-x64.tar.gz dist/kafkalab_*_amd64.deb dist/SHA256SUMS
+	@rmdir build dist 2>/dev/null || true
+	find kafkalab packaging tests -name __pycache__ -type d -exec rm -rf {} +
