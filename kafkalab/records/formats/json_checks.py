@@ -37,7 +37,7 @@ class Check:
 
     def __init__(self, documents: Documents, allowance_s: float, registry: Registry[Any] | None = None) -> None:
         self.documents = documents
-        self._validator = _validator_class(documents.draft)(True, registry=documents.registry if registry is None else registry)
+        self._validator = _validator_class(documents.draft)({}, registry=documents.registry if registry is None else registry)
         self._deadline_s = time.thread_time() + allowance_s
         self._ticks = 0
 
@@ -85,7 +85,7 @@ def _validator_class(draft: Draft) -> Any:
         validators={keyword: partial(_keyword, keyword) for keyword in keywords},
         type_checker=draft.TYPE_CHECKER.redefine("integer", partial(_is_integer, draft.TYPE_CHECKER.is_type(1.0, "integer"))),
         id_of=draft.ID_OF,
-        applicable_validators=lambda schema: _current.get().documents.keywords_of(schema).items(),
+        applicable_validators=lambda schema: _current.get().documents.keywords_of(schema).items() if schema else (),
     )
 
 

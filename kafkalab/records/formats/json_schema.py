@@ -41,8 +41,8 @@ class JsonSchema(Schema):
             raise invalid_schema(self.title, error) from None
         with self._explaining():
             self._documents = documents = Documents(document, address, lambda uri, base: _document(source_of(_relative(uri, base))))
-            # A schema that is too large to check is used as it is.
-            with suppress(TimeoutError):
+            # A schema that is too large or too deep to check is used as it is.
+            with suppress(TimeoutError, RecursionError):
                 check = Check(documents, SCHEMA_CHECK_S, meta_schemas()[0])
                 if mistake := check.violation(document, {"$ref": address_of(documents.draft)}):
                     raise FormatError(f"{mistake.json_path}: {explained(mistake)}")
