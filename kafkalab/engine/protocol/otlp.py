@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Final
 
+from kafkalab.engine.protocol.protobuf_wire import GROUP_END, GROUP_START, MalformedMessage, read_fields
 from kafkalab.engine.telemetry.levels import ClientMetric
 
 METRICS_READ_MAX: Final = 256
@@ -21,8 +22,6 @@ LABELS_READ_MAX: Final = 8
 TEXT_LENGTH_MAX: Final = 200
 """Longer names and labels are cut."""
 
-_VARINT, _FIXED64, _LENGTH, _FIXED32 = 0, 1, 2, 5
-_VARINT_BYTES_MAX: Final = 10
 _DELTA: Final = 1
 _DOUBLE: Final = struct.Struct("<d")
 _INT: Final = struct.Struct("<q")
@@ -37,7 +36,10 @@ def read_metrics(data: bytes) -> tuple[ClientMetric, ...]:
 
     :raises MalformedMetrics: when the bytes cannot be parsed, or have more than :data:`FIELDS_READ_MAX` fields.
     """
-    return tuple(islice(_Reader().metrics(memoryview(data)), METRICS_READ_MAX))
+    try:
+        return tuple(islice(_Reader().metrics(memoryview(data)), METRICS_READ_MAX))
+    except MalformedMessage as error:
+        raise MalformedMetrics(str(error)) from None
 
 
 class _Reader:
@@ -99,40 +101,15 @@ class _Reader:
 
     def _fields(self, data: memoryview) -> Iterator[tuple[int, int | memoryview]]:
         """The number and value of each field: an int of a varint, otherwise the bytes."""
-        at, end = 0, len(data)
-        while at < end:
+        for number, wire_type, value in read_fields(data):
             self._fields_read += 1
             if self._fields_read > FIELDS_READ_MAX:
                 raise MalformedMetrics(f"more than {FIELDS_READ_MAX} fields")
-            tag, at = _varint(data, at)
-            kind = tag & 7
-            if kind == _VARINT:
-                number, at = _varint(data, at)
-                yield tag >> 3, number
-                continue
-            if kind == _LENGTH:
-                size, at = _varint(data, at)
-            elif kind in (_FIXED64, _FIXED32):
-                size = 8 if kind == _FIXED64 else 4
-            else:
-                raise MalformedMetrics(f"wire type {kind} at byte {at}")
-            if size > end - at:
-                raise MalformedMetrics(f"a field of {size} bytes at byte {at} of {end}")
-            yield tag >> 3, data[at : at + size]
-            at += size
+            if wire_type in (GROUP_START, GROUP_END):
+                raise MalformedMetrics(f"wire type {wire_type} in field {number}")
+            yield number, value
 
 
 def _text(data: memoryview) -> str:
     # A character has at most four bytes.
     return bytes(data[: 4 * TEXT_LENGTH_MAX]).decode(errors="replace")[:TEXT_LENGTH_MAX]
-
-
-def _varint(data: memoryview, at: int) -> tuple[int, int]:
-    value = shift = 0
-    for position in range(at, min(at + _VARINT_BYTES_MAX, len(data))):
-        byte = data[position]
-        value |= (byte & 0x7F) << shift
-        if byte < 0x80:
-            return value, position + 1
-        shift += 7
-    raise MalformedMetrics(f"an integer without an end at byte {at}")

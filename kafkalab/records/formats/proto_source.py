@@ -1,168 +1,115 @@
-"""Descriptors from ``.proto`` source, without protoc.
-
-proto-schema-parser gives the syntax tree, and Google's runtime checks the descriptors. Only what decides the bytes and
-their JSON is carried over: services, extensions and custom options are left out.
-"""
+"""Prepares ``.proto`` source for protoc, which is stricter than a schema registry and wants every import at hand."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
-from typing import Any, Final
+from collections.abc import Mapping
+from typing import Final, NamedTuple
 
-from antlr4.error.ErrorListener import ErrorListener
-from google.protobuf import descriptor_pb2, text_format
-from google.protobuf.descriptor_pb2 import DescriptorProto, EnumDescriptorProto, FileDescriptorProto
-from google.protobuf.descriptor_pb2 import FieldDescriptorProto as FieldProto
-from proto_schema_parser import ast
-from proto_schema_parser.parser import Parser
+MAP_ENTRY_STAND_IN: Final = "no_standard_descriptor_accessor"
+"""A registry spells a map as a message with the option ``map_entry``, which protoc refuses. This one has no effect on the bytes."""
 
-from kafkalab.engine.common.texts import translatable
-from kafkalab.records.formats.base import FormatError
-from kafkalab.records.formats.schema import brief
-
-_SCALARS: Final = {
-    name.removeprefix("TYPE_").lower(): number
-    for name, number in FieldProto.Type.items()
-    if name not in ("TYPE_MESSAGE", "TYPE_ENUM", "TYPE_GROUP")
-}
-_STRING_OR_COMMENT: Final = re.compile(r"""("(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*')|//[^\n]*|/\*.*?(?:\*/|\Z)""", re.DOTALL)
-_OPTIONS: Final = re.compile(r"packed|allow_alias|map_entry|features\.[a-z_0-9]+")
+_TOKEN: Final = re.compile(r"""//[^\n]*|/\*.*?(?:\*/|\Z)|("(?:[^"\\\n]|\\.)*+"?|'(?:[^'\\\n]|\\.)*+'?|[\w.]+|\S)""", re.DOTALL)
+_DECIDING_OPTION: Final = re.compile(r"packed|allow_alias|map_entry|json_name|default|message_set_wire_format|features(\.\w+)?")
+"""These decide the bytes or their JSON."""
+_DEPTH_CHANGES: Final = {"{": 1, "[": 1, "}": -1, "]": -1}
 
 
-class _Refusal(ErrorListener):  # type: ignore[misc]
-    """By default the parser prints a syntax error and carries on."""
-
-    def __init__(self, name: str) -> None:
-        self._name = name
-
-    def attach(self, recognizer: Any) -> None:
-        recognizer.removeErrorListeners()
-        recognizer.addErrorListener(self)
-
-    def syntaxError(self, recognizer: Any, symbol: Any, line: int, column: int, reason: str, error: Any) -> None:
-        reason = brief(re.sub(r" expecting \{.{30,}", "", reason), 80)
-        raise FormatError(translatable("{name}, line {line}: {reason}").format(name=self._name, line=line, reason=reason))
+class _Import(NamedTuple):
+    name: str
+    modifier: str
+    first: int
+    last: int
 
 
-def compile_source(name: str, source: str) -> FileDescriptorProto:
-    """The names of types are left as they are written, for :func:`resolve_types`."""
-    # The parser's grammar allows comments only between declarations.
-    source = _STRING_OR_COMMENT.sub(lambda found: found[1] or " " + "\n" * found[0].count("\n"), re.sub(r"\r\n?", "\n", source))
-    refusal = _Refusal(name)
-    tree = Parser(setup_lexer=refusal.attach, setup_parser=refusal.attach).parse(source)
-    file = FileDescriptorProto(name=name, syntax="editions" if tree.edition else tree.syntax or "proto2")
-    if tree.edition:
-        file.edition = descriptor_pb2.Edition.Value(f"EDITION_{tree.edition}")
-    _set_options(file, tree.file_elements)
-    for element in tree.file_elements:
-        match element:
-            case ast.Package():
-                file.package = element.name
-            case ast.Import():
-                file.dependency.append(element.name)
-            case ast.Message():
-                file.message_type.append(_message(element, file.syntax))
-            case ast.Enum():
-                file.enum_type.append(_enum(element))
-    return file
+class Source:
+    """One file as tokens. What is malformed is left as it is, for protoc to explain."""
 
+    def __init__(self, text: str) -> None:
+        self._text = re.sub(r"\r\n?", "\n", text)
+        self._spans = [found.span() for found in _TOKEN.finditer(self._text) if found[1]]
+        self._tokens = [self._text[start:end] for start, end in self._spans]
+        self._imports = [found for at in self._statements("import") if (found := self._import_at(at))]
 
-def messages_in(scope: str, messages: Sequence[DescriptorProto]) -> Iterator[tuple[str, tuple[int, ...], DescriptorProto]]:
-    """Each message, nested ones too, with its full name and its position on each level."""
-    for index, message in enumerate(messages):
-        name = f"{scope}.{message.name}".lstrip(".")
-        yield name, (index,), message
-        for inner_name, indexes, inner in messages_in(name, message.nested_type):
-            yield inner_name, (index, *indexes), inner
+    @property
+    def imports(self) -> list[str]:
+        return [one.name for one in self._imports]
 
+    def for_protoc(self, files: Mapping[str, str], *, is_bare: bool) -> str:
+        """The source with its lines in place. ``files`` has the new name of each import; the others are dropped.
 
-def resolve_types(files: Sequence[FileDescriptorProto], missing_imports: Sequence[str]) -> None:
-    """Give each field the full name of its type, which is searched from the innermost scope outwards."""
-    messages = {name: message for file in files for name, _, message in messages_in(file.package, file.message_type)}
-    scopes = [(file.package, file.enum_type) for file in files] + [(name, message.enum_type) for name, message in messages.items()]
-    enums = {f"{scope}.{enum.name}".lstrip(".") for scope, declared in scopes for enum in declared}
-    for scope, message in messages.items():
-        parts = scope.split(".")
-        for field in message.field:
-            if not field.type_name:
-                continue
-            names = (".".join([*parts[:depth], field.type_name]).lstrip(".") for depth in range(len(parts), -1, -1))
-            found = next((name for name in names if name in messages or name in enums), None)
-            if found is None and missing_imports:
-                text = translatable("The type {name} is not defined, and these imports were not found: {files}")
-                raise FormatError(text.format(name=field.type_name, files=", ".join(missing_imports)))
-            if found is None:
-                raise FormatError(translatable("The type {name} is not defined.").format(name=field.type_name))
-            field.type_name = f".{found}"
-            if not field.HasField("type"):
-                field.type = FieldProto.TYPE_ENUM if found in enums else FieldProto.TYPE_MESSAGE
+        A bare source has no services and no options that only serve other tools, and passes all its imports on.
+        """
+        changes = self._tools_parts(files) if is_bare else {}
+        listed = set()
+        for name, modifier, first, last in self._imports:
+            changes |= dict.fromkeys(range(first, last + 1), "")
+            if name in files and files[name] not in listed and not (is_bare and modifier == "option"):
+                listed.add(files[name])
+                changes[first] = f'import {"public" if is_bare else modifier} "{files[name]}";'
+        changes |= {at + 1: MAP_ENTRY_STAND_IN for at in self._statements("option") if self._token(at + 1) == "map_entry"}
+        pieces, done = [], 0
+        for at in sorted(changes):
+            pieces += self._text[done : self._spans[at][0]], changes[at]
+            done = self._spans[at][1]
+        return "".join(pieces) + self._text[done:]
 
+    def _token(self, at: int) -> str:
+        return self._tokens[at] if 0 <= at < len(self._tokens) else ""
 
-def _message(tree: ast.Message | ast.Group, syntax: str) -> DescriptorProto:
-    message = DescriptorProto(name=tree.name)
-    _set_options(message, tree.elements)
-    map_entries = []
-    for element in tree.elements:
-        match element:
-            case ast.Message():
-                message.nested_type.append(_message(element, syntax))
-            case ast.Enum():
-                message.enum_type.append(_enum(element))
-            case ast.Field() | ast.Group():
-                _add_field(message, element, syntax)
-            case ast.OneOf():
-                for member in element.elements:
-                    if isinstance(member, ast.Field | ast.Group):
-                        _add_field(message, member, syntax).oneof_index = len(message.oneof_decl)
-                message.oneof_decl.add(name=element.name)
-            case ast.MapField():
-                name = "".join(word[:1].upper() + word[1:] for word in element.name.split("_")) + "Entry"
-                entry = [ast.Field("key", 1, element.key_type), ast.Field("value", 2, element.value_type)]
-                map_entries.append(_message(ast.Message(name, [*entry, ast.Option("map_entry", True)]), syntax))
-                _add_field(message, ast.Field(element.name, element.number, name, ast.FieldCardinality.REPEATED, element.options), syntax)
-    # Last, so that the positions in the wire format count the messages that the source declares.
-    message.nested_type.extend(map_entries)
-    for field in message.field:
-        if field.proto3_optional:
-            field.oneof_index = len(message.oneof_decl)
-            message.oneof_decl.add(name=f"_{field.name}")
-    return message
+    def _statements(self, keyword: str) -> list[int]:
+        return [at for at, token in enumerate(self._tokens) if token == keyword and self._token(at - 1) in ("", ";", "{", "}")]
 
+    def _import_at(self, first: int) -> _Import | None:
+        modifier = self._token(first + 1) if self._token(first + 1) in ("public", "weak", "option") else ""
+        last = start = first + 1 + bool(modifier)
+        while self._token(last).startswith(('"', "'")):
+            last += 1
+        if last == start or self._token(last) != ";":
+            return None
+        return _Import("".join(token[1:-1] for token in self._tokens[start:last]), modifier, first, last)
 
-def _add_field(message: DescriptorProto, tree: ast.Field | ast.Group, syntax: str) -> FieldProto:
-    label = FieldProto.Label.Value(f"LABEL_{(tree.cardinality or ast.FieldCardinality.OPTIONAL).value}")
-    field = message.field.add(name=tree.name, number=tree.number, label=label)
-    if isinstance(tree, ast.Group):
-        message.nested_type.append(_message(tree, syntax))
-        field.name, field.type, field.type_name = tree.name.lower(), FieldProto.TYPE_GROUP, tree.name
-        return field
-    if tree.type in _SCALARS:
-        field.type = _SCALARS[tree.type]
-    else:
-        field.type_name = "".join(tree.type.split())
-    if syntax == "proto3" and tree.cardinality is ast.FieldCardinality.OPTIONAL:
-        field.proto3_optional = True
-    _set_options(field, tree.options)
-    return field
+    def _end(self, at: int, *closers: str) -> int:
+        """The place of the first of the closers that is in no brackets opened from here on, or else of the last token."""
+        depth = 0
+        for place in range(at, len(self._tokens)):
+            if depth <= 0 and self._tokens[place] in closers:
+                return place
+            depth += _DEPTH_CHANGES.get(self._tokens[place], 0)
+        return len(self._tokens) - 1
 
+    def _tools_parts(self, files: Mapping[str, str]) -> dict[int, str]:
+        """An empty text for each token of a service, of an extension that may need a missing import, and of an idle option."""
+        lacks_imports = any(name not in files for name in self.imports)
+        dropped: list[int] = []
+        at = 0
+        while at < len(self._tokens):
+            token, last = self._tokens[at], at
+            is_statement = self._token(at - 1) in ("", ";", "{", "}")
+            if is_statement and (token == "service" or (token == "extend" and lacks_imports)) and self._token(at + 2) == "{":
+                last = self._end(at + 3, "}")
+                dropped += range(at, last + 1)
+            elif is_statement and token == "option":
+                last = self._end(at, ";")
+                if not _DECIDING_OPTION.fullmatch(self._token(at + 1)):
+                    dropped += range(at, last + 1)
+            elif token == "[":
+                last, idle = self._idle_in_list(at)
+                dropped += idle
+            at = last + 1
+        return dict.fromkeys(dropped, "")
 
-def _enum(tree: ast.Enum) -> EnumDescriptorProto:
-    enum = EnumDescriptorProto(name=tree.name)
-    _set_options(enum, tree.elements)
-    for element in tree.elements:
-        if isinstance(element, ast.EnumValue):
-            enum.value.add(name=element.name, number=element.number)
-    return enum
-
-
-def _set_options(target: FileDescriptorProto | DescriptorProto | EnumDescriptorProto | FieldProto, elements: Sequence[object]) -> None:
-    for option in elements:
-        if not isinstance(option, ast.Option):
-            continue
-        value = option.value.name if isinstance(option.value, ast.Identifier) else str(option.value)
-        if option.name == "json_name" and isinstance(target, FieldProto):
-            target.json_name = value
-        elif _OPTIONS.fullmatch(option.name):
-            group, _, name = option.name.rpartition(".")
-            text_format.Merge(f"{name}: {value}", target.options.features if group else target.options)
+    def _idle_in_list(self, opening: int) -> tuple[int, list[int]]:
+        """Where a field's list of options ends, and the tokens that go from it."""
+        closing = self._end(opening + 1, "]")
+        idle: list[int] = []
+        is_any_kept, first = False, opening + 1
+        while first < closing:
+            end = self._end(first, ",", "]")
+            is_kept = _DECIDING_OPTION.fullmatch(self._tokens[first]) is not None
+            if first > opening + 1 and not (is_kept and is_any_kept):
+                idle.append(first - 1)
+            if not is_kept:
+                idle += range(first, end)
+            is_any_kept, first = is_any_kept or is_kept, end + 1
+        return closing, idle if is_any_kept else list(range(opening, closing + 1))

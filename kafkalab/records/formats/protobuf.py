@@ -1,140 +1,213 @@
-"""Protobuf messages in their JSON mapping, from ``.proto`` source or a descriptor set."""
+"""Protobuf schemas, from ``.proto`` source or a descriptor set."""
 
 from __future__ import annotations
 
+import base64
 import importlib
 import os
 import re
 import threading
-from collections.abc import Callable, Mapping, Sequence
+from collections import deque
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cache
+from itertools import islice
 from pathlib import Path, PureWindowsPath
 from typing import Any, Final
 
-from google.protobuf import descriptor_pool, json_format, message_factory, text_format
+from google.protobuf import descriptor_pool, message_factory
 from google.protobuf.descriptor_pb2 import FileDescriptorProto, FileDescriptorSet
 from google.protobuf.message import DecodeError, EncodeError, Message
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import encode_varint, read_varint
+from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.plain import parse_json
-from kafkalab.records.formats.proto_source import compile_source, messages_in, resolve_types
-from kafkalab.records.formats.schema import Reading, Schema, brief, file_bytes, file_text, invalid_schema, json_text
+from kafkalab.records.formats.proto_compiler import IMPORT_DEPTH_MAX, compile_schema, messages_in, missing_type, too_many_imports
+from kafkalab.records.formats.proto_json import DEPTH_MAX, Filler, Shower, too_large
+from kafkalab.records.formats.schema import Reading, Schema, brief, file_bytes, file_text, invalid_schema
 
-_GOOGLE_FILE: Final = re.compile(r"google/(protobuf|type)/([a-z_]+)\.proto")
-_REGISTRY_SOURCES: Final = {
-    "confluent/type/decimal.proto": (
-        'syntax = "proto3"; package confluent.type; message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }'
-    )
-}
-"""A registry knows this import, like Google's, without a reference."""
-_NESTING_MAX: Final = 100
+NEIGHBOURS_MAX: Final = 500
+"""Files in which the type of an Any is looked for."""
+NEIGHBOURS_COMPILED_MAX: Final = 50
+EXAMPLE_FIELDS_MAX: Final = 2000
+"""Beyond so many, an example has only the messages that are required."""
 _EXAMPLE_DEPTH_MAX: Final = 3
-_COMPILING: Final = threading.Lock()
-"""ANTLR's parsers share their caches without a lock."""
+_FOLDER_ENTRIES_MAX: Final = 20_000
+_NEIGHBOUR_BYTES_MAX: Final = 200_000
+_GOOGLE_FILE: Final = re.compile(r"google/(protobuf|type)/([a-z_]+)\.proto")
+_WELL_KNOWN: Final = ("any", "duration", "empty", "field_mask", "struct", "timestamp", "wrappers")
+_TYPE_NAME: Final = re.compile(r"[A-Za-z_][A-Za-z0-9_.]{0,500}")
+_UNRESOLVED: Final = re.compile(r"couldn't resolve name '\.?([^']*)'")
+_PACKAGE: Final = re.compile(r"(?:^|;)[ \t]*+package\s++([\w.]++)\s*+;", re.MULTILINE)
 
-Finder = Callable[[str], str | FileDescriptorProto | None]
-"""Gives the source or the descriptor of a file, by the name under which it is imported."""
+
+class _Pool:
+    """The types of some files, each of which comes after its imports."""
+
+    def __init__(self, files: Sequence[FileDescriptorProto], missing_imports: Sequence[str] = ()) -> None:
+        self._pool = descriptor_pool.DescriptorPool()
+        self._classes: dict[str, type[Message]] = {}
+        try:
+            for file in files:
+                self._pool.Add(file)
+        except (TypeError, ValueError) as error:
+            if unresolved := _UNRESOLVED.search(str(error)):
+                raise missing_type(unresolved[1], missing_imports) from None
+            raise invalid_schema("Protobuf", str(error).removeprefix("Couldn't build proto file into descriptor pool: ")) from None
+
+    def new(self, name: str) -> Message | None:
+        if name not in self._classes:
+            try:
+                self._classes[name] = message_factory.GetMessageClass(self._pool.FindMessageTypeByName(name))
+            except KeyError:
+                return None
+        return self._classes[name]()
 
 
 class ProtobufSchema(Schema):
     title = "Protobuf"
 
-    def __init__(self, roots: Sequence[str], find: Finder) -> None:
-        self._pool = descriptor_pool.DescriptorPool()
-        try:
-            with _COMPILING:
-                files = _with_imports(roots, find)
-            for file in files.values():
-                self._pool.Add(file)
-        except (TypeError, ValueError, RecursionError, text_format.ParseError) as error:
-            raise invalid_schema(self.title, str(error).removeprefix("Couldn't build proto file into descriptor pool: ")) from None
+    def __init__(self, pool: _Pool, roots: Sequence[FileDescriptorProto], elsewhere: Callable[[str], Message | None] | None = None) -> None:
+        """The messages of ``roots`` can be chosen. ``elsewhere`` finds the type of an Any that the pool lacks."""
+        self._pool, self._elsewhere = pool, elsewhere
         self._indexes = {
             name: indexes
             for root in roots
-            for name, indexes, message in messages_in(files[root].package, files[root].message_type)
+            for name, indexes, message in messages_in(root.package, root.message_type)
             if not message.options.map_entry
         }
         if not self._indexes:
             raise FormatError(translatable("The schema declares no message."))
         self.messages = tuple(self._indexes)
         self._names = {indexes: name for name, indexes in reversed(self._indexes.items())}
-        self._classes: dict[str, type[Message]] = {}
 
     def read(self, payload: bytes, message: str, *, is_framed: bool) -> Reading:
+        shower = Shower(self._type)
         try:
             if is_framed:
                 indexes, payload = _split_indexes(payload)
                 message = message if self._indexes.get(message) == indexes else self._names[indexes]
-            parsed = self._new(message)
-            parsed.ParseFromString(payload)
-            data = self._data(parsed)
-            size_bytes = parsed.ByteSize()
-            text = json_text(data)
-        except FormatError:
-            raise
-        except (DecodeError, EncodeError, ApiError, LookupError):
+            empty = self._new(message)
+            data = shower.record(empty, payload)
+        except (DecodeError, EncodeError, UnicodeDecodeError, ApiError, LookupError):
             raise FormatError(translatable("The bytes do not fit the schema {name}.").format(name=message or self.messages[0])) from None
-        except (json_format.Error, TypeError, ValueError, RecursionError) as error:
-            raise FormatError(brief(error)) from None
-        parsed.DiscardUnknownFields()
-        lacking = translatable("The record has fields that the schema lacks. They are not shown, and are lost if it is edited.")
-        return Reading(data, text, parsed.DESCRIPTOR.full_name, lacking if parsed.ByteSize() != size_bytes else "")
+        except RecursionError:
+            raise too_large() from None
+        return Reading(data, write_json(data), empty.DESCRIPTOR.full_name, shower.problem)
 
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
-        built, data = self._new(message), parse_json(text)
-        name = built.DESCRIPTOR.full_name
-        if not isinstance(data, dict) and not name.startswith("google.protobuf."):
-            raise FormatError(translatable("Write a JSON object with the fields of {name}.").format(name=name))
+        built = self._new(message)
         try:
-            payload = json_format.ParseDict(data, built, descriptor_pool=self._pool).SerializeToString(deterministic=True)
-        except (json_format.Error, EncodeError, TypeError, ValueError, AttributeError, OverflowError) as error:
-            raise FormatError(brief(error)) from None
+            payload = Filler(self._type).record(built, parse_json(text))
+        except (EncodeError, RecursionError):
+            raise too_large() from None
         if not is_framed:
             return payload
-        indexes = self._indexes[name]
+        indexes = self._indexes[built.DESCRIPTOR.full_name]
         # The wire format shortens the position of the first message to a single zero.
         return (b"\0" if indexes == (0,) else b"".join(map(encode_varint, (len(indexes), *indexes)))) + payload
 
     def example(self, message: str) -> Any:
         built = self._new(message)
-        _fill(built, _EXAMPLE_DEPTH_MAX)
-        return self._data(built)
+        _fill(built)
+        return Shower(self._type).record(self._new(message), built.SerializePartialToString())
 
     def _new(self, message: str) -> Message:
         name = message or self.messages[0]
-        if name not in self._indexes:
+        built = self._pool.new(name) if name in self._indexes else None
+        if built is None:
             raise FormatError(translatable("The schema has no message {name}. Choose the schema again.").format(name=name))
-        if name not in self._classes:
-            self._classes[name] = message_factory.GetMessageClass(self._pool.FindMessageTypeByName(name))
-        return self._classes[name]()
+        return built
 
-    def _data(self, message: Message) -> Any:
-        return json_format.MessageToDict(
-            message, always_print_fields_with_no_presence=True, preserving_proto_field_name=True, descriptor_pool=self._pool
-        )
+    def _type(self, name: str) -> Message | None:
+        if not _TYPE_NAME.fullmatch(name):
+            return None
+        places = (self._pool.new, _well_known().new, self._elsewhere)
+        return next((found for find in places if find and (found := find(name)) is not None), None)
 
 
 def from_file(path: Path) -> Schema:
     """Imports are looked for in the file's folder and in the folders above it."""
     if described := _descriptor_set(file_bytes(path)):
         # protoc lists a file after its imports.
-        return ProtobufSchema([name for name in reversed(described) if not _GOOGLE_FILE.fullmatch(name)], described.get)
+        roots = [file for name, file in reversed(described.items()) if not _GOOGLE_FILE.fullmatch(name)]
+        return ProtobufSchema(_pool_of_descriptors(described), roots)
+    files = _compiled_file(path)
+    return ProtobufSchema(_Pool(files), _roots(files), _Neighbours(path.parent).new)
 
+
+def from_registry(text: str, references: Mapping[str, str]) -> Schema:
+    if (root := _in_base64(text)) is not None:
+        described = {name: file for name, other in references.items() if (file := _in_base64(other)) is not None}
+        return ProtobufSchema(_pool_of_descriptors({**described, root.name: root}), [root])
+    files = compile_schema("schema", text, references.get)
+    return ProtobufSchema(_Pool(files), _roots(files))
+
+
+def _compiled_file(path: Path) -> Sequence[FileDescriptorProto]:
     def find(name: str) -> str | None:
         imported = PureWindowsPath(name)
         places = [] if imported.anchor else [folder / name for folder in path.absolute().parents]
         if imported.name != path.name:
             places.append(path.parent / imported.name)
-        # Characters outside ASCII occur only in comments and options, so their encoding does not matter.
         return next((file_text(place, "replace") for place in places if os.path.isfile(place)), None)
 
-    return ProtobufSchema([path.name], find)
+    # Characters outside ASCII occur only in comments and options, so their encoding does not matter.
+    return compile_schema(path.name, file_text(path, "replace"), find)
 
 
-def from_registry(text: str, references: Mapping[str, str]) -> Schema:
-    return ProtobufSchema(["schema"], {**references, "schema": text}.get)
+def _roots(files: Sequence[FileDescriptorProto]) -> list[FileDescriptorProto]:
+    """The last file. If that only passes imports on, as Confluent's wrapper of another subject does, these stand for it."""
+    if files[-1].message_type:
+        return [files[-1]]
+    passed_on = [files[-1].dependency[index] for index in files[-1].public_dependency]
+    return [file for name in passed_on for file in files if file.name == name and not _GOOGLE_FILE.fullmatch(name)]
+
+
+class _Neighbours:
+    """The ``.proto`` files of a folder and of those below it. A schema does not import the types that its Any fields hold."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self._lock = threading.Lock()
+        self._declaring: dict[tuple[str, str], list[Path]] | None = None
+        """By package and by the short name of a message."""
+        self._pools: dict[Path, _Pool | None] = {}
+
+    def new(self, name: str) -> Message | None:
+        with self._lock:
+            if self._declaring is None:
+                self._declaring = self._declarations()
+            parts = name.split(".")
+            for path in (path for depth in range(len(parts)) for path in self._declaring.get((".".join(parts[:depth]), parts[-1]), ())):
+                if path not in self._pools and len(self._pools) < NEIGHBOURS_COMPILED_MAX:
+                    try:
+                        self._pools[path] = _Pool(_compiled_file(path))
+                    except FormatError:
+                        self._pools[path] = None  # A broken neighbour need not concern this schema.
+                if (pool := self._pools.get(path)) and (found := pool.new(name)) is not None:
+                    return found
+        return None
+
+    def _declarations(self) -> dict[tuple[str, str], list[Path]]:
+        declaring: dict[tuple[str, str], list[Path]] = {}
+        sources = (path for path in islice(self._entries(), _FOLDER_ENTRIES_MAX) if path.suffix == ".proto")
+        for path in islice(sources, NEIGHBOURS_MAX):
+            try:
+                text = file_text(path, "replace")[:_NEIGHBOUR_BYTES_MAX]
+            except FormatError:
+                continue
+            package = _PACKAGE.search(text)
+            for short_name in set(re.findall(r"\bmessage\s+(\w+)", text)):
+                declaring.setdefault((package[1] if package else "", short_name), []).append(path)
+        return declaring
+
+    def _entries(self) -> Iterator[Path]:
+        for folder, below, names in os.walk(self._folder):
+            below[:] = sorted(name for name in below if not name.startswith("."))
+            yield from (Path(folder, name) for name in (*sorted(names), *below))
 
 
 def _descriptor_set(content: bytes) -> dict[str, FileDescriptorProto]:
@@ -144,29 +217,48 @@ def _descriptor_set(content: bytes) -> dict[str, FileDescriptorProto]:
         return {}
 
 
-def _with_imports(roots: Sequence[str], find: Finder) -> dict[str, FileDescriptorProto]:
-    """Each file after its imports. A missing import is an error only if a type is missing: many only declare options."""
+def _in_base64(text: str) -> FileDescriptorProto | None:
+    """Confluent's clients for Python, Go and .NET register a descriptor in base64, and some registries hand it back so."""
+    try:
+        file = FileDescriptorProto.FromString(base64.b64decode(text, validate=True))
+    except (ValueError, DecodeError):
+        return None
+    return file if file.name else None
+
+
+def _pool_of_descriptors(described: Mapping[str, FileDescriptorProto]) -> _Pool:
+    """A missing import is an error only if a type is missing: many only declare options."""
     files: dict[str, FileDescriptorProto] = {}
     missing: list[str] = []
 
     def add(name: str, importers: tuple[str, ...]) -> bool:
         if name in importers:
-            raise FormatError(translatable("The files import each other: {files}").format(files=" → ".join((*importers, name))))
+            raise FormatError(translatable("The files import each other: {files}").format(files=brief(" → ".join((*importers, name)))))
+        if len(importers) > IMPORT_DEPTH_MAX:
+            raise too_many_imports()
         if name not in files:
-            found = _google_file(name) or _REGISTRY_SOURCES.get(name) or find(name)
-            if found is None:
+            file = _google_file(name) or described.get(name)
+            if file is None:
                 missing.append(name)
                 return False
-            file = compile_source(name, found) if isinstance(found, str) else found
+            file.name = name
             file.dependency[:] = [imported for imported in file.dependency if add(imported, (*importers, name))]
             file.public_dependency[:] = range(len(file.dependency))
+            file.ClearField("weak_dependency")
             files[name] = file
         return True
 
-    for root in roots:
-        add(root, ())
-    resolve_types(list(files.values()), missing)
-    return files
+    try:
+        for name in described:
+            add(name, ())
+    except TypeError:
+        raise invalid_schema("Protobuf", translatable("the name of a file is not UTF-8")) from None
+    return _Pool(list(files.values()), missing)
+
+
+@cache
+def _well_known() -> _Pool:
+    return _Pool([file for name in _WELL_KNOWN if (file := _google_file(f"google/protobuf/{name}.proto"))])
 
 
 def _google_file(name: str) -> FileDescriptorProto | None:
@@ -181,7 +273,7 @@ def _google_file(name: str) -> FileDescriptorProto | None:
 
 def _split_indexes(payload: bytes) -> tuple[tuple[int, ...], bytes]:
     count, at = read_varint(payload, 0)
-    if not 0 <= count <= _NESTING_MAX:
+    if not 0 <= count <= DEPTH_MAX:
         raise DecodeError
     indexes = []
     for _ in range(count):
@@ -190,13 +282,22 @@ def _split_indexes(payload: bytes) -> tuple[tuple[int, ...], bytes]:
     return tuple(indexes) or (0,), payload[at:]
 
 
-def _fill(message: Any, depth: int) -> None:
-    """Set each singular field to its default, and of a oneof the first."""
-    for field in message.DESCRIPTOR.fields:
-        if field.is_repeated or (field.containing_oneof and message.WhichOneof(field.containing_oneof.name)):
-            continue
-        if field.message_type is None:
-            setattr(message, field.name, field.default_value)
-        elif depth and field.message_type is not message.DESCRIPTOR:
-            getattr(message, field.name).SetInParent()
-            _fill(getattr(message, field.name), depth - 1)
+def _fill(root: Any) -> None:
+    """Set each singular field to its default, and of a oneof the first. Outer messages are the first to get their fields."""
+    waiting, count = deque([(root, 0)]), 0
+    while waiting:
+        message, depth = waiting.popleft()
+        for field in message.DESCRIPTOR.fields:
+            if field.is_repeated or (field.containing_oneof and message.WhichOneof(field.containing_oneof.name)):
+                continue
+            if field.message_type is None:
+                setattr(message, field.name, field.default_value)
+            elif field.is_required or (
+                depth < _EXAMPLE_DEPTH_MAX and count < EXAMPLE_FIELDS_MAX and field.message_type is not message.DESCRIPTOR
+            ):
+                count += 1 + len(field.message_type.fields)
+                if depth > DEPTH_MAX // 2 or count > 10 * EXAMPLE_FIELDS_MAX:
+                    text = translatable("No example of moderate size was found that passes this schema. Write the record by hand.")
+                    raise FormatError(text)
+                getattr(message, field.name).SetInParent()
+                waiting.append((getattr(message, field.name), depth + 1))

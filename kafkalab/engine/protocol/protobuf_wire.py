@@ -1,0 +1,50 @@
+"""Protobuf's wire format without a schema: a message is a row of fields, each with a number and a wire type."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+VARINT, FIXED64, LENGTH, GROUP_START, GROUP_END, FIXED32 = range(6)
+_VARINT_BYTES_MAX: Final = 10
+
+
+class MalformedMessage(ValueError):
+    """The bytes are no row of fields."""
+
+
+def read_fields(data: memoryview) -> Iterator[tuple[int, int, int | memoryview]]:
+    """The number, wire type and value of each field: the int of a varint, otherwise the bytes.
+
+    The start and the end of a group are fields without bytes; the group's own fields come between them.
+    """
+    at, end = 0, len(data)
+    while at < end:
+        tag, at = read_unsigned(data, at)
+        wire_type = tag & 7
+        if wire_type == VARINT:
+            number, at = read_unsigned(data, at)
+            yield tag >> 3, wire_type, number
+            continue
+        if wire_type == LENGTH:
+            size, at = read_unsigned(data, at)
+        elif wire_type <= FIXED32:
+            size = 8 if wire_type == FIXED64 else 4 if wire_type == FIXED32 else 0
+        else:
+            raise MalformedMessage(f"wire type {wire_type} at byte {at}")
+        if size > end - at:
+            raise MalformedMessage(f"a field of {size} bytes at byte {at} of {end}")
+        yield tag >> 3, wire_type, data[at : at + size]
+        at += size
+
+
+def read_unsigned(data: bytes | memoryview, at: int) -> tuple[int, int]:
+    """A varint and the position after it."""
+    value = shift = 0
+    for position in range(at, min(at + _VARINT_BYTES_MAX, len(data))):
+        byte = data[position]
+        value |= (byte & 0x7F) << shift
+        if byte < 0x80:
+            return value, position + 1
+        shift += 7
+    raise MalformedMessage(f"an integer without an end at byte {at}")

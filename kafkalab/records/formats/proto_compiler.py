@@ -1,0 +1,196 @@
+"""Descriptors from ``.proto`` source, by Google's protoc.
+
+protoc runs as a process of its own, so that a crash or a slow schema costs only that schema. It sees only copies of the
+sources under names of ours: an import's name comes from outside, and need not be a path that is safe or valid.
+"""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable, Iterator, Sequence
+from functools import lru_cache
+from importlib import resources
+from pathlib import Path
+from typing import Final
+
+from google.protobuf.descriptor_pb2 import DescriptorProto, FileDescriptorProto, FileDescriptorSet
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.proto_source import MAP_ENTRY_STAND_IN, Source
+from kafkalab.records.formats.schema import brief
+
+COMPILE_TIMEOUT_S: Final = 30.0
+FILES_MAX: Final = 1000
+SOURCE_CHARACTERS_MAX: Final = 8_000_000
+"""Of a schema with all its imports."""
+IMPORT_DEPTH_MAX: Final = 100
+
+_PROTOC: Final = (sys.executable, "-P", "-m", "grpc_tools.protoc")
+_OF_PROTOC: Final = re.compile(r"google/protobuf/(compiler/)?[a-z_]+\.proto")
+_GOOGLE_TYPE: Final = re.compile(r"google/type/([a-z_]+\.proto)")
+_OF_A_REGISTRY: Final = {
+    f"confluent/type/{name.lower()}.proto": f'syntax = "proto3"; package confluent.type; message {name} {{ {fields} }}'
+    for name, fields in (
+        ("Decimal", "bytes value = 1; uint32 precision = 2; int32 scale = 3;"),
+        ("Variant", "bytes metadata = 1; bytes value = 2;"),
+    )
+}
+"""A registry knows these imports, like Google's, without a reference."""
+_COPY: Final = re.compile(r"source-(\d+)\.proto")
+_COMPLAINT: Final = re.compile(r"^([^:\n]+\.proto):(?:(\d+):\d+:)? (?!warning:)(.+)", re.MULTILINE)
+_UNDEFINED: Final = re.compile(r'"([^"]+)" is not defined\.')
+
+Finder = Callable[[str], str | None]
+"""Gives the source of a file, by the name under which it is imported."""
+
+
+class _Refusal(Exception):
+    """protoc has found a mistake. The message is all that it wrote."""
+
+
+def compile_schema(name: str, source: str, find: Finder) -> Sequence[FileDescriptorProto]:
+    """The descriptor of each file after those of its imports. A missing import is an error only if a type is missing."""
+    files = _Files(find)
+    files.add(name, source, ())
+    if not files.missing:
+        try:
+            return _descriptors(files.copies(is_bare=False))
+        except _Refusal:
+            pass  # A registry checks neither options nor services, and lets a file use the imports of its imports.
+    try:
+        return _descriptors(files.copies(is_bare=True))
+    except _Refusal as refusal:
+        raise files.explained(str(refusal)) from None
+
+
+def missing_type(name: str, missing_imports: Sequence[str]) -> FormatError:
+    if not missing_imports:
+        return FormatError(translatable("The type {name} is not defined.").format(name=name))
+    text = translatable("The type {name} is not defined, and these imports were not found: {files}")
+    return FormatError(text.format(name=name, files=brief(", ".join(missing_imports))))
+
+
+def messages_in(scope: str, messages: Sequence[DescriptorProto]) -> Iterator[tuple[str, tuple[int, ...], DescriptorProto]]:
+    """Each message, nested ones too, with its full name and its position on each level."""
+    for index, message in enumerate(messages):
+        name = f"{scope}.{message.name}".lstrip(".")
+        yield name, (index,), message
+        for inner_name, indexes, inner in messages_in(name, message.nested_type):
+            yield inner_name, (index, *indexes), inner
+
+
+class _Files:
+    """A schema and all that it imports. Names that lead to the same text are one file."""
+
+    def __init__(self, find: Finder) -> None:
+        self._find = find
+        self._sources: list[tuple[str, Source]] = []
+        self._copy_by_text: dict[str, str] = {}
+        self._copy_by_name: dict[str, str] = {}
+        self._characters = 0
+        self.missing: list[str] = []
+
+    def add(self, name: str, text: str, importers: tuple[tuple[str, str], ...]) -> str:
+        """Returns the name of the copy. ``importers`` has the name and the text of each file on the way here."""
+        if any(text == other for _, other in importers):
+            circle = " → ".join((*(importer for importer, _ in importers), name))
+            raise FormatError(translatable("The files import each other: {files}").format(files=brief(circle)))
+        if text not in self._copy_by_text:
+            self._characters += len(text)
+            if len(self._copy_by_text) >= FILES_MAX or self._characters > SOURCE_CHARACTERS_MAX or len(importers) > IMPORT_DEPTH_MAX:
+                raise too_many_imports()
+            source = Source(text)
+            self._copy_by_text[text] = f"source-{len(self._sources)}.proto"
+            self._sources.append((name, source))
+            for imported in source.imports:
+                self._add_import(imported, (*importers, (name, text)))
+        return self._copy_by_text[text]
+
+    def _add_import(self, name: str, importers: tuple[tuple[str, str], ...]) -> None:
+        if name in self._copy_by_name or name in self.missing:
+            return
+        if len(self._copy_by_name) + len(self.missing) >= FILES_MAX:
+            raise too_many_imports()
+        if _OF_PROTOC.fullmatch(name):
+            self._copy_by_name[name] = name
+        elif (text := _google_type(name) or _OF_A_REGISTRY.get(name) or self._find(name)) is not None:
+            self._copy_by_name[name] = self.add(name, text, importers)
+        else:
+            self.missing.append(name)
+
+    def copies(self, *, is_bare: bool) -> tuple[str, ...]:
+        return tuple(source.for_protoc(self._copy_by_name, is_bare=is_bare) for _, source in self._sources)
+
+    def explained(self, complaints: str) -> FormatError:
+        def named(text: str) -> str:
+            return _COPY.sub(lambda copy: self._sources[int(copy[1])][0] if int(copy[1]) < len(self._sources) else copy[0], text)
+
+        first = _COMPLAINT.search(complaints)
+        if first is None:
+            return _compiler_failed()
+        if self.missing and (undefined := _UNDEFINED.fullmatch(first[3])):
+            return missing_type(undefined[1], self.missing)
+        name, reason = named(first[1]), brief(named(first[3]))
+        if first[2] is None:
+            return FormatError(f"{name}: {reason}")
+        return FormatError(translatable("{name}, line {line}: {reason}").format(name=name, line=first[2], reason=reason))
+
+
+def too_many_imports() -> FormatError:
+    text = translatable("The schema is too large: with its imports it may have {files} files and {megabytes} MB, {depth} imports deep.")
+    return FormatError(text.format(files=FILES_MAX, megabytes=SOURCE_CHARACTERS_MAX // 1_000_000, depth=IMPORT_DEPTH_MAX))
+
+
+def _compiler_failed() -> FormatError:
+    return FormatError(translatable("The Protobuf compiler failed on this schema. Choose a descriptor set from protoc in its place."))
+
+
+def _google_type(name: str) -> str | None:
+    known = _GOOGLE_TYPE.fullmatch(name)
+    file = known and resources.files("google.type") / known[1]
+    return file.read_text(encoding="utf-8") if file and file.is_file() else None
+
+
+def _descriptors(sources: tuple[str, ...]) -> Sequence[FileDescriptorProto]:
+    compiled = _compiled(sources)
+    if isinstance(compiled, str):
+        raise _Refusal(compiled)
+    files = FileDescriptorSet.FromString(compiled).file
+    for file in files:
+        for _, _, message in messages_in("", file.message_type):
+            # The positions in the wire format count the messages that the source declares, so those of map<> go last.
+            message.nested_type.sort(key=lambda inner: inner.options.map_entry)
+            if getattr(message.options, MAP_ENTRY_STAND_IN) and [field.name for field in message.field] == ["key", "value"]:
+                message.options.map_entry = True
+    return files
+
+
+@lru_cache(maxsize=16)
+def _compiled(sources: tuple[str, ...]) -> bytes | str:
+    """The descriptor set of the first source, or protoc's complaints. Cached, because an editor opens its format for each check."""
+    try:
+        with tempfile.TemporaryDirectory(prefix="kafkalab-protoc-", ignore_cleanup_errors=True) as folder:
+            for number, source in enumerate(sources):
+                Path(folder, f"source-{number}.proto").write_bytes(source.encode(errors="replace"))
+            ended = subprocess.run(
+                [*_PROTOC, "--proto_path=.", "--include_imports", "--descriptor_set_out=compiled", "source-0.proto"],
+                cwd=folder,
+                stdin=subprocess.DEVNULL,
+                capture_output=True,
+                timeout=COMPILE_TIMEOUT_S,
+                creationflags=getattr(subprocess, "CREATE_NO_WINDOW", 0),
+            )
+            if ended.returncode == 0:
+                return Path(folder, "compiled").read_bytes()
+    except subprocess.TimeoutExpired:
+        text = translatable("The schema was not compiled within {seconds} s. Choose it again, or a descriptor set from protoc.")
+        raise FormatError(text.format(seconds=f"{COMPILE_TIMEOUT_S:g}")) from None
+    except OSError as error:
+        raise FormatError(translatable("The Protobuf compiler cannot be run: {reason}").format(reason=error.strerror)) from None
+    if ended.returncode != 1:
+        raise _compiler_failed()
+    return ended.stderr.decode(errors="replace").replace("\r\n", "\n")

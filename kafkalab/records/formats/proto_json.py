@@ -1,0 +1,435 @@
+"""Protobuf messages to and from their JSON mapping.
+
+Google's ``json_format`` refuses a whole message for one field that it cannot map, and takes fractions only as floats. Here such
+a field is shown as it is stored, and is written back from that form.
+"""
+
+from __future__ import annotations
+
+import base64
+import math
+import re
+import struct
+from collections.abc import Callable
+from decimal import Decimal
+from typing import Any, Final
+
+from google.protobuf.descriptor import FieldDescriptor as Field
+from google.protobuf.message import DecodeError
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.primitives import uvarint
+from kafkalab.engine.protocol.protobuf_wire import GROUP_END, GROUP_START, LENGTH, MalformedMessage, read_fields
+from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.schema import brief
+
+VALUES_MAX: Final = 1_000_000
+"""Of one record, with the fields that have their default: two bytes can stand for a message of a thousand fields."""
+DEPTH_MAX: Final = 100
+_UNCOUNTED_BYTES_MAX: Final = 16_000
+"""The values of a larger payload are counted before the library takes memory for all of them."""
+
+Types = Callable[[str], Any]
+"""Gives an empty message of a type, by its full name, or None."""
+
+_ANY, _STRUCT, _LIST, _VALUE, _NULL = (f"google.protobuf.{name}" for name in ("Any", "Struct", "ListValue", "Value", "NullValue"))
+_AS_TEXT: Final = {
+    "google.protobuf.Timestamp": "2026-03-01T13:50:07Z",
+    "google.protobuf.Duration": "1.5s",
+    "google.protobuf.FieldMask": "user.displayName,photo",
+}
+"""The types that are one text in JSON, each with an example."""
+_WRAPPED: Final = ("Double", "Float", "Int64", "UInt64", "Int32", "UInt32", "Bool", "String", "Bytes")
+_AS_ONE_FIELD: Final = {f"google.protobuf.{name}Value": "value" for name in _WRAPPED} | {_STRUCT: "fields", _LIST: "values"}
+_SPECIAL: Final = {*_AS_TEXT, *_AS_ONE_FIELD, _VALUE, _ANY}
+_RANGES: Final[dict[int, tuple[int, int]]] = {
+    Field.CPPTYPE_INT32: (-(2**31), 2**31 - 1),
+    Field.CPPTYPE_ENUM: (-(2**31), 2**31 - 1),
+    Field.CPPTYPE_UINT32: (0, 2**32 - 1),
+    Field.CPPTYPE_INT64: (-(2**63), 2**63 - 1),
+    Field.CPPTYPE_UINT64: (0, 2**64 - 1),
+}
+_NOT_FINITE: Final = {"NaN": math.nan, "Infinity": math.inf, "-Infinity": -math.inf}
+_NUMBER: Final = re.compile(r"[-+]?(?:[0-9]{1,400}(?:\.[0-9]{0,400})?|\.[0-9]{1,400})(?:[eE][-+]?[0-9]{1,9})?")
+_FINER_THAN_NANOSECONDS: Final = re.compile(r"\.[0-9]{9}0*[1-9]")
+_DURATION: Final = re.compile(r"(-?)([0-9]{1,12})(?:\.([0-9]{1,9})0*)?s")
+_FLOAT: Final = struct.Struct("f")
+_PACKED: Final = "@bytes"
+"""The member in which an Any has the content that cannot be shown."""
+
+
+def too_large() -> FormatError:
+    text = translatable("The record has more than {values} values, or is nested more than {depth} levels deep.")
+    return FormatError(text.format(values=f"{VALUES_MAX:,}", depth=DEPTH_MAX))
+
+
+def _is_map(field: Any) -> bool:
+    return bool(field.is_repeated and field.message_type and field.message_type.GetOptions().map_entry)
+
+
+def _content(message: Any, field: Any) -> Any:
+    return message.Extensions[field] if field.is_extension else getattr(message, field.name)
+
+
+class Shower:
+    """Makes the data of one record. ``problem`` says what was odd in it first."""
+
+    def __init__(self, types: Types) -> None:
+        self._types = types
+        self._values = self._depth = 0
+        self.problem = ""
+
+    def record(self, message: Any, payload: bytes, path: str = "$") -> Any:
+        """``message`` is an empty one of the payload's type.
+
+        :raises DecodeError: when the payload is no such message.
+        """
+        depth = self._depth
+        if len(payload) <= _UNCOUNTED_BYTES_MAX:
+            try:
+                return self._parsed(message, payload, path)
+            except (DecodeError, UnicodeDecodeError):
+                self._depth = depth
+        values = self._values
+        try:
+            payload = self._mended(message.DESCRIPTOR, memoryview(payload), path)
+        except MalformedMessage:
+            raise DecodeError from None
+        # Showing counts the same values again.
+        self._values = values + (self._values - values) // 100 + len(payload) // 1000
+        return self._parsed(message, payload, path)
+
+    def _mended(self, descriptor: Any, payload: memoryview, path: str) -> bytes:
+        """The payload with each string made valid UTF-8, without which the library refuses all of it. Counts the values."""
+        self._depth += 1
+        self._count(1 + len(descriptor.fields))
+        mended, scopes = bytearray(), [descriptor]
+        for number, wire_type, value in read_fields(payload):
+            field = scopes[-1] and scopes[-1].fields_by_number.get(number)
+            if wire_type == GROUP_START:
+                scopes.append(field and field.message_type)
+            elif wire_type == GROUP_END and len(scopes) > 1:
+                scopes.pop()
+            self._count(1 + len(scopes[-1].fields) if wire_type == GROUP_START and scopes[-1] else 1)
+            content = uvarint(value) if isinstance(value, int) else bytes(value)
+            if wire_type == LENGTH and field and field.type == Field.TYPE_MESSAGE:
+                content = self._mended(field.message_type, memoryview(content), f"{path}.{field.name}")
+                self._count(len(content) // 1000)
+            elif wire_type == LENGTH and field and field.type == Field.TYPE_STRING:
+                if content != (content := content.decode(errors="replace").encode()):
+                    text = translatable("{field} is not UTF-8. Its wrong bytes are shown as �, and editing loses them.")
+                    self._note(text, f"{path}.{field.name}")
+            mended += uvarint(number << 3 | wire_type) + (uvarint(len(content)) if wire_type == LENGTH else b"") + content
+        self._depth -= 1
+        return bytes(mended)
+
+    def _parsed(self, message: Any, payload: bytes, path: str) -> Any:
+        message.ParseFromString(payload)
+        size_bytes = len(message.SerializePartialToString())
+        data = self._message(message, path)
+        if not message.IsInitialized():
+            self._note(translatable("The required field {field} is missing."), f"{path}.{message.FindInitializationErrors()[0]}")
+        message.DiscardUnknownFields()
+        if len(message.SerializePartialToString()) != size_bytes:
+            # This loses data in an edit, so it outranks the other problems.
+            self.problem = translatable("The record has fields that the schema lacks. They are not shown, and are lost if it is edited.")
+        return data
+
+    def _note(self, template: str, path: str, **more: str) -> None:
+        self.problem = self.problem or template.format(field=brief(path), **more)
+
+    def _count(self, values: int) -> None:
+        self._values += values
+        if self._values > VALUES_MAX or self._depth > DEPTH_MAX:
+            raise too_large()
+
+    def _message(self, message: Any, path: str) -> Any:
+        self._depth += 1
+        self._count(1 + len(message.DESCRIPTOR.fields))
+        data = self._special(message, path) if message.DESCRIPTOR.full_name in _SPECIAL else self._members(message, path)
+        self._depth -= 1
+        return data
+
+    def _members(self, message: Any, path: str) -> dict[str, Any]:
+        named = [(field.name, field) for field in message.DESCRIPTOR.fields if not field.has_presence or message.HasField(field.name)]
+        if message.DESCRIPTOR.extension_ranges:
+            named += [(f"[{field.full_name}]", field) for field, _ in message.ListFields() if field.is_extension]
+        return {name: self._field(message, field, f"{path}.{name}") for name, field in named}
+
+    def _field(self, message: Any, field: Any, path: str) -> Any:
+        content = _content(message, field)
+        if not field.is_repeated:
+            return self._value(content, field, path)
+        self._count(len(content))
+        if not _is_map(field):
+            return [self._value(one, field, f"{path}[{index}]") for index, one in enumerate(content)]
+        of_values = field.message_type.fields_by_name["value"]
+        if any(isinstance(key, bytes) for key in content):
+            raise DecodeError
+        keys = {str(key).lower() if isinstance(key, bool) else str(key): key for key in sorted(content)}
+        return {name: self._value(content[key], of_values, f"{path}.{name}") for name, key in keys.items()}
+
+    def _value(self, value: Any, field: Any, path: str) -> Any:
+        match field.cpp_type:
+            case Field.CPPTYPE_MESSAGE:
+                return self._message(value, path)
+            case Field.CPPTYPE_STRING if field.type == Field.TYPE_BYTES:
+                return base64.b64encode(value).decode()
+            case Field.CPPTYPE_STRING if isinstance(value, bytes):
+                raise DecodeError  # proto2 lets a string through that is not UTF-8.
+            case Field.CPPTYPE_ENUM:
+                known = field.enum_type.values_by_number.get(value)
+                return value if known is None else None if field.enum_type.full_name == _NULL else known.name
+            case Field.CPPTYPE_INT64 | Field.CPPTYPE_UINT64:
+                return str(value)
+            case Field.CPPTYPE_FLOAT | Field.CPPTYPE_DOUBLE:
+                return shown_float(value, is_single=field.cpp_type == Field.CPPTYPE_FLOAT)
+        return value
+
+    def _special(self, message: Any, path: str) -> Any:
+        name, fields = message.DESCRIPTOR.full_name, message.DESCRIPTOR.fields_by_name
+        if name == _ANY:
+            return self._any(message, path)
+        if name in _AS_ONE_FIELD:
+            return self._field(message, fields[_AS_ONE_FIELD[name]], path)
+        if name == _VALUE:
+            kind = message.WhichOneof("kind")
+            data = None if kind is None else self._field(message, fields[kind], path)
+            if kind == "number_value" and isinstance(data, str):
+                self._note(
+                    translatable("{field} is a number that JSON lacks. It is shown as text, and becomes text if it is edited."), path
+                )
+            return int(data) if isinstance(data, float) and data.is_integer() and abs(data) <= 2**53 else data
+        try:
+            return message.ToJsonString()
+        except ValueError:
+            self._note(translatable("{field} is no valid {type}, and is shown as it is stored."), path, type=message.DESCRIPTOR.name)
+            return self._members(message, path)
+
+    def _any(self, message: Any, path: str) -> dict[str, Any]:
+        if not message.type_url and not message.value:
+            return {}
+        name = message.type_url.rpartition("/")[2]
+        inner, depth, problem = self._types(name), self._depth, self.problem
+        if inner is None:
+            self._note(translatable("{field} holds a {type}, which the schema lacks. It is shown as bytes."), path, type=brief(name, 80))
+        else:
+            try:
+                data = self.record(inner, message.value, path)
+                return {"@type": message.type_url, **({"value": data} if name in _SPECIAL else data)}
+            except (DecodeError, UnicodeDecodeError):
+                self._depth, self.problem = depth, problem
+                self._note(translatable("{field} is no valid {type}, and is shown as it is stored."), path, type=name)
+        return {"@type": message.type_url, _PACKED: base64.b64encode(message.value).decode()}
+
+
+def shown_float(value: float, *, is_single: bool) -> float | str:
+    """The shortest number that is stored as this one, or the name of what is no number."""
+    if not math.isfinite(value):
+        return "NaN" if math.isnan(value) else "Infinity" if value > 0 else "-Infinity"
+    if not is_single:
+        return value
+    return next(short for digits in range(6, 18) if _single(short := float(f"{value:.{digits}g}")) == value)
+
+
+def _single(value: float) -> float:
+    try:
+        return float(_FLOAT.unpack(_FLOAT.pack(value))[0])
+    except OverflowError:
+        return math.inf
+
+
+class Filler:
+    """Sets the fields of a message from the data that the user has typed."""
+
+    def __init__(self, types: Types) -> None:
+        self._types = types
+        self._values = self._depth = 0
+
+    def record(self, message: Any, data: Any, path: str = "$") -> bytes:
+        self._message(message, data, path)
+        if not message.IsInitialized():
+            field = f"{path}.{message.FindInitializationErrors()[0]}"
+            raise FormatError(translatable("The required field {field} is missing.").format(field=brief(field)))
+        return bytes(message.SerializeToString(deterministic=True))
+
+    def _message(self, message: Any, data: Any, path: str) -> None:
+        name, fields = message.DESCRIPTOR.full_name, message.DESCRIPTOR.fields_by_name
+        self._depth += 1
+        self._values += 1 + len(fields)
+        if self._depth > DEPTH_MAX or self._values > VALUES_MAX:
+            raise too_large()
+        message.SetInParent()
+        if name in _AS_ONE_FIELD:
+            self._field(message, fields[_AS_ONE_FIELD[name]], data, path)
+        elif name == _VALUE:
+            self._field(message, fields[_kind_of_value(data, path)], data, path)
+        elif name in _AS_TEXT and not isinstance(data, dict):
+            _set_from_text(message, data, path)
+        elif not isinstance(data, dict):
+            raise _expected(path, translatable("a JSON object with the fields of {name}").format(name=name))
+        elif name == _ANY:
+            self._any(message, data, path)
+        else:
+            self._members(message, data, path)
+        self._depth -= 1
+
+    def _members(self, message: Any, data: dict[str, Any], path: str) -> None:
+        given: dict[str, str] = {}
+        for name, content in data.items():
+            field = _field_named(message.DESCRIPTOR, name)
+            kind = field.message_type or field.enum_type
+            if content is None and (field.is_repeated or kind is None or kind.full_name not in (_VALUE, _NULL)):
+                continue
+            if (other := given.setdefault((field.containing_oneof or field).full_name, name)) != name:
+                text = translatable("{field} can have only one of {first} and {second}.")
+                raise FormatError(text.format(field=brief(path), first=other, second=name))
+            self._field(message, field, content, f"{path}.{name}")
+
+    def _field(self, message: Any, field: Any, data: Any, path: str) -> None:
+        target = _content(message, field)
+        if _is_map(field):
+            if not isinstance(data, dict):
+                raise _expected(path, translatable("a JSON object"))
+            of_keys, of_values = (field.message_type.fields_by_name[name] for name in ("key", "value"))
+            for name, one in data.items():
+                place = f"{path}.{name}"
+                key = _scalar({"true": True, "false": False}.get(name) if of_keys.type == Field.TYPE_BOOL else name, of_keys, place)
+                if of_values.message_type:
+                    self._message(target[key], one, place)
+                else:
+                    target[key] = _scalar(one, of_values, place)
+        elif field.is_repeated:
+            if not isinstance(data, list):
+                raise _expected(path, translatable("a JSON array"))
+            for index, one in enumerate(data):
+                if field.message_type:
+                    self._message(target.add(), one, f"{path}[{index}]")
+                else:
+                    target.append(_scalar(one, field, f"{path}[{index}]"))
+        elif field.message_type:
+            self._message(target, data, path)
+        elif field.is_extension:
+            message.Extensions[field] = _scalar(data, field, path)
+        else:
+            setattr(message, field.name, _scalar(data, field, path))
+
+    def _any(self, message: Any, data: dict[str, Any], path: str) -> None:
+        if not data:
+            return
+        members, fields = dict(data), message.DESCRIPTOR.fields_by_name
+        message.type_url = _scalar(members.pop("@type", None), fields["type_url"], f"{path}.@type")
+        name = message.type_url.rpartition("/")[2]
+        if members.keys() == {_PACKED}:
+            message.value = _scalar(members[_PACKED], fields["value"], f"{path}.{_PACKED}")
+        elif (inner := self._types(name)) is None:
+            raise FormatError(translatable("The type {name} is not defined.").format(name=brief(name, 80)))
+        elif name in _SPECIAL and members.keys() != {"value"}:
+            raise _expected(path, translatable("a JSON object with the fields of {name}").format(name='"@type", "value"'))
+        else:
+            message.value = self.record(inner, members["value"] if name in _SPECIAL else members, path)
+
+
+def _expected(path: str, what: str) -> FormatError:
+    return FormatError(translatable("{field} must be {reason}.").format(field=brief(path), reason=what))
+
+
+def _field_named(descriptor: Any, name: str) -> Any:
+    found = descriptor.fields_by_name.get(name) if name.isascii() else None
+    found = found or next((field for field in descriptor.fields if field.json_name == name), None)
+    if found is None and descriptor.extension_ranges:
+        found = next((field for field in descriptor.file.pool.FindAllExtensions(descriptor) if f"[{field.full_name}]" == name), None)
+    if found is None:
+        text = translatable('{type} has no field named "{name}". It has: {fields}')
+        raise FormatError(text.format(type=descriptor.full_name, name=brief(name, 80), fields=brief(", ".join(descriptor.fields_by_name))))
+    return found
+
+
+def _kind_of_value(data: Any, path: str) -> str:
+    if isinstance(data, bool) or not isinstance(data, int | float | Decimal):
+        return {bool: "bool_value", str: "string_value", list: "list_value", dict: "struct_value"}.get(type(data), "null_value")
+    # Nothing in the JSON tells the user that this number is stored as a double.
+    exact = Decimal(data)
+    if not exact.is_finite() or Decimal(repr(float(exact))) != exact:
+        raise FormatError(translatable("{field} is stored as a double, which would change it. Put it in quotes.").format(field=brief(path)))
+    return "number_value"
+
+
+def _set_from_text(message: Any, data: Any, path: str) -> None:
+    try:
+        if not isinstance(data, str) or _FINER_THAN_NANOSECONDS.search(data):
+            raise ValueError(data)
+        if message.DESCRIPTOR.name != "Duration":
+            message.FromJsonString(data)
+        elif parts := _DURATION.fullmatch(data):
+            message.seconds, message.nanos = int(parts[1] + parts[2]), int(parts[1] + (parts[3] or "").ljust(9, "0"))
+            message.ToJsonString()  # It checks the range.
+        else:
+            raise ValueError(data)
+    except (ValueError, OverflowError):
+        raise _expected(path, translatable('a text like "{example}"').format(example=_AS_TEXT[message.DESCRIPTOR.full_name])) from None
+
+
+def _scalar(data: Any, field: Any, path: str) -> Any:
+    if field.type == Field.TYPE_BOOL:
+        if isinstance(data, bool):
+            return data
+        raise _expected(path, translatable("true or false"))
+    if field.type == Field.TYPE_STRING:
+        if isinstance(data, str) and not re.search("[\ud800-\udfff]", data):
+            return data
+        raise _expected(path, translatable("a text in quotes, of whole characters"))
+    if field.type == Field.TYPE_BYTES:
+        return _bytes(data, path)
+    if field.type == Field.TYPE_ENUM:
+        return _enum(data, field, path)
+    if field.cpp_type not in _RANGES:
+        return _float(data, field, path)
+    if (whole := _whole(data, field)) is None:
+        low, high = _RANGES[field.cpp_type]
+        raise _expected(path, translatable("a whole number from {low} to {high}").format(low=low, high=high))
+    return whole
+
+
+def _exact(data: Any) -> Decimal | None:
+    """A finite number, which may be in quotes."""
+    is_number = _NUMBER.fullmatch(data) if isinstance(data, str) else isinstance(data, int | Decimal) and not isinstance(data, bool)
+    return Decimal(data) if is_number else None
+
+
+def _whole(data: Any, field: Any) -> int | None:
+    number, (low, high) = _exact(data), _RANGES[field.cpp_type]
+    return int(number) if number is not None and low <= number <= high and int(number) == number else None
+
+
+def _float(data: Any, field: Any, path: str) -> float:
+    if isinstance(data, float):
+        return data
+    if isinstance(data, str) and data in _NOT_FINITE:
+        return _NOT_FINITE[data]
+    is_single = field.cpp_type == Field.CPPTYPE_FLOAT
+    if (number := _exact(data)) is not None and math.isfinite(value := _single(float(number)) if is_single else float(number)):
+        return value
+    raise _expected(path, translatable("a number within the range of a {type}").format(type="float" if is_single else "double"))
+
+
+def _bytes(data: Any, path: str) -> bytes:
+    if isinstance(data, str):
+        letters = "".join(data.split()).rstrip("=").replace("-", "+").replace("_", "/")
+        try:
+            return base64.b64decode(letters + "=" * (-len(letters) % 4), validate=True)
+        except ValueError:
+            pass
+    raise _expected(path, translatable('bytes in base64, like "aGk="'))
+
+
+def _enum(data: Any, field: Any, path: str) -> int:
+    enum = field.enum_type
+    if data is None and enum.full_name == _NULL:
+        return 0
+    if isinstance(data, str) and data.isascii() and data in enum.values_by_name:
+        return int(enum.values_by_name[data].number)
+    number = _whole(data, field)
+    if number is None or (enum.is_closed and number not in enum.values_by_number):
+        raise _expected(path, translatable("one of {names}").format(names=brief(", ".join(enum.values_by_name))))
+    return number
