@@ -12,8 +12,10 @@ from kafkalab.engine.cluster.options import ClusterOptions
 
 FILE_VERSION: Final = 1
 _ENTRY_TYPES: Final = {"name": str, "preset": str, "address": str, "properties_file": str, "is_read_only": bool, "opened_ms": int}
+_FOR_ONE_START: Final = ("cluster_id", "topics")
+"""Saved, they would give a copy the original's id, and bring deleted topics back."""
 _OPTION_TYPES: Final = {
-    **{one.name: type(one.default) for one in fields(ClusterOptions)},
+    **{one.name: type(one.default) for one in fields(ClusterOptions) if one.name not in _FOR_ONE_START},
     "port": (int, NoneType),
     "host": (str, NoneType),
     "advertised_host": (str, NoneType),

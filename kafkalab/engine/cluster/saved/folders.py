@@ -90,7 +90,8 @@ def copy_cluster(source: Path, target: Path, progress: Progress) -> None:
                     done += size
                     progress(done, total)
                 if path.name == META_PROPERTIES_FILE:
-                    copy.write_bytes(copy.read_bytes().replace(cluster.cluster_id.encode(), cluster_id.encode()))
+                    old, new = (f"cluster.id={one}".encode() for one in (cluster.cluster_id, cluster_id))
+                    copy.write_bytes(copy.read_bytes().replace(old, new))
             copy_security(source, target)
             remember_plan(target, replace(cluster, cluster_id=cluster_id))
         except BaseException:
