@@ -24,7 +24,7 @@ def _connect(call: Call) -> ToolClient:
         if call.has("command-config"):
             raise UsageError("--config and --command-config cannot be specified together.")
         call.print("Option --config has been deprecated and will be removed in a future version. Use --command-config instead.")
-        call.properties.update(load_properties(path))
+        call.properties.update(call.fill_variables(load_properties(path)))
     return call.client
 
 

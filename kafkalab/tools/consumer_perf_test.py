@@ -50,7 +50,6 @@ def run(call: Call) -> int:
     properties = {
         "client.id": "perf-consumer-client",
         **call.properties,
-        **call.pairs("command-property"),
         "group.id": call.text("group", f"perf-consumer-{random.randrange(100_000)}"),
         "receive.buffer.bytes": str(call.number("socket-buffer-size", 2 * MIB)),
         "max.partition.fetch.bytes": str(call.number("fetch-size", MIB)),

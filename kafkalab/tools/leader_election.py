@@ -87,7 +87,7 @@ def _run(call: Call) -> None:
         raise UsageError(f"Cannot parse argument '{call.text('election-type')}' of option election-type", hint="Give preferred or unclean.")
     if path := call.text("admin.config"):
         call.print("Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.")
-        call.properties.update(load_properties(path))
+        call.properties.update(call.fill_variables(load_properties(path)))
     call.properties.setdefault("default.api.timeout.ms", "30000")
     call.properties.setdefault("request.timeout.ms", "15000")
     results = _elect(call, kind, partitions)

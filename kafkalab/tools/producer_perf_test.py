@@ -93,7 +93,7 @@ def _properties(call: Call) -> dict[str, str]:
     for text in call.texts("command-property"):
         if "=" not in text:
             raise ToolError(f"Invalid property: {text}", exception=ILLEGAL_ARGUMENT, hint="Write KEY=VALUE without blanks.")
-    properties = {"client.id": "perf-producer-client", **call.properties, **call.pairs("command-property")}
+    properties = {"client.id": "perf-producer-client", **call.properties}
     if (transactional_id := call.text("transactional-id")) is not None:
         properties["transactional.id"] = transactional_id
     elif call.has("transaction-duration-ms"):

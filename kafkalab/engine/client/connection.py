@@ -200,7 +200,8 @@ class Connection:
             text = translatable("The program at {address} is not a Kafka broker. Check the port.")
             raise NotKafka(text.format(address=self._name)) from e
         except ssl.SSLError as e:
-            raise TlsFailed(describe_tls_failure(e, self._name)) from e
+            warnings = self._security.trust_warnings() if isinstance(e, ssl.SSLCertVerificationError) else []
+            raise TlsFailed(" ".join([describe_tls_failure(e, self._name), *warnings])) from e
         except (OSError, UnicodeError) as e:
             raise Unreachable(_describe(e, self._name)) from e
         return {api.api_key: (api.min_version, api.max_version) for api in response.api_keys}

@@ -19,6 +19,10 @@ if TYPE_CHECKING:
     from kafkalab.engine.client.sasl import SaslLogin
 
 PROTOCOLS: Final = ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
+NEEDS_AUTHORITY: Final = (
+    "The trust store has the broker's certificate without that of its authority. That is enough for Java, but this client is built on "
+    "librdkafka. Add the authority's certificate to the trust store."
+)
 _PROTOCOL: Final = "security.protocol"
 _LIBRDKAFKA_FILES: Final = {
     "ssl.ca.location": ("ssl.truststore.type", "ssl.truststore.certificates"),
@@ -48,10 +52,13 @@ class ClientSecurity:
 
     @classmethod
     def of_file(cls, path: str) -> Self:
-        """The settings in a properties file; plaintext for an empty path."""
+        """The settings in a properties file, with their variables filled in; plaintext for an empty path."""
         from kafkalab.engine.common.config import read_properties
+        from kafkalab.engine.common.config.providers import fill_variables, is_provider_setting
 
-        return cls({key: value.strip() for key, value, _ in read_properties(Path(path))} if path else {})
+        settings = read_properties(Path(path)) if path else ()
+        used = {key: value for key, value, _ in settings if is_security_setting(key) or is_provider_setting(key)}
+        return cls({key: value.strip() for key, value in fill_variables(used).items()})
 
     def __getstate__(self) -> object:
         return {"_properties": self._properties}
@@ -86,20 +93,40 @@ class ClientSecurity:
         return SaslLogin(self._properties)
 
     def librdkafka(self) -> dict[str, str]:
-        """The same settings for librdkafka; empty for plaintext. They contain secrets."""
+        """The same settings for librdkafka; empty for plaintext. They contain secrets.
+
+        :raises ConfigError: when librdkafka cannot do what they say.
+        """
         settings = {} if self.sasl is None else self.sasl.librdkafka()
         if self.tls is not None:
+            from kafkalab.engine.common.config import ConfigError
+            from kafkalab.engine.tls.anchors import as_roots
             from kafkalab.engine.tls.certificates import to_pem
+            from kafkalab.engine.tls.contexts import ALLOW_WEAK_KEYS
             from kafkalab.engine.tls.stores import read_key, read_trusted
 
             # librdkafka reads no JKS, so it gets the content of all stores as PEM.
             stores = self._tls_settings()
             settings["ssl.endpoint.identification.algorithm"] = "https" if self.tls.check_hostname else "none"
             if trusted := read_trusted(stores):
-                settings["ssl.ca.pem"] = to_pem(trusted)
+                if not (roots := as_roots(trusted)):
+                    raise ConfigError("ssl.truststore.location", None, " ".join([NEEDS_AUTHORITY, *self.trust_warnings()]))
+                settings["ssl.ca.pem"] = to_pem(roots)
             if (entry := read_key(stores)) is not None:
                 settings |= {"ssl.key.pem": entry.key_pem(), "ssl.certificate.pem": to_pem(entry.chain)}
+                if entry.weakness:
+                    settings["ssl.cipher.suites"] = f"DEFAULT:{ALLOW_WEAK_KEYS}"
         return {_PROTOCOL: self.protocol, **settings} if settings else {}
+
+    def trust_warnings(self) -> list[str]:
+        """What may explain that a broker's certificate is not trusted."""
+        from kafkalab.engine.common.config import ConfigError
+        from kafkalab.engine.tls.stores import trust_warnings
+
+        try:
+            return trust_warnings(self._tls_settings())
+        except ConfigError as e:  # The file has changed since it was read.
+            return [str(e)]
 
     def _tls_settings(self) -> dict[str, str]:
         from kafkalab.engine.tls.stores import read_file

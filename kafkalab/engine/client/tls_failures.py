@@ -11,13 +11,19 @@ _WRONG_HOST: Final = translatable("The certificate of {address} is for another h
 _UNTRUSTED: Final = translatable(
     "The certificate of {address} is from an unknown authority. Add that authority to ssl.truststore.location."
 )
+_WEAK: Final = translatable(
+    "The certificate of {address} is signed with SHA-1 or MD5, or has a short key. Unlike Java 17, KafkaLab needs SHA-256 and 2048 bits."
+)
 _NO_TLS: Final = translatable("{address} does not use TLS. Set security.protocol to PLAINTEXT or SASL_PLAINTEXT.")
 _REFUSED: Final = translatable("{address} does not accept this client's certificate ({reason}). Check ssl.keystore.location.")
 _OTHER: Final = translatable("The TLS handshake with {address} failed: {reason}")
 
 _BY_VERIFY_CODE: Final = {
     9: translatable("The certificate of {address} is not valid yet. Check the clocks."),
-    10: translatable("The certificate of {address} has expired. The broker needs a new one."),
+    10: translatable(
+        "The certificate of {address} has expired, or that of its authority. Unlike Java, KafkaLab checks the trust store's dates too."
+    ),
+    **dict.fromkeys((66, 67, 68), _WEAK),
     **dict.fromkeys((2, 18, 19, 20, 21), _UNTRUSTED),
     **dict.fromkeys((62, 64), _WRONG_HOST),
 }

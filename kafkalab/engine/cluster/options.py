@@ -11,6 +11,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.layout import check_options
 from kafkalab.engine.cluster.listeners import ListenerPlans, plan_listeners
 from kafkalab.engine.cluster.secure.folder import is_marked_secure
+from kafkalab.engine.common.config.providers import fill_variables
 
 Isolation = Literal["thread", "process"]
 ISOLATIONS: Final[tuple[str, ...]] = ("thread", "process")
@@ -34,7 +35,7 @@ class ClusterOptions:
     data_dir: Path | None = None
     """Where nodes keep their files. None is a temporary folder, which is deleted with the cluster."""
     config: Mapping[str, str] = field(default_factory=dict)
-    """Broker settings by Kafka's names, for every node."""
+    """Broker settings by Kafka's names, for every node. Variables such as ``${env:NAME}`` stay in it as they are written."""
     isolation: str = "thread"
     """``thread`` keeps all nodes in one process, ``process`` gives each its own."""
     racks: tuple[str, ...] = ()
@@ -53,9 +54,10 @@ class ClusterOptions:
         if self.isolation not in ISOLATIONS:
             raise HostError(f"The isolation was {self.isolation!r}; it can be 'thread' or 'process'.")
         secure = self.data_dir is not None and is_marked_secure(self.data_dir) if self.secure is None else self.secure
-        for key, value in self.config.items():
+        config = fill_variables(self.config)
+        for key, value in config.items():
             if secure and value and key.startswith(("ssl.keystore.", "ssl.truststore.")):
                 raise HostError(f"A secure cluster makes its own keys. Leave out {key}, or start with --no-secure to use yours.")
-        listeners = plan_listeners(self.config, port=self.port, host=self.host, advertised_host=self.advertised_host, secure=secure)
+        listeners = plan_listeners(config, port=self.port, host=self.host, advertised_host=self.advertised_host, secure=secure)
         check_options(self.brokers, self.controllers, combined=self.combined, log_dirs=self.log_dirs, listeners=listeners)
         return listeners

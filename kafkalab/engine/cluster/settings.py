@@ -20,6 +20,7 @@ from kafkalab.engine.common.config import (
     read_properties,
     refuse_promises_of_safety,
 )
+from kafkalab.engine.common.config.providers import fill_variables, has_variable, is_provider_setting
 
 _log = logging.getLogger(__name__)
 
@@ -59,13 +60,14 @@ def lab_defaults(brokers: int) -> dict[str, str]:
 
 
 def node_settings(config: Mapping[str, str], brokers: int) -> dict[str, str]:
-    """The settings of every node: those of the user over the lab's defaults.
+    """The settings of every node: those of the user over the lab's defaults. Variables are filled in, so the result is never stored.
 
     :raises ConfigError: when a key is unknown or reserved for the host, or a value is not allowed or asks for security that
         KafkaLab does not provide.
     """
     for key in sorted(OWNED_KEYS & config.keys()):
         raise ConfigError(key, config[key], f"{key} cannot be set: KafkaLab gives each node its own")
+    config = fill_variables(config)
     # Listeners are planned for all nodes together, and each node gets its own.
     settings = {**lab_defaults(brokers), **{key: value for key, value in config.items() if key not in LISTENER_KEYS}}
     BrokerConfig(settings)
@@ -95,7 +97,7 @@ def _settings_in(path: Path, replaced: Collection[str]) -> dict[str, str]:
     for setting in read_properties(path):
         if setting.key in OWNED_KEYS:
             owned.add(setting.key)
-        elif find_definition(setting.key) is not None:
+        elif find_definition(setting.key) is not None or is_provider_setting(setting.key):
             settings[setting.key] = setting
         elif len(unknown) < UNKNOWN_KEYS_NAMED_MAX:
             unknown[setting.key] = None
@@ -107,7 +109,7 @@ def _settings_in(path: Path, replaced: Collection[str]) -> dict[str, str]:
         more = f" and {unnamed} more" if unnamed else ""
         _log.warning("%s: passed over what no broker of Kafka 4 knows: %s%s", path, ", ".join(map(_with_proposal, sorted(unknown))), more)
     for key, value, line_number in settings.values():
-        if key not in replaced:
+        if key not in replaced and not is_provider_setting(key) and not has_variable(value):
             _check(path, key, value, line_number)
     return {key: setting.value for key, setting in settings.items()}
 

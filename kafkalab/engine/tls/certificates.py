@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
 
 from cryptography import x509
+from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
+from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
 from cryptography.hazmat.primitives.serialization import BestAvailableEncryption, Encoding, NoEncryption, PrivateFormat
 
+RSA_BITS_MIN: Final = 2048
+RSA_BITS_MIN_OF_JAVA: Final = 1024
 _IA5_STRING: Final = 0x16
 _PRINTABLE_STRING: Final = 0x13
 _UTF8_STRING: Final = 0x0C
@@ -32,6 +37,27 @@ class KeyEntry:
         """Whether the first certificate was issued for the key."""
         return self.chain[0].public_key() == self.key.public_key()
 
+    @property
+    def weakness(self) -> str:
+        """What Java 17 accepts in the chain and OpenSSL by default does not; empty if there is nothing."""
+        return self._first_fault("sha1", RSA_BITS_MIN)
+
+    @property
+    def defect(self) -> str:
+        """What Java refuses too; empty if there is nothing."""
+        return self._first_fault("md5", RSA_BITS_MIN_OF_JAVA)
+
+    def _first_fault(self, hash_name: str, bits_min: int) -> str:
+        for one in self.chain:
+            name = one.subject.rfc4514_string()
+            with suppress(UnsupportedAlgorithm, ValueError):
+                if isinstance(key := one.public_key(), rsa.RSAPublicKey) and key.key_size < bits_min:
+                    return f"{name} has an RSA key of only {key.key_size} bits"
+                # Nobody checks the signature of a self-signed certificate.
+                if one.issuer != one.subject and getattr(one.signature_hash_algorithm, "name", "") == hash_name:
+                    return f"the certificate of {name} is signed with {hash_name.upper().replace('SHA', 'SHA-')}"
+        return ""
+
     def key_pem(self, password: bytes | None = None) -> str:
         """The key in PKCS #8, the only PEM form that Kafka reads."""
         encryption = BestAvailableEncryption(password) if password else NoEncryption()
@@ -44,6 +70,24 @@ class KeyEntry:
     def settings(self) -> dict[str, str]:
         """Kafka's settings for this key, without a file."""
         return {"ssl.keystore.type": "PEM", "ssl.keystore.key": self.key_pem(), "ssl.keystore.certificate.chain": to_pem(self.chain)}
+
+
+def chain_of(own: x509.Certificate, others: Iterable[x509.Certificate]) -> list[x509.Certificate]:
+    """A certificate and its issuers, in order. A store may hold more, and in any order."""
+    chain, left = [own], [one for one in others if one != own]
+    while chain[-1].issuer != chain[-1].subject and (issuers := [one for one in left if one.subject == chain[-1].issuer]):
+        # Authorities that were made anew have the same name.
+        chain.append(max(issuers, key=lambda one: (_has_signed(one, chain[-1]), one.not_valid_after_utc)))
+        left = [one for one in left if one != chain[-1]]
+    return chain
+
+
+def _has_signed(issuer: x509.Certificate, certificate: x509.Certificate) -> bool:
+    try:
+        certificate.verify_directly_issued_by(issuer)
+    except (ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm):
+        return False
+    return True
 
 
 def to_pem(certificates: Iterable[x509.Certificate]) -> str:

@@ -12,10 +12,12 @@ from typing import Final
 
 from kafkalab.engine.common.config.definition import ConfigError
 from kafkalab.engine.tls.certificates import KeyEntry, to_pem
-from kafkalab.engine.tls.stores import read_key, read_trusted
+from kafkalab.engine.tls.stores import STRONG_KEYS, read_key, read_trusted, trust_warnings
 
 _VERSIONS: Final = {"TLSv1.2": ssl.TLSVersion.TLSv1_2, "TLSv1.3": ssl.TLSVersion.TLSv1_3}
 _CLIENT_AUTH: Final = {"none": ssl.CERT_NONE, "requested": ssl.CERT_OPTIONAL, "required": ssl.CERT_REQUIRED}
+ALLOW_WEAK_KEYS: Final = "@SECLEVEL=0"
+"""In a list of ciphers. OpenSSL 3 shows a certificate that is signed with SHA-1 at no other level."""
 _SYSTEM_BUNDLES: Final = ("/etc/ssl/cert.pem", "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt")
 """A bundled Python's OpenSSL looks for authorities where the machine that built it had them."""
 
@@ -59,11 +61,18 @@ def checks_host_name(settings: Mapping[str, str]) -> bool:
 def _configure(context: ssl.SSLContext, settings: Mapping[str, str], entry: KeyEntry | None) -> None:
     _limit_protocols(context, settings)
     if entry is not None:
+        if entry.weakness:
+            context.set_ciphers(
+                ":".join([*(one["name"] for one in context.get_ciphers() if one["protocol"] != "TLSv1.3"), ALLOW_WEAK_KEYS])
+            )
         _load_key(context, entry)
     # Java trusts every certificate of a trust store, not only those of root authorities.
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     if trusted := read_trusted(settings):
         context.load_verify_locations(cadata=to_pem(trusted))
+    elif warnings := trust_warnings(settings):
+        if context.verify_mode == ssl.CERT_REQUIRED:
+            raise ConfigError("ssl.truststore.location", None, " ".join(warnings))
     elif context.verify_mode != ssl.CERT_NONE:
         context.load_default_certs()
         if not context.cert_store_stats()["x509"] and (bundle := next(filter(Path.is_file, map(Path, _SYSTEM_BUNDLES)), None)):
@@ -80,7 +89,7 @@ def _load_key(context: ssl.SSLContext, entry: KeyEntry) -> None:
             context.load_cert_chain(path, password=password)
     except ssl.SSLError as e:
         subject = entry.chain[0].subject.rfc4514_string()
-        why = f"The key of {subject} cannot be used ({e.reason}). Use RSA with 2048 bits or more, or EC, signed with SHA-256."
+        why = f"OpenSSL cannot use the key or the certificates of {subject} ({e.reason}). {STRONG_KEYS}"
         raise ConfigError("ssl.keystore.location", None, why) from e
 
 

@@ -13,7 +13,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final
 
+from kafkalab.engine.tls import der
+
 MAGIC: Final = b"\xfe\xed\xfe\xed"
+JCEKS_MAGIC: Final = b"\xce\xce\xce\xce"
 _VERSION: Final = 2
 _KEY_ENTRY: Final = 1
 _TRUSTED_ENTRY: Final = 2
@@ -73,9 +76,7 @@ def recover_key(protected_key: bytes, password: str) -> bytes:
     :raises ValueError: when the entry is damaged.
     :raises WrongPassword: when the password is not that of the key.
     """
-    fields = io.BytesIO(_der_content(io.BytesIO(protected_key)))
-    _der_content(fields)  # the algorithm, of which JKS has only one
-    content = _der_content(fields)
+    _, content = der.elements(der.content(protected_key))  # The first is the algorithm, of which JKS has only one.
     block, masked, digest = content[:_DIGEST_SIZE], content[_DIGEST_SIZE:-_DIGEST_SIZE], content[-_DIGEST_SIZE:]
     mask = bytearray()
     while len(mask) < len(masked):
@@ -90,9 +91,11 @@ def recover_key(protected_key: bytes, password: str) -> bytes:
 def write_trusted(certificates: Mapping[str, bytes], password: str, created_ms: int) -> bytes:
     """A trust store with these certificates in DER, by their aliases in lower-case ASCII."""
     content = MAGIC + struct.pack(">II", _VERSION, len(certificates))
-    for alias, der in certificates.items():
+    for alias, certificate in certificates.items():
         layout = f">IH{len(alias)}sqH5sI"
-        content += struct.pack(layout, _TRUSTED_ENTRY, len(alias), alias.encode("ascii"), created_ms, 5, b"X.509", len(der)) + der
+        content += (
+            struct.pack(layout, _TRUSTED_ENTRY, len(alias), alias.encode("ascii"), created_ms, 5, b"X.509", len(certificate)) + certificate
+        )
     return content + _digest(password, _DIGEST_SALT + content)
 
 
@@ -105,8 +108,3 @@ def _take(stream: io.BytesIO, size: int) -> bytes:
     if len(data) < size:
         raise ValueError("cut short")
     return data
-
-
-def _der_content(stream: io.BytesIO) -> bytes:
-    _, length = _take(stream, 2)
-    return _take(stream, length if length < 0x80 else int.from_bytes(_take(stream, length - 0x80)))

@@ -17,18 +17,21 @@ from typing import Final
 from cryptography import x509
 from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
-from cryptography.hazmat.primitives.serialization import load_der_private_key, load_pem_private_key, pkcs12
+from cryptography.hazmat.primitives.serialization import Encoding, load_der_private_key, load_pem_private_key, pkcs12
 
 from kafkalab.engine.common.config.definition import ConfigError
 from kafkalab.engine.tls import jks
-from kafkalab.engine.tls.certificates import KeyEntry
+from kafkalab.engine.tls.certificates import KeyEntry, chain_of
+from kafkalab.engine.tls.trust_marks import marked_certificates
 
 PEM: Final = "PEM"
 PKCS12: Final = "PKCS12"
 JKS: Final = "JKS"
 FILE_SIZE_MAX: Final = 4 << 20
 """All public authorities together take 250 kB."""
+STRONG_KEYS: Final = "Issue a certificate that is signed with SHA-256, for an EC key or an RSA key of 2048 bits."
 
+_NAMED_MAX: Final = 3
 _KEYSTORE: Final = "ssl.keystore"
 _TRUSTSTORE: Final = "ssl.truststore"
 _KEY: Final = "ssl.keystore.key"
@@ -60,6 +63,8 @@ def read_key(settings: Mapping[str, str]) -> KeyEntry | None:
         return None
     with source.parsing():
         if entry.fits:
+            if entry.defect:
+                raise source.error(f"{entry.defect}, which Java refuses too. {STRONG_KEYS.rstrip('.')}")
             return entry
         subject = entry.chain[0].subject.rfc4514_string()
         if any(KeyEntry(entry.key, (other,)).fits for other in entry.chain):
@@ -68,13 +73,26 @@ def read_key(settings: Mapping[str, str]) -> KeyEntry | None:
 
 
 def read_trusted(settings: Mapping[str, str]) -> tuple[x509.Certificate, ...]:
-    """The trusted certificates of the settings; empty if they name no trust store.
+    """The trusted certificates of the settings; empty if they name no trust store, or one in which Java trusts nothing.
 
     :raises ConfigError: when they cannot be read.
     """
     if settings.get(_TRUSTED):
         return _Store.inline(settings, _TRUSTSTORE, _TRUSTED).certificates()
     return _Store.of_file(settings, _TRUSTSTORE).certificates() if settings.get(f"{_TRUSTSTORE}.location") else ()
+
+
+def key_warnings(settings: Mapping[str, str]) -> list[str]:
+    """What the user should know of a key store that can be read."""
+    entry = read_key(settings)
+    if entry is None or not entry.weakness:
+        return []
+    return [f"In the key store, {entry.weakness}. Java 17 accepts that; most other clients and KafkaLab's tools do not. {STRONG_KEYS}"]
+
+
+def trust_warnings(settings: Mapping[str, str]) -> list[str]:
+    """What the user should know of a trust store that can be read."""
+    return _Store.of_file(settings, _TRUSTSTORE).trust_warnings() if settings.get(f"{_TRUSTSTORE}.location") else []
 
 
 def read_file(setting: str, location: str) -> bytes:
@@ -152,6 +170,8 @@ class _Store:
             return PKCS12
         if b"-----BEGIN " in self._data:
             return PEM
+        if self._data.startswith(jks.JCEKS_MAGIC):
+            raise self.error("KafkaLab cannot read JCEKS. Convert it with: keytool -importkeystore -deststoretype PKCS12")
         if self._data.startswith(b"\x30\x82"):
             raise self.error("this is a single certificate or key in DER. Convert it to PEM, as with: openssl x509 -inform der -in FILE")
         raise self.error("the content is not JKS, PKCS12 or PEM" if self._data else "the file is empty")
@@ -163,16 +183,23 @@ class _Store:
             elif self._type == JKS:
                 found = [x509.load_der_x509_certificate(der) for entry in self._jks() for der in entry.chain[:1]]
             else:
-                found = self._pkcs12()[1]
+                found, ignored = self._pkcs12_trust()
+                if ignored:
+                    return tuple(found)
         if not found:
             raise self.error("it holds no certificate")
         return tuple(found)
+
+    def trust_warnings(self) -> list[str]:
+        with self.parsing():
+            ignored = self._pkcs12_trust()[1] if self._type == PKCS12 else []
+            return [str(self.error(_not_trusted(ignored)))] if ignored else []
 
     def key_entry(self, key_password: str | None) -> KeyEntry:
         if self._type == PEM:
             return KeyEntry(self.pem_key(key_password), self.certificates())
         with self.parsing():
-            key, chain = self._jks_key(key_password) if self._type == JKS else self._pkcs12()
+            key, chain = self._jks_key(key_password) if self._type == JKS else self._pkcs12_key()
         if key is None or not chain:
             raise self.error("it holds no private key with a certificate. A trust store goes into ssl.truststore.location")
         return KeyEntry(key, tuple(chain))
@@ -220,13 +247,38 @@ class _Store:
                 return load_der_private_key(der, None), [x509.load_der_x509_certificate(one) for one in entry.chain]
         return None, []
 
-    def _pkcs12(self) -> tuple[PrivateKeyTypes | None, list[x509.Certificate]]:
+    def _pkcs12_key(self) -> tuple[PrivateKeyTypes | None, list[x509.Certificate]]:
+        store = self._pkcs12()
+        others = [one.certificate for one in store.additional_certs]
+        return store.key, others if store.cert is None else chain_of(store.cert.certificate, others)
+
+    def _pkcs12_trust(self) -> tuple[list[x509.Certificate], list[x509.Certificate]]:
+        """The certificates that Java trusts, which are the marked ones and that of a key, and the others."""
+        store = self._pkcs12()
+        marked = marked_certificates(self._data, self._password or "")
+        trusted = [] if store.cert is None else [store.cert.certificate]
+        for one in store.additional_certs:
+            if _has_alias(one) if marked is None else one.certificate.public_bytes(Encoding.DER) in marked:
+                trusted.append(one.certificate)
+        return trusted, [one.certificate for one in store.additional_certs if one.certificate not in trusted]
+
+    def _pkcs12(self) -> pkcs12.PKCS12KeyAndCertificates:
         if self._data[1] == 0x82 and len(self._data) < 4 + int.from_bytes(self._data[2:4]):
             raise ValueError("cut short")
         try:
             # The library warns of files in BER, which some Java versions write.
             with warnings.catch_warnings(action="ignore", category=UserWarning):
-                key, own, others = pkcs12.load_key_and_certificates(self._data, self._password.encode() if self._password else None)
+                return pkcs12.load_pkcs12(self._data, self._password.encode() if self._password else None)
         except ValueError:
             raise self._password_error(self._password_setting, self._password) from None
-        return key, others if own is None else [own, *others]
+
+
+def _has_alias(bag: pkcs12.PKCS12Certificate) -> bool:
+    """Where the marks cannot be read: keytool gives a trusted certificate an alias, and one in a key's chain its subject as a name."""
+    return bag.friendly_name not in (None, bag.certificate.subject.rfc4514_string().encode())
+
+
+def _not_trusted(certificates: list[x509.Certificate]) -> str:
+    names = "; ".join(dict.fromkeys(one.subject.rfc4514_string() for one in certificates[:_NAMED_MAX]))
+    names += " and others" if len(certificates) > _NAMED_MAX else ""
+    return f"as in Java, it does not trust {names}: that takes a mark in PKCS #12. Add it with keytool -importcert, or use a PEM file"

@@ -10,13 +10,14 @@ from typing import Any, Final
 
 from confluent_kafka import KafkaError, KafkaException
 
-from kafkalab.engine.client.errors import AuthenticationFailed, ClientError
+from kafkalab.engine.client.errors import AuthenticationFailed, ClientError, TlsFailed
 from kafkalab.engine.client.metadata import parse_bootstrap_servers
+from kafkalab.engine.client.security import NEEDS_AUTHORITY
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
-from kafkalab.tools.clients.settings import CONFIG_EXCEPTION, Settings
+from kafkalab.tools.clients.settings import Settings
 from kafkalab.tools.frame.call import SLOWED_BY_QUOTA, Call
-from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, did_you_mean, refusal
+from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, ToolError, UsageError, as_tool_error, did_you_mean, refusal
 
 POLL_S: Final = 0.1
 """librdkafka's calls return this often, so that signals and time limits are noticed."""
@@ -170,13 +171,13 @@ class Connection:
             return
         if not self._is_probed:
             self._is_probed = True
-            self._probe()
+            self._probe(error)
         elif error.code() == KafkaError._ALL_BROKERS_DOWN and self.failure is None:
             self._call.hint("The client has no connection to any broker.")
         if error.code() == KafkaError._AUTHENTICATION:
             self.failure = self.failure or failure_of(error)
 
-    def _probe(self) -> None:
+    def _probe(self, error: KafkaError) -> None:
         """A connection has failed. The wire client can tell why: TLS, the login, or an address that a broker advertises."""
         from kafkalab.engine.protocol.apis import ApiKey
         from kafkalab.tools.frame.client import ToolClient
@@ -191,3 +192,6 @@ class Connection:
             self.failure = as_tool_error(e)
         except (ClientError, ToolError) as e:
             self._call.hint(f"{context}{e} The client keeps trying.")
+        else:
+            if "certificate verify failed" in error.str():
+                self.failure = as_tool_error(TlsFailed(NEEDS_AUTHORITY))

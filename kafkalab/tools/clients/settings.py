@@ -7,13 +7,12 @@ from typing import Final
 
 from kafkalab.engine.client.security import is_security_setting
 from kafkalab.tools.clients.options import is_true, simple_name
-from kafkalab.tools.frame.errors import ToolError, did_you_mean
+from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, ToolError, did_you_mean
 from kafkalab.tools.frame.java import parse_int
 
 Settings = dict[str, object]
 Hint = Callable[[str], None]
 
-CONFIG_EXCEPTION: Final = "org.apache.kafka.common.config.ConfigException"
 INT_MAX: Final = 2**31 - 1
 _SWITCH: Final = ("true", "false")
 
@@ -163,9 +162,10 @@ def _security(properties: Mapping[str, str]) -> Mapping[str, str]:
     if not any(map(is_security_setting, properties)):
         return {}
     # The wire client's modules would double the time of the start.
-    from kafkalab.tools.frame.client import security_of
+    from kafkalab.tools.frame.client import config_errors, security_of
 
-    return security_of(properties).librdkafka()
+    with config_errors():
+        return security_of(properties).librdkafka()
 
 
 def _nearest(value: int, allowed: range) -> int:

@@ -72,7 +72,7 @@ def _start(call: Call) -> tuple[int, int] | None:
 
 def _properties(call: Call) -> dict[str, str]:
     given = call.pairs("command-property")
-    groups = hash_order(one for one in (call.text("group"), call.properties.get("group.id"), given.get("group.id")) if one is not None)
+    groups = hash_order(one for one in (call.text("group"), call.command_config.get("group.id"), given.get("group.id")) if one is not None)
     if len(groups) > 1:
         raise UsageError(
             "The group ids provided in different places (directly using '--group', via '--consumer-property', or via "
@@ -86,7 +86,6 @@ def _properties(call: Call) -> dict[str, str]:
         "enable.auto.commit": str(bool(groups)),
         "auto.offset.reset": "earliest" if call.has("from-beginning") else "latest",
         **call.properties,
-        **given,
     }
     if call.has("from-beginning") and (reset := properties["auto.offset.reset"]) != "earliest":
         raise ToolError(f"Can't simultaneously specify --from-beginning and 'auto.offset.reset={reset}', please remove one option")

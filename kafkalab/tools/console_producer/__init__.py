@@ -75,7 +75,7 @@ def _check(call: Call) -> None:
 
 
 def _properties(call: Call) -> dict[str, str]:
-    properties = {"client.id": "console-producer", **dict(_SHORTHANDS.values()), **call.properties, **call.pairs("command-property")}
+    properties = {"client.id": "console-producer", **dict(_SHORTHANDS.values()), **call.properties}
     for option in call.which(*_SHORTHANDS):
         name = _SHORTHANDS[option][0]
         properties[name] = call.text(option, "") if name == "acks" else str(call.number(option, bits=64))

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, ToolError, UsageError
 from kafkalab.tools.frame.options import Arguments
 from kafkalab.tools.frame.terminal import Style, Terminal
 
@@ -93,10 +93,34 @@ class Call(Arguments):
         self.terminal.activity = activity
 
     @cached_property
-    def properties(self) -> dict[str, str]:
-        """The client's settings, from ``--command-config``. A tool may change them before it first uses :attr:`client`."""
+    def command_config(self) -> dict[str, str]:
+        """The content of ``--command-config``, as it is written."""
         path = self.text("command-config")
         return {} if path is None else load_properties(path)
+
+    @cached_property
+    def properties(self) -> dict[str, str]:
+        """The client's settings: ``--command-property`` over ``--command-config``.
+
+        A tool may change them before it first uses :attr:`client`.
+        """
+        return self.fill_variables({**self.command_config, **self.pairs("command-property")})
+
+    def fill_variables(self, properties: dict[str, str]) -> dict[str, str]:
+        """A client's settings with their variables filled in. One without a value ends the tool if it is needed to log in."""
+        if not any("${" in value or key.startswith("config.providers") for key, value in properties.items()):
+            return properties
+        # Imported late, because the package loads all tables of settings.
+        from kafkalab.engine.client.security import is_security_setting
+        from kafkalab.engine.common.config.definition import ConfigError
+        from kafkalab.engine.common.config.providers import fill_variables
+
+        def on_unfilled(error: ConfigError) -> None:
+            if is_security_setting(error.key):
+                raise ToolError(str(error), exception=CONFIG_EXCEPTION)
+            self.hint(f"{error} It is used as it is written.")
+
+        return fill_variables(properties, on_unfilled)
 
     @cached_property
     def client(self) -> ToolClient:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import os
 import time
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any, Final, TypeVar
 
 from kafkalab.engine.client.client import KafkaClient
@@ -15,7 +16,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import Body
 from kafkalab.tools.frame.call import SLOWED_BY_QUOTA
-from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, ToolError
 from kafkalab.tools.frame.terminal import PROGRESS_AFTER_S
 
 T = TypeVar("T")
@@ -34,19 +35,26 @@ def _seconds(properties: Mapping[str, str], name: str, default_ms: int) -> float
 def security_of(properties: Mapping[str, str]) -> ClientSecurity:
     """The TLS and SASL settings among a client's properties. Without a login among them, the JAAS file of KAFKA_OPTS gives it."""
     settings = {key: value.strip() for key, value in properties.items()}
-    try:
+    with config_errors():
         if settings.get("security.protocol", "").upper().startswith("SASL") and not settings.keys() & {"sasl.jaas.config", "sasl.username"}:
             from kafkalab.engine.security.jaas import jaas_sections_of
 
             if modules := jaas_sections_of(os.environ.get("KAFKA_OPTS", ""))[1].get("KafkaClient"):
                 settings["sasl.jaas.config"] = modules[0].text()
         return ClientSecurity(settings)
+
+
+@contextmanager
+def config_errors() -> Iterator[None]:
+    """Raise a mistake in the settings as Java's client does."""
+    try:
+        yield
     except Exception as e:
         # Imported late, because the package loads all tables of settings.
         from kafkalab.engine.common.config import ConfigError
 
         if isinstance(e, ConfigError):
-            raise ToolError(str(e), exception="org.apache.kafka.common.config.ConfigException") from e
+            raise ToolError(str(e), exception=CONFIG_EXCEPTION) from e
         raise
 
 

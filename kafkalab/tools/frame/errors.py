@@ -9,6 +9,7 @@ from kafkalab.engine.client.errors import AuthenticationFailed, BrokerError, Cli
 from kafkalab.engine.common.errors import Errors
 from kafkalab.tools.frame.error_texts import CAUSES, default_message, exception_name
 
+CONFIG_EXCEPTION: Final = "org.apache.kafka.common.config.ConfigException"
 ILLEGAL_ARGUMENT: Final = "java.lang.IllegalArgumentException"
 
 

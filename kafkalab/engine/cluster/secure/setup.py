@@ -17,12 +17,15 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.listeners import AUTHORIZER, OWN_TLS_LISTENER, PLAINTEXT, PROTOCOLS, ListenerPlans
 from kafkalab.engine.cluster.secure.folder import MARKER_FILE, NODE_USER, write_file
 from kafkalab.engine.cluster.secure.keys import Keys, java_settings, librdkafka_settings, password_of, write_client_files
-from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, LOOPBACK, is_wildcard
 from kafkalab.engine.security.authorizer import authorizer_of
 from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of, parse_jaas
 from kafkalab.engine.security.principal import ANONYMOUS, USER
+from kafkalab.engine.server.secured.keys import ListenerKeys
+from kafkalab.engine.server.secured.settings import ListenerSettings
+from kafkalab.engine.tls.stores import key_warnings, trust_warnings
 
 _log = logging.getLogger(__name__)
 
@@ -44,6 +47,7 @@ class SecuritySetup:
 
     :param given: the settings of nodes so far.
     :raises OSError: when a file cannot be written.
+    :raises ConfigError: when a key store or trust store of the user cannot work.
     """
 
     def __init__(self, folder: Path, listeners: ListenerPlans, given: Mapping[str, str]) -> None:
@@ -63,6 +67,8 @@ class SecuritySetup:
                 write_client_files(login, listeners.first_protocol, password)
         self.own_client = ClientSecurity(java_settings(self._node, "SSL"))
         self.node_settings = self._node_settings(given)
+        if not listeners.is_secure:
+            _check_stores(listeners, self.node_settings)
         self.scram_users = {**_scram_users_in(given), **self._passwords}
         """The passwords for which the cluster needs SCRAM credentials, by user."""
 
@@ -142,6 +148,23 @@ def check_rights_of_controllers(listeners: ListenerPlans, settings: Mapping[str,
         raise HostError(f"{cause}: {controllers} controllers could not elect a leader. {remedy}")
     if not config.get_boolean("allow.everyone.if.no.acl.found"):
         _log.warning("%s: brokers cannot register unless an ACL allows it. %s", cause, remedy)
+
+
+def _check_stores(listeners: ListenerPlans, settings: Mapping[str, str]) -> None:
+    """All nodes have the same stores, so what is wrong with them is said here, once."""
+    config, warnings = BrokerConfig(settings), list[str]()
+    for endpoint in (*listeners.brokers, listeners.controller):
+        listener = ListenerSettings(config, endpoint.name)
+        if listener.protocol.has_tls and endpoint.name != OWN_TLS_LISTENER:
+            try:
+                stores = listener.tls()
+                for warning in (*key_warnings(stores), *trust_warnings(stores)):
+                    if warning not in warnings:
+                        warnings.append(warning)
+                        _log.warning("listener %s: %s", listener.name, warning)
+                ListenerKeys(stores, endpoint, dials=endpoint.name in (listeners.inter_broker, CONTROLLER_LISTENER))
+            except ConfigError as e:
+                raise listener.named_in(e) from None
 
 
 def _warn_of_odd_principals(super_users: str) -> None:

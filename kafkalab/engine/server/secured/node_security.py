@@ -52,7 +52,7 @@ class NodeSecurity:
         try:
             await self._add(settings, endpoint, dials)
         except ConfigError as e:
-            raise ConfigError(e.key, None, f"listener {name} ({settings.protocol.name}): {e}") from None
+            raise settings.named_in(e) from None
 
     async def _add(self, settings: ListenerSettings, endpoint: Endpoint | None, dials: bool) -> None:
         name, node_id = settings.name, self._context.spec.node_id

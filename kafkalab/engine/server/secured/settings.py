@@ -49,6 +49,10 @@ class ListenerSettings:
         dynamic = _below(self._config.dynamic, self._prefix)
         return settings | {key: value for key, value in dynamic.items() if key.startswith(_OF_STORES)}
 
+    def named_in(self, error: ConfigError) -> ConfigError:
+        """The error, with the listener whose settings have caused it."""
+        return ConfigError(error.key, None, f"listener {self.name} ({self.protocol.name}): {error}")
+
     def check_change_from(self, old: BrokerConfig) -> None:
         """Refuse a dynamic security setting other than a store: a password must not seem changed while the old one is valid."""
         for key, value in self._config.dynamic.items():

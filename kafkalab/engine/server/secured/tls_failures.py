@@ -14,17 +14,23 @@ from typing import Final
 from cryptography import x509
 
 from kafkalab.engine.security.failures import HandshakeError, Reason, moment, shown
+from kafkalab.engine.tls.stores import STRONG_KEYS
 
 _UNTRUSTED: Final = (
     Reason.UNKNOWN_AUTHORITY,
     "is from an authority that this node does not trust. Add that to the listener's trust store.",
 )
 _OTHER_HOST: Final = (Reason.WRONG_HOST_NAME, "is for another host. Issue one with this address as a subject alternative name.")
+_WEAK: Final = (
+    Reason.CERTIFICATE_REFUSED,
+    f"is signed with SHA-1 or MD5, or has a short key. Java 17 accepts SHA-1 and 1024 bits; KafkaLab does not. {STRONG_KEYS}",
+)
 _BY_VERIFY_CODE: Final = {  # X509_V_ERR_… of OpenSSL
     **dict.fromkeys((2, 7, 18, 19, 20, 21), _UNTRUSTED),
     **dict.fromkeys((62, 64), _OTHER_HOST),
     9: (Reason.CERTIFICATE_NOT_YET_VALID, "is not valid yet. Check the clocks of this machine and of the one that issued it."),
-    10: (Reason.CERTIFICATE_EXPIRED, "has expired. Issue a new one."),
+    10: (Reason.CERTIFICATE_EXPIRED, "has expired, or that of its authority, whose dates Java would not check. Issue a new one."),
+    **dict.fromkeys((66, 67, 68), _WEAK),
     26: (Reason.CERTIFICATE_REFUSED, "is not meant for this use. Issue one with the extended key usages clientAuth and serverAuth."),
 }
 _NO_VERSION: Final = (Reason.TLS_FAILED, "The two ends have no TLS version in common. Compare their ssl.enabled.protocols.")

@@ -1,0 +1,137 @@
+"""Variables in the values of settings, ``${provider:[path:]key}``, filled in by Kafka's three config providers (KIP-421).
+
+Whoever stores or passes on settings keeps the variables; only the code that uses the values fills them in. Errors name the
+variable and never its value.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.config.definition import ConfigError
+from kafkalab.engine.common.config.properties import LINE_LENGTH_MAX, read_properties
+
+PROVIDERS: Final = "config.providers"
+_PACKAGE: Final = "org.apache.kafka.common.config.provider."
+# Unlike in Kafka, the colon after a drive letter belongs to the path. The bounds keep the search linear.
+_VARIABLE: Final = re.compile(r"\$\{([^}:]{0,200}):(?:((?:[A-Za-z]:(?=[/\\]))?[^}:]{0,4096}):)?([^}]{0,4096})\}")
+
+_Parameters = Mapping[str, str]
+
+
+class _Unfilled(Exception):
+    """The reason why a variable has no value."""
+
+
+def is_provider_setting(key: str) -> bool:
+    """Whether a setting declares providers, or is the class or a parameter of one."""
+    return key == PROVIDERS or key.startswith(f"{PROVIDERS}.")
+
+
+def has_variable(value: str) -> bool:
+    """Whether a value has something in the form of a variable."""
+    return _VARIABLE.search(value) is not None
+
+
+def fill_variables(settings: Mapping[str, str], on_unfilled: Callable[[ConfigError], None] | None = None) -> dict[str, str]:
+    """The settings with the values of their variables, and without those of the providers. A value is not searched again.
+
+    :param on_unfilled: gets the error of a variable, which then stays as it is written, as in Kafka.
+    :raises ConfigError: when a variable cannot be filled in, unless there is ``on_unfilled``.
+    """
+    declared = [name.strip() for name in settings.get(PROVIDERS, "").split(",")]
+
+    def fill(setting: str, variable: re.Match[str]) -> str:
+        name, path, key = variable.groups("")
+        if name not in declared and name not in _USUAL_NAMES:
+            return variable[0]  # A password may look like this.
+        try:
+            return _provider(settings, name, is_declared=name in declared)(path, key)
+        except _Unfilled as e:
+            error = ConfigError(setting, None, f"{setting}: {variable[0]} cannot be filled in: {e}.")
+        if on_unfilled is None:
+            raise error
+        on_unfilled(error)
+        return variable[0]
+
+    return {key: _VARIABLE.sub(partial(fill, key), value) for key, value in settings.items() if not is_provider_setting(key)}
+
+
+def _provider(settings: Mapping[str, str], name: str, *, is_declared: bool) -> Callable[[str, str], str]:
+    class_key, prefix = f"{PROVIDERS}.{name}.class", f"{PROVIDERS}.{name}.param."
+    java_class = settings.get(class_key, "").strip()
+    if not is_declared or not java_class:
+        needed = [] if is_declared else [f"{name} in {PROVIDERS}"]
+        needed += [] if java_class else [f"{class_key}={_PACKAGE}{_USUAL_NAMES[name]}" if name in _USUAL_NAMES else class_key]
+        raise _Unfilled(f"it needs {' and '.join(needed)}")
+    if not java_class.startswith(_PACKAGE) or (look_up := _CLASSES.get(java_class.removeprefix(_PACKAGE))) is None:
+        raise _Unfilled(f"KafkaLab cannot run {java_class}. It has {', '.join(_CLASSES)} of {_PACKAGE.rstrip('.')}")
+    return partial(look_up, {key.removeprefix(prefix): value.strip() for key, value in settings.items() if key.startswith(prefix)})
+
+
+def _from_environment(parameters: _Parameters, path: str, key: str) -> str:
+    if path:
+        raise _Unfilled("this provider takes a name only, without a path or a default")
+    try:
+        is_allowed = re.fullmatch(parameters.get("allowlist.pattern", ".*"), key)
+    except (re.error, OverflowError):
+        raise _Unfilled("the provider's allowlist.pattern is no regular expression") from None
+    if not is_allowed:
+        raise _Unfilled(f"the provider's allowlist.pattern does not match {key}")
+    if key not in os.environ:
+        raise _Unfilled(f"the environment has no variable {key}")
+    return os.environ[key]
+
+
+def _from_file(parameters: _Parameters, path: str, key: str) -> str:
+    file = _allowed(parameters, path)
+    if not os.path.exists(file):
+        raise _Unfilled(f"there is no file {os.path.abspath(file)}")
+    try:
+        values = [setting.value for setting in read_properties(file) if setting.key == key]
+    except ConfigError:
+        # The parser's message may quote a line of the file.
+        raise _Unfilled(f"{file} cannot be read as a properties file") from None
+    if not values:
+        raise _Unfilled(f"{file} has no key {key}")
+    return values[-1]
+
+
+def _from_directory(parameters: _Parameters, path: str, key: str) -> str:
+    folder = _allowed(parameters, path)
+    if Path(key).name != key or not os.path.isfile(folder / key):
+        raise _Unfilled(f"there is no file {key} in {os.path.abspath(folder)}")
+    with suppress(OSError, UnicodeError), (folder / key).open(encoding="utf-8-sig", newline="") as file:
+        if len(text := file.read(LINE_LENGTH_MAX + 1)) <= LINE_LENGTH_MAX:
+            return text
+    raise _Unfilled(f"{folder / key} cannot be read as UTF-8 text of at most {LINE_LENGTH_MAX} characters")
+
+
+def _allowed(parameters: _Parameters, path: str) -> Path:
+    """As in Kafka, paths are compared without following symbolic links, through which Kubernetes mounts secrets."""
+    if not path:
+        raise _Unfilled("this provider takes a path and a key, with a colon between them")
+    if not (listed := parameters.get("allowed.paths")):
+        return Path(path)
+    normal, allowed = Path(os.path.normpath(path)), [Path(os.path.normpath(one.strip())) for one in listed.split(",")]
+    for one in allowed:
+        if not one.is_absolute() or not os.path.exists(one):
+            raise _Unfilled(f"{one} in the provider's allowed.paths must be absolute, and exist")
+    if not any(map(normal.is_relative_to, allowed)):
+        raise _Unfilled(f"{path} is outside the provider's allowed.paths")
+    return normal
+
+
+_CLASSES: Final[Mapping[str, Callable[[_Parameters, str, str], str]]] = {
+    "EnvVarConfigProvider": _from_environment,
+    "FileConfigProvider": _from_file,
+    "DirectoryConfigProvider": _from_directory,
+}
+_USUAL_NAMES: Final = dict(zip(("env", "file", "directory"), _CLASSES, strict=True))
+"""A variable with one of these names is meant as one, even if its provider is not declared."""

@@ -1,0 +1,57 @@
+"""Which certificates of a PKCS #12 file have the attribute without which Java does not trust them.
+
+``cryptography`` reads keys and certificates, but not the attributes of their bags (RFC 7292, section 4.2). It has checked the
+file and the password before this module sees them.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from typing import Final
+
+from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
+
+from kafkalab.engine.tls.der import content, elements
+
+# Object identifiers, as the content of their DER.
+_DATA: Final = bytes.fromhex("2a864886f70d010701")
+_CERTIFICATE_BAG: Final = bytes.fromhex("2a864886f70d010c0a0103")
+_TRUSTED_KEY_USAGE: Final = bytes.fromhex("6086480186f966adca7b0101")
+"""Oracle's 2.16.840.1.113894.746875.1.1, which ``keytool -importcert`` and ``openssl pkcs12 -jdktrust`` write."""
+_PBES2: Final = bytes.fromhex("2a864886f70d01050d")
+_HASHES: Final = {
+    bytes.fromhex(f"2a864886f70d02{last:02x}"): name for last, name in enumerate(("sha1", "sha224", "sha256", "sha384", "sha512"), 7)
+}
+_AES_KEY_SIZES: Final = {bytes.fromhex(f"6086480165030401{last:02x}"): size for last, size in ((2, 16), (22, 24), (42, 32))}
+
+
+def marked_certificates(data: bytes, password: str) -> set[bytes] | None:
+    """The marked certificates in DER. None if that is unknown: for files in BER, and for the ciphers from before PBES2."""
+    try:
+        _, authenticated_safe, *_ = elements(content(data))
+        safes = elements(content(content(elements(authenticated_safe)[1])))
+        bags = [elements(bag) for safe in safes for bag in elements(content(_open(safe, password)))]
+        return {
+            content(elements(content(value))[1])
+            for kind, value, *attributes in bags
+            if kind == _CERTIFICATE_BAG and any(elements(one)[0] == _TRUSTED_KEY_USAGE for some in attributes for one in elements(some))
+        }
+    except (ValueError, LookupError):
+        return None
+
+
+def _open(safe: bytes, password: str) -> bytes:
+    kind, wrapped = elements(safe)
+    if kind == _DATA:
+        return content(wrapped)
+    _, algorithm, encrypted = elements(elements(content(wrapped))[1])
+    scheme, parameters = elements(algorithm)
+    if scheme != _PBES2:
+        raise LookupError("another cipher")
+    derivation, (cipher, vector) = map(elements, elements(parameters))
+    # A key size and a hash function may follow, in this order.
+    salt, rounds, *optional = elements(derivation[1])
+    hash_name = _HASHES[elements(optional[-1])[0]] if optional and len(optional[-1]) > 1 else "sha1"
+    key = hashlib.pbkdf2_hmac(hash_name, password.encode(), salt, int.from_bytes(rounds), _AES_KEY_SIZES[cipher])
+    # The padding stays: the content begins with its own length.
+    return Cipher(algorithms.AES(key), modes.CBC(vector)).decryptor().update(encrypted)
