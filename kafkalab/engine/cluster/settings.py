@@ -75,17 +75,18 @@ def node_settings(config: Mapping[str, str], brokers: int) -> dict[str, str]:
     return settings
 
 
-def read_settings(pairs: Iterable[str], config_file: Path | None) -> dict[str, str]:
+def read_settings(pairs: Iterable[str], config_file: Path | None, *, owned_keys: Collection[str] = OWNED_KEYS) -> dict[str, str]:
     """The settings of a command line: a ``server.properties``, and ``KEY=VALUE`` pairs that override it.
 
+    :param owned_keys: skipped in the file. Empty for a node that starts by itself, without a host.
     :raises ConfigError: when the file or a pair cannot be read, or a value in the file is not allowed and not overridden.
     """
     given = dict(parse_key_value(pair) for pair in pairs)
-    return given if config_file is None else {**_settings_in(config_file, given.keys()), **given}
+    return given if config_file is None else {**settings_in(config_file, read_properties(config_file), given, owned_keys), **given}
 
 
-def _settings_in(path: Path, replaced: Collection[str]) -> dict[str, str]:
-    """The settings in a ``server.properties`` that apply to all brokers of a cluster.
+def settings_in(path: Path, found: Iterable[Property], replaced: Collection[str], owned_keys: Collection[str]) -> dict[str, str]:
+    """Of the settings that were found in a file, those that apply to all brokers of a cluster.
 
     The identity and directories of a single node, and unknown keys, are skipped and logged. Apache Kafka 4 starts with old files
     that have unknown keys, too.
@@ -94,8 +95,8 @@ def _settings_in(path: Path, replaced: Collection[str]) -> dict[str, str]:
     owned: set[str] = set()
     unknown: dict[str, None] = {}
     unnamed = 0
-    for setting in read_properties(path):
-        if setting.key in OWNED_KEYS:
+    for setting in found:
+        if setting.key in owned_keys:
             owned.add(setting.key)
         elif find_definition(setting.key) is not None or is_provider_setting(setting.key):
             settings[setting.key] = setting

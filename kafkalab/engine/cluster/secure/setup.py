@@ -14,7 +14,15 @@ from typing import Final
 from kafkalab.engine.client.login import ADMIN, MECHANISM, USERS, Login
 from kafkalab.engine.client.security import Access, ClientSecurity
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.listeners import AUTHORIZER, OWN_TLS_LISTENER, PLAINTEXT, PROTOCOLS, ListenerPlans
+from kafkalab.engine.cluster.listeners import (
+    AUTHORIZER,
+    OWN_TLS_LISTENER,
+    PLAINTEXT,
+    PROTOCOLS,
+    ListenerPlans,
+    listener_prefix,
+    with_controller_prefix,
+)
 from kafkalab.engine.cluster.secure.folder import MARKER_FILE, NODE_USER, write_file
 from kafkalab.engine.cluster.secure.keys import Keys, java_settings, librdkafka_settings, password_of, write_client_files
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
@@ -96,19 +104,17 @@ class SecuritySetup:
 
     def _node_settings(self, given: Mapping[str, str]) -> dict[str, str]:
         listeners = self._listeners
-        # The listener of controllers has one name in KafkaLab, whatever the settings call it.
-        old, new = _prefix(listeners.controller_alias or CONTROLLER_LISTENER), _prefix(CONTROLLER_LISTENER)
-        given = {new + key.removeprefix(old) if key.startswith(old) else key: value for key, value in given.items()}
+        given = with_controller_prefix(given, listeners.controller_alias)
         made: dict[str, str] = {}
         for endpoint in (*listeners.brokers, listeners.controller):
             is_quorum = endpoint is listeners.controller
             if listeners.is_secure or endpoint.name == OWN_TLS_LISTENER or (is_quorum and not listeners.controller_alias):
                 own = self._listener_settings(listeners.protocols[endpoint.name], given)
-                made |= {_prefix(endpoint.name) + key: value for key, value in own.items()}
+                made |= {listener_prefix(endpoint.name) + key: value for key, value in own.items()}
             elif is_wildcard(endpoint.host) and listeners.protocols[endpoint.name].endswith("SSL"):
                 if is_quorum or (endpoint.name == listeners.inter_broker and not endpoint.serves_this_machine):
                     # KafkaLab has nodes connect to the loopback address here, which the user's certificate need not name.
-                    made[_prefix(endpoint.name) + _HOST_CHECK] = ""
+                    made[listener_prefix(endpoint.name) + _HOST_CHECK] = ""
         settings = {**made, **given, PROTOCOLS: ",".join(map(":".join, listeners.protocols.items()))}
         if listeners.is_secure:
             between_nodes = dict.fromkeys(("sasl.mechanism.inter.broker.protocol", "sasl.mechanism.controller.protocol"), "PLAIN")
@@ -171,10 +177,6 @@ def _warn_of_odd_principals(super_users: str) -> None:
     for name in filter(None, map(str.strip, super_users.split(";"))):
         if not name.startswith(f"{USER}:") or name.count(f"{USER}:") > 1:
             _log.warning("super.users: %r matches no user. Write User:NAME, with semicolons between several.", name)
-
-
-def _prefix(listener: str) -> str:
-    return f"listener.name.{listener.lower()}."
 
 
 def _extend(settings: dict[str, str], key: str, separator: str, more: Iterable[str]) -> None:

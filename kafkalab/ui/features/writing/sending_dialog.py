@@ -11,7 +11,7 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, Throttled
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.record.compression import Codec
-from kafkalab.records.writing.sending import Records, Sending
+from kafkalab.records.writing.sending import RETRY_S, Records, Sending
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.records.focus import show_written
 from kafkalab.ui.features.writing.job_dialog import JobDialog, row_of
@@ -23,8 +23,6 @@ from kafkalab.ui.widgets.basic import Chooser
 from kafkalab.ui.widgets.work_dialog import reason_of
 
 CLIENT_ID: Final = "kafkalab-window-writer"
-RETRY_S: Final = 30.0
-"""Longer than a failover takes with Kafka's default session time-out."""
 
 _TOO_FEW: Final = translatable("Fewer replicas are in sync than min.insync.replicas. Start the missing brokers, or lower that setting.")
 _ADVICE: Final = {
