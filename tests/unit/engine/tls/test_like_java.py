@@ -1,0 +1,154 @@
+"""Stores that Java and OpenSSL treat differently: each works as in Java, or the message says how it differs."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import padding, rsa
+from cryptography.hazmat.primitives.serialization import BestAvailableEncryption, Encoding, PrivateFormat, pkcs12
+
+from kafkalab import Lab
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import TlsFailed
+from kafkalab.engine.client.security import ClientSecurity
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.tls.certificates import KeyEntry, to_pem
+from kafkalab.engine.tls.contexts import client_context, server_context
+from kafkalab.engine.tls.stores import read_key, read_trusted, trust_warnings
+from tests.support.apache_tools import Said
+from tests.support.our_tools import run_tool
+from tests.support.secured_listeners import one_node
+
+pytestmark = pytest.mark.expects_warnings
+
+PASSWORD = "pässword"
+AES = BestAvailableEncryption(PASSWORD.encode())
+TRIPLE_DES = (
+    PrivateFormat.PKCS12.encryption_builder().key_cert_algorithm(pkcs12.PBES.PBESv1SHA1And3KeyTripleDESCBC).build(PASSWORD.encode())
+)
+RSA_WITH = bytes.fromhex("06092a864886f70d0101")
+"""The identifier of an RSA signature, without the last byte, which names the hash."""
+
+
+def issue(name: str, issuer: KeyEntry | None = None, *, bits: int = 2048, days: int = 30) -> KeyEntry:
+    """A key with its whole chain. All but localhost are authorities."""
+    key, subject, now = rsa.generate_private_key(65537, bits), x509.Name.from_rfc4514_string(f"CN={name}"), datetime.now(UTC)
+    issuer_name, signer, above = (subject, key, ()) if issuer is None else (issuer.chain[0].subject, issuer.key, issuer.chain)
+    builder = x509.CertificateBuilder(issuer_name, subject, key.public_key(), x509.random_serial_number())
+    builder = builder.not_valid_before(now - timedelta(days=9)).not_valid_after(now + timedelta(days=days))
+    builder = builder.add_extension(x509.BasicConstraints(name != "localhost", None), critical=True)
+    return KeyEntry(key, (builder.sign(signer, hashes.SHA256()), *above))
+
+
+def signed_again(entry: KeyEntry, issuer: KeyEntry, algorithm: hashes.HashAlgorithm) -> KeyEntry:
+    """With a hash that ``cryptography`` no longer puts into certificates."""
+    old, (before, after) = entry.chain[0], (RSA_WITH + b"\x0b", RSA_WITH + {"md5": b"\x04", "sha1": b"\x05"}[algorithm.name])
+    signature = issuer.key.sign(old.tbs_certificate_bytes.replace(before, after), padding.PKCS1v15(), algorithm)
+    der = old.public_bytes(Encoding.DER).replace(before, after).replace(old.signature, signature)
+    return KeyEntry(entry.key, (x509.load_der_x509_certificate(der), *entry.chain[1:]))
+
+
+ROOT, OTHER = issue("root"), issue("other")
+MIDDLE = issue("middle", ROOT)
+BROKER = issue("localhost", MIDDLE)
+LISTENER = {"listeners": "SSL://localhost:0"}
+
+
+def p12(folder: Path, prefix: str, content: bytes) -> dict[str, str]:
+    (folder / prefix).write_bytes(content)
+    return {f"ssl.{prefix}.location": str(folder / prefix), f"ssl.{prefix}.password": PASSWORD}
+
+
+def trusting(*entries: KeyEntry) -> dict[str, str]:
+    certificates = to_pem(entry.chain[0] for entry in entries)
+    return {"security.protocol": "SSL", "ssl.truststore.type": "PEM", "ssl.truststore.certificates": certificates}
+
+
+def connect(lab: Lab, settings: dict[str, str]) -> None:
+    with KafkaClient(lab.bootstrap_servers, "test", request_timeout_s=60, security=ClientSecurity(settings)) as client:
+        client.metadata()
+
+
+def produce(lab: Lab, settings: dict[str, str]) -> Said:
+    properties = [f"--command-property={key}={value}" for key, value in settings.items()]
+    return run_tool("console-producer", "--bootstrap-server", lab.bootstrap_servers, "--topic", "t", "--sync", *properties, stdin="x\n")
+
+
+@pytest.mark.parametrize("encryption", [AES, TRIPLE_DES], ids=["AES", "3DES"])
+def test_pkcs12_trusts_the_certificate_of_a_key_and_not_its_chain(tmp_path: Path, encryption) -> None:
+    settings = p12(
+        tmp_path, "truststore", pkcs12.serialize_key_and_certificates(b"a", BROKER.key, BROKER.chain[0], MIDDLE.chain, encryption)
+    )
+    assert read_trusted(settings) == BROKER.chain[:1]
+    assert "does not trust CN=middle; CN=root" in trust_warnings(settings)[0]
+
+
+def test_pkcs12_trusts_by_the_mark_and_not_by_the_alias(tmp_path: Path) -> None:
+    named, unnamed = (pkcs12.PKCS12Certificate(ROOT.chain[0], name) for name in (b"root", None))
+    marked = p12(tmp_path, "truststore", pkcs12.serialize_java_truststore([unnamed], AES))
+    assert (read_trusted(marked), trust_warnings(marked)) == (ROOT.chain, [])
+    unmarked = p12(tmp_path, "truststore", pkcs12.serialize_key_and_certificates(None, None, None, [named], AES))
+    with pytest.raises(ConfigError, match=r"does not trust CN=root.*keytool -importcert"):
+        client_context(unmarked)
+    # A listener that asks for no certificate starts, as in Kafka.
+    assert server_context({**unmarked, **BROKER.settings()}).cert_store_stats()["x509"] == 0
+
+
+def test_an_old_trust_store_of_keytool_is_trusted(tmp_path: Path) -> None:
+    content = pkcs12.serialize_java_truststore([pkcs12.PKCS12Certificate(ROOT.chain[0], b"caroot")], TRIPLE_DES)
+    assert read_trusted(p12(tmp_path, "truststore", content)) == ROOT.chain
+
+
+def test_the_chain_of_a_pkcs12_key_is_put_in_order_without_strangers(tmp_path: Path) -> None:
+    others = [ROOT.chain[0], OTHER.chain[0], issue("middle", OTHER, days=99).chain[0], MIDDLE.chain[0], ROOT.chain[0]]
+    entry = read_key(p12(tmp_path, "keystore", pkcs12.serialize_key_and_certificates(b"a", BROKER.key, BROKER.chain[0], others, AES)))
+    assert entry is not None and entry.chain == BROKER.chain
+
+
+def test_any_authority_of_the_chain_is_enough_and_librdkafka_asks_for_one() -> None:
+    with one_node({**LISTENER, **BROKER.settings()}) as lab:
+        for anchor in (ROOT, MIDDLE, BROKER):
+            connect(lab, trusting(anchor))
+        for anchors in ([ROOT], [MIDDLE], [OTHER, MIDDLE]):
+            assert produce(lab, trusting(*anchors)).code == 0
+        for anchors in ([BROKER], [OTHER, BROKER]):
+            said = produce(lab, trusting(*anchors))
+            assert said.code == 1 and "Add the authority's certificate" in said.err
+
+
+def test_librdkafka_does_not_trust_another_authority_of_the_same_name() -> None:
+    with one_node({**LISTENER, **BROKER.settings()}) as lab:
+        assert produce(lab, trusting(issue("middle", ROOT))).code == 1
+
+
+@pytest.mark.parametrize(
+    ("entry", "words"),
+    [(signed_again(BROKER, MIDDLE, hashes.SHA1()), "signed with SHA-1"), (issue("localhost", MIDDLE, bits=1024), "only 1024 bits")],
+    ids=["SHA-1", "short key"],
+)
+def test_a_weak_key_store_is_served_with_one_warning(entry: KeyEntry, words: str, caplog: pytest.LogCaptureFixture) -> None:
+    with Lab(2, 1, config={**LISTENER, **entry.settings()}) as lab:
+        with pytest.raises(TlsFailed, match="Unlike Java 17"):
+            connect(lab, trusting(ROOT))
+        # A client with such a key of its own accepts it.
+        connect(lab, {**trusting(ROOT), **entry.settings()})
+        assert produce(lab, {**trusting(ROOT), **entry.settings()}).code == 0
+    assert caplog.text.count(words) == 1
+
+
+def test_what_java_refuses_too_is_said_once(caplog: pytest.LogCaptureFixture) -> None:
+    config = {**LISTENER, **signed_again(BROKER, MIDDLE, hashes.MD5()).settings()}
+    with pytest.raises(HostError) as caught, Lab(3, 1, config=config):
+        pass
+    assert (str(caught.value) + caplog.text).count("signed with MD5, which Java refuses too") == 1
+
+
+def test_an_expired_authority_is_named_as_a_difference() -> None:
+    expired = issue("expired", days=-1)
+    with one_node({**LISTENER, **issue("localhost", expired).settings()}) as lab, pytest.raises(TlsFailed, match="Unlike Java"):
+        connect(lab, trusting(expired))
