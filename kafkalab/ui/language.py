@@ -25,7 +25,7 @@ _log = logging.getLogger(__name__)
 ENGLISH: Final = "en"
 SYSTEM: Final = "system"
 """The preference that leaves the choice to the operating system."""
-WINDOW_SOURCES: Final = ("kafkalab/ui/", "kafkalab/app")
+WINDOW_SOURCES: Final = ("kafkalab/ui/", "kafkalab/app", "kafkalab/engine/telemetry/wording/")
 """The source files that translate their own texts. Texts of all others reach the window as finished English messages."""
 NESTED_FIELDS: Final = frozenset({"reason", "link", "party", "other_party"})
 """Placeholders of a message whose value is a message itself. Other values may be the user's names, which must not change."""

@@ -15,6 +15,7 @@ from __future__ import annotations
 import argparse
 import ast
 import hashlib
+import re
 import sys
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
@@ -54,9 +55,10 @@ Catalog = dict[str, dict[Text, str]]
 
 
 def _calls(node: ast.AST, at_import: bool = True) -> Iterator[tuple[str, ast.Call, bool]]:
-    """The calls of plain names, and whether each runs when its module is imported."""
-    if isinstance(node, ast.Call) and isinstance(node.func, ast.Name):
-        yield node.func.id, node, at_import
+    """The calls of plain names and of a ``Voice``'s methods, and whether each runs when its module is imported."""
+    match node:
+        case ast.Call(func=ast.Name(name) | ast.Attribute(ast.Name("say" | "self"), "tr" | "trn" as name)):
+            yield name, node, at_import
     is_function = isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda)
     for child in ast.iter_child_nodes(node):
         yield from _calls(child, at_import and (not is_function or isinstance(child, ast.arguments)))
@@ -70,7 +72,7 @@ def _literal(node: ast.expr) -> str:
 def scan(code: str) -> tuple[list[Text], list[str]]:
     """The texts of a module, and the calls that cannot work."""
     texts, mistakes = [], []
-    for name, call, at_import in _calls(ast.parse(code)) if "translatable" in code or "language" in code or "@command" in code else ():
+    for name, call, at_import in _calls(ast.parse(code)) if re.search("translatable|language|@command|Voice", code) else ():
         given = [_literal(one) for one in (*call.args, *(keyword.value for keyword in call.keywords))]
         if name == "command":
             texts += map(Text, given)

@@ -163,7 +163,7 @@ class BrokerLifecycle:
             return
         if response is not None and response.error_code == Errors.NONE:
             self.broker_epoch = response.broker_epoch
-            log.info("broker %d is registered with epoch %d", self._node_id, self.broker_epoch)
+            log.debug("broker %d is registered with epoch %d", self._node_id, self.broker_epoch)
             self.state = BrokerState.RECOVERY
             # The registration's record may have been replayed before the response arrived.
             self._look(self._image)
@@ -248,7 +248,7 @@ class BrokerLifecycle:
 
     def _run(self) -> None:
         self.state = BrokerState.RUNNING
-        log.info("broker %d is unfenced and serves", self._node_id)
+        log.debug("broker %d is unfenced and serves", self._node_id)
         self._on_running()
 
     def _schedule(self, delay_ms: float) -> None:

@@ -1,12 +1,11 @@
 """Automatic creation of topics, after a request for their metadata or for a coordinator.
 
-The client only learns that the topic does not exist yet, and retries. The cause of a failure is therefore logged and
+The client only learns that the topic does not exist yet, and retries. The cause of a failure is therefore
 emitted as an event, but not repeated while it stays the same.
 """
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
@@ -19,8 +18,6 @@ from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import TopicCreationFailed
 from kafkalab.engine.telemetry.hub import TelemetrySink
-
-log = logging.getLogger(__name__)
 
 TIMEOUT_MS: Final = 30_000.0
 FAILURES_KEPT_MAX: Final = 1_000
@@ -114,10 +111,11 @@ class TopicCreation:
             del self._failures[next(iter(self._failures))]
         if cause == before:
             return
-        # Warn only once if many topics fail for the same cause.
-        level = logging.INFO if is_known else logging.WARNING
-        log.log(level, "broker %d: topic %s could not be created: %s (%s)", self._node_id, name, cause, error.name)
-        self._sink.emit(TopicCreationFailed(at_ms=self._clock.wall_ms(), node_id=self._node_id, topic=name, cause=cause))
+        self._sink.emit(
+            TopicCreationFailed(
+                at_ms=self._clock.wall_ms(), node_id=self._node_id, topic=name, cause=cause, error=error.name, is_untold=not is_known
+            )
+        )
 
     def _cause(self, name: str, error: Errors, message: str) -> str:
         key = _REPLICATION_FACTORS.get(name, _REPLICATION_FACTOR)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from kafkalab.engine.cluster.layout import ClusterPlan, listed, remembered_plan
+from kafkalab.engine.cluster.layout import ClusterPlan, remembered_plan
 from kafkalab.engine.cluster.stored_metadata import StoredMetadata, metadata_directory, read_stored_metadata
 from kafkalab.engine.log.meta_properties import log_directories
 from kafkalab.engine.log.reader import PartitionReader
@@ -21,10 +21,6 @@ class AbsentBrokers:
     """Partitions without a replica on any other broker."""
     without_leader: int = 0
     """Partitions whose other replicas may not lead, because they may lack records."""
-
-    def __str__(self) -> str:
-        are = "broker {} too, which is" if len(self.broker_ids) == 1 else "brokers {} too, which are"
-        return f"{are.format(listed(self.broker_ids))} not started{f': {self.cost}' if self.cost else ''}"
 
     @property
     def cost(self) -> str:

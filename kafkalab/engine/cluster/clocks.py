@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import threading
 import time
 from dataclasses import replace
@@ -10,8 +9,6 @@ from dataclasses import replace
 from kafkalab.engine.telemetry.events import ClockJumped, Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel
-
-_log = logging.getLogger(__name__)
 
 
 class ClockControl:
@@ -35,7 +32,6 @@ class ClockControl:
             self._hub.level(ClockKey(node_id), ClockLevel(offset_seconds=offset) if offset_ms else None)
             at_ms = time.time() * 1000
             self._hub.emit(ClockJumped(at_ms=at_ms, node_id=-1, node=node_id, seconds=seconds, offset_seconds=offset, cause=self._cause))
-        _log.info("the clock of node %s was set by %+g s", node_id, seconds)
         return offset_ms
 
     def true_time(self, node_id: int, event: Event) -> Event:

@@ -29,6 +29,7 @@ from kafkalab.engine.cluster.command import BY_YOU
 from kafkalab.engine.cluster.commands import ClusterCommands
 from kafkalab.engine.cluster.disk_faults import DiskControl
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, RequestRefused
+from kafkalab.engine.cluster.event_log import EventLog
 from kafkalab.engine.cluster.health import why_never_ready, why_out_of_service, why_unhealthy
 from kafkalab.engine.cluster.kafka_folder import find_kafka_node, keeping_records, tell_of_kafka_node
 from kafkalab.engine.cluster.layout import (
@@ -68,6 +69,7 @@ from kafkalab.engine.telemetry.events import BrokersAbsent
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, QuorumKey
 from kafkalab.engine.telemetry.membership import NodeRemoved
+from kafkalab.engine.telemetry.wording.voice import Voice
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.secure.setup import SecuritySetup
@@ -110,6 +112,8 @@ class ClusterHost(ClusterCommands):
         self._settings = node_settings(options.config, options.brokers)
         self.hub: Final = TelemetryHub()
         """The telemetry of all nodes."""
+        self._event_log = EventLog(Voice(self._name_of))
+        self.hub.on_event = self._event_log.write
         self.has_own_process = False
         """Whether the process runs nothing but the cluster. Set before the start."""
         self.has_window = False
@@ -153,7 +157,6 @@ class ClusterHost(ClusterCommands):
             if warning := warning_of_reach(cluster, self._listeners.protocols):
                 _log.warning(warning)
             if absent := find_absent_brokers(self.data_dir, cluster):
-                _log.warning("%s holds %s", self.data_dir, absent)
                 self.hub.emit(BrokersAbsent(at_ms=wall_ms(), node_id=-1, broker_ids=absent.broker_ids, cost=absent.cost))
             controllers = [node.node_id for node in cluster.controllers]
             others = [node_id for node_id in self._supervisor.nodes if node_id not in controllers]
@@ -171,6 +174,11 @@ class ClusterHost(ClusterCommands):
         failures.update(self._supervisor.await_started([*controllers, *others]))
         if failures and not self._closing.is_set():
             raise ClusterStartError(failures)
+
+    def _name_of(self, node_id: int) -> str:
+        node = self._supervisor.nodes.get(node_id)
+        roles = () if node is None else tuple(node.plan.roles)
+        return f"{roles[0] if len(roles) == 1 else 'node'} {node_id}"
 
     def _logs_of(self, node_id: int) -> int:
         """The approximate number of logs that a node will open when it starts."""
@@ -241,6 +249,7 @@ class ClusterHost(ClusterCommands):
             self._closed = True
             self._closing.set()
         self._supervisor.stop_all()
+        self._event_log.close()
         if self._dir_lock is not None:
             self._dir_lock.release()
         if self.options.data_dir is None and self._data_dir is not None:

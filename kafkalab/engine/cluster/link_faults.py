@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import threading
 import time
 from collections.abc import Callable, Collection, Iterable
@@ -15,8 +14,6 @@ from kafkalab.engine.faults.network import CLIENTS, LinkFault
 from kafkalab.engine.telemetry.events import LinkCut, LinkHealed, LinkImpaired
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import LinksKey, LinksLevel, LinkState
-
-_log = logging.getLogger(__name__)
 
 
 class LinkControl:
@@ -82,7 +79,6 @@ class LinkControl:
             self._tell(healed)
             for source, target in sorted({(min(direction), max(direction)) for direction in healed}):
                 self._hub.emit(LinkHealed(at_ms=time.time() * 1000, node_id=-1, source=source, target=target, cause=self._cause))
-                _log.info("the link between %s and %s is right again", _name(source), _name(target))
 
     # --- inside ----------------------------------------------------------------------------------------
 
@@ -128,7 +124,6 @@ class LinkControl:
             self._hub.emit(
                 LinkImpaired(at_ms=at_ms, node_id=-1, source=source, target=target, both_ways=both_ways, detail=detail, cause=self._cause)
             )
-        _log.info("from %s to %s%s: %s", _name(source), _name(target), " and back" if both_ways else "", detail)
 
     def _tell(self, directions: Iterable[tuple[int, int]]) -> None:
         touched = {party for direction in directions for party in direction if party != CLIENTS}

@@ -238,7 +238,6 @@ class NodeSupervisor:
         if ours:
             self._clean_up(node, runner)
             self._hub.emit(NodeCrashed(at_ms=wall_ms(), node_id=node.plan.node_id, cause=message))
-            _log.error("node %s did not start: %s", node.plan.node_id, message)
 
     def start(self, node_id: int) -> None:
         """Start a node that is down, on its old addresses and files, and return when it listens.
@@ -271,7 +270,6 @@ class NodeSupervisor:
         end(runner)
         self._clean_up(node, runner)
         self._hub.emit(NodeKilled(at_ms=at_ms, node_id=node_id, cause=cause))
-        _log.info("node %s was killed: %s", node_id, cause)
 
     def stop(self, node_id: int, timeout: float = STOP_TIMEOUT_S) -> None:
         """Kafka's controlled shutdown. A paused node is resumed first.
@@ -306,7 +304,6 @@ class NodeSupervisor:
             self._move(node, state)
         self._clean_up(node, runner)
         self._hub.emit(event)
-        _log.warning("node %s is gone: %s", node_id, event.cause)
 
     def _stop(self, node: SupervisedNode, timeout: float, *, hands_over: bool = True) -> None:
         with self.changed:
@@ -323,8 +320,9 @@ class NodeSupervisor:
                 return
             self._move(node, RunState.STOPPED)
         self._clean_up(node, runner)
+        if runner.failure is not None:
+            _log.error("node %s failed while it was stopping: %s", node.plan.node_id, runner.failure)
         self._hub.emit(NodeStopped(at_ms=wall_ms(), node_id=node.plan.node_id, cause=BY_YOU))
-        _log.info("node %s was stopped", node.plan.node_id)
 
     def stop_all(self) -> None:
         """Stop the brokers, then the controllers."""
@@ -379,7 +377,6 @@ class NodeSupervisor:
         at_ms = wall_ms()
         runner.pause()
         self._hub.emit(NodePaused(at_ms=at_ms, node_id=node_id, cause=BY_YOU))
-        _log.info("node %s was paused", node_id)
 
     def resume(self, node_id: int) -> None:
         """Let a paused node continue.
@@ -399,7 +396,6 @@ class NodeSupervisor:
     def _resume(self, node: SupervisedNode, runner: Runner) -> None:
         runner.resume()
         self._hub.emit(NodeResumed(at_ms=wall_ms(), node_id=node.plan.node_id, cause=BY_YOU))
-        _log.info("node %s was resumed", node.plan.node_id)
 
     def _move(self, node: SupervisedNode, state: RunState) -> None:
         node.state = state

@@ -15,12 +15,12 @@ from enum import Enum, auto
 from typing import IO, Any, Final
 
 from kafkalab.engine.cluster.frames import SHARED_ERRORS, RemoteAnswer, RemoteCall, RemoteError, encode_frame, read_frame
+from kafkalab.engine.cluster.log_format import log_to_stderr
 from kafkalab.engine.cluster.signals import heard_signals
 from kafkalab.engine.telemetry.hub import Reader
 
 _log = logging.getLogger(__name__)
 
-LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
 EVENTS_PER_FRAME_MAX: Final = 1_000
 STATUS_INTERVAL_S: Final = 0.5
 WINDOWS_SHUTDOWN_LEVEL: Final = 0x27F
@@ -155,7 +155,7 @@ def parent_link() -> Iterator[ParentLink]:
     output = os.fdopen(os.dup(1), "wb")
     # What any library prints goes to the log, not between the messages.
     os.dup2(2, 1)
-    logging.basicConfig(stream=sys.stderr, format=LOG_FORMAT)
+    log_to_stderr()
     link = ParentLink(output)
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     if sys.platform == "win32":

@@ -16,6 +16,8 @@ METADATA_TOPIC: Final = "__cluster_metadata"
 OFFSETS_TOPIC: Final = "__consumer_offsets"
 TRANSACTIONS_TOPIC: Final = "__transaction_state"
 SHARE_GROUP_STATE_TOPIC: Final = "__share_group_state"
+OWN_TOPIC_PREFIX: Final = "__kafkalab"
+"""Of the topics that KafkaLab makes for its own checks. They are not shown."""
 INTERNAL_TOPICS: Final = frozenset({OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_GROUP_STATE_TOPIC})
 
 _RESERVED_UUID_COUNT: Final = 100

@@ -118,13 +118,10 @@ class ControllerTelemetry:
             self._sink.emit(BrokerRegistered(at_ms=at_ms, node_id=self._node_id, broker_id=new.broker_id, broker_epoch=new.broker_epoch))
         was_fenced = old is None or old.fenced
         if new.fenced and not was_fenced:
-            last_heartbeat = f"; its last heartbeat was {plan.silent_ms:.0f} ms ago" if plan.silent_ms else ""
-            log.info("controller %d: broker %d is fenced: %s%s", self._node_id, new.broker_id, plan.fence_cause, last_heartbeat)
             self._sink.emit(
                 BrokerFenced(at_ms=at_ms, node_id=self._node_id, broker_id=new.broker_id, cause=plan.fence_cause, silent_ms=plan.silent_ms)
             )
         elif was_fenced and not new.fenced:
-            log.info("controller %d: broker %d is unfenced: it has caught up with its registration", self._node_id, new.broker_id)
             self._sink.emit(BrokerUnfenced(at_ms=at_ms, node_id=self._node_id, broker_id=new.broker_id))
         elif new.in_controlled_shutdown and old is not None and not old.in_controlled_shutdown:
             log.info(

@@ -164,7 +164,7 @@ class LogCleaner:
             self._later(self.config.backoff_ms, self._look_for_work)
             return
         log = dirtiest.log
-        _log.info(
+        _log.debug(
             "%s: compacting from offset %d to %d", log.topic_partition, dirtiest.first_dirty_offset, dirtiest.first_uncleanable_offset
         )
         config = self.config
@@ -276,15 +276,6 @@ class LogCleaner:
         stats.duration_ms = self._clock.now_ms() - self._began_ms
         log.first_dirty_offset = cleaning.end_offset
         self._cleaning = None
-        _log.info(
-            "%s: compacted up to offset %d: %d bytes are now %d, %d records were removed, the offset map had %d keys",
-            log.topic_partition,
-            cleaning.end_offset,
-            stats.bytes_before,
-            stats.bytes_after,
-            stats.records_dropped,
-            stats.keys,
-        )
         if stats.records_without_key:
             _log.warning("%s: removed %d records without a key", log.topic_partition, stats.records_without_key)
         if self.on_compacted is not None:
@@ -314,6 +305,5 @@ class LogCleaner:
 
     def _mark_uncleanable(self, log: Log, why: str) -> None:
         self.uncleanable[log.topic_partition] = why
-        _log.warning("%s: not compacted any more: %s", log.topic_partition, why)
         if self.on_uncleanable is not None:
             self.on_uncleanable(log, why)

@@ -193,5 +193,4 @@ class LogLoader:
         """Start without a log whose own files cannot be read. Any other error concerns the directory, and is raised again."""
         if not isinstance(error.__cause__, OSError) or self._failures.is_of_directory(error, directory):
             raise error
-        _log.error("the log of %s is left out for now: %s", tp, error)
         self._events.replica_failed(tp, str(error))

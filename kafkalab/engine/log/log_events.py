@@ -1,9 +1,8 @@
-"""What a log manager reports of its logs: an event for the timeline, with a line in the program's log where it helps an operator."""
+"""What a log manager reports of its logs, as events."""
 
 from __future__ import annotations
 
-import logging
-from typing import Any, Final
+from typing import Any
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.time import Clock
@@ -13,8 +12,6 @@ from kafkalab.engine.log.retention import Cause
 from kafkalab.engine.log.segment import SegmentInfo
 from kafkalab.engine.telemetry.events import LogCompacted, LogRecovered, LogUncleanable, ReplicaFailed, SegmentsDeleted
 from kafkalab.engine.telemetry.hub import TelemetrySink
-
-_log: Final = logging.getLogger(__name__)
 
 
 class LogEvents:
@@ -41,7 +38,6 @@ class LogEvents:
     def segments_deleted(self, log: Log, cause: Cause, segments: list[SegmentInfo]) -> None:
         """Retention deleted segments."""
         size_bytes = sum(segment.size_bytes for segment in segments)
-        _log.info("%s: deleted %d segments with %d bytes because of %s", log.topic_partition, len(segments), size_bytes, cause.value)
         self._sink.emit(
             SegmentsDeleted(
                 **self._about(log.topic_partition),

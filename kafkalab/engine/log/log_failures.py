@@ -86,13 +86,13 @@ class LogFailures:
             _log.warning("the files of %s cannot be removed for now: %s", tp, why)
         elif log not in self._failing:
             self._failing.add(log)
-            _log.error("the log of %s cannot be used for now: %s", tp, why)
             self._clock.call_later(0.0, partial(self._close_log, log, why))
 
     def _close_log(self, log: Log, why: str) -> None:
         self._failing.discard(log)
         tp = log.topic_partition
         if self._logs.futures.get(tp) is log:
+            _log.error("the copy of %s cannot be used: %s", tp, why)
             if self.listener is not None:
                 self.listener.copy_failed(tp)
             return
@@ -108,13 +108,15 @@ class LogFailures:
     def fail_directory(self, directory: Path, why: str) -> None:
         """Take a log directory out of use until the next start."""
         if self._directories.fail(directory, why):
-            _log.error("log directory %s is out of use: %s", directory, why)
             self._clock.call_later(0.0, partial(self._close_directory, directory, why))
 
     def _close_directory(self, directory: Path, why: str) -> None:
         replicas = [tp for tp, log in self._logs.replicas.items() if log.log_dir == directory]
         futures = [tp for tp, log in self._logs.futures.items() if log.log_dir == directory]
-        if self.listener is not None:
+        if self.listener is None:
+            # Otherwise the listener reports it, as an event.
+            _log.error("log directory %s is out of use: %s", directory, why)
+        else:
             self.listener.directory_failed(directory, replicas, why)
         for tp in futures:
             self._logs.futures.pop(tp).abandon()

@@ -288,7 +288,6 @@ class Fetcher:
             )
             return False
         self._log.truncate_to(to_offset)
-        log.info("Node %d truncated its metadata log from offset %d to %d", self._quorum.node_id, from_offset, to_offset)
         self._history.truncate_from(to_offset)
         self._reporter.truncated(from_offset, to_offset)
         return True

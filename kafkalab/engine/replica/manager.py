@@ -298,7 +298,7 @@ class ReplicaManager:
         for partition in self._partitions.values():
             lagging = partition.maybe_shrink_isr(now_ms)
             if lagging:
-                log.info("broker %d: %s fell behind on %s", self.node_id, list(lagging), partition.topic_partition)
+                log.debug("broker %d: %s fell behind on %s", self.node_id, list(lagging), partition.topic_partition)
 
     # --- hosted partitions -----------------------------------------------------------------------
 

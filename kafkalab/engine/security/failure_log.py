@@ -1,4 +1,4 @@
-"""Reports failed handshakes in the log and as events, at a bounded rate.
+"""Reports failed handshakes as events, at a bounded rate.
 
 A client with a wrong setting tries again many times a second. Its first failure is reported at once, and the repetitions as
 one count for each interval.
@@ -6,7 +6,6 @@ one count for each interval.
 
 from __future__ import annotations
 
-import logging
 from dataclasses import replace
 from typing import Final
 
@@ -15,8 +14,6 @@ from kafkalab.engine.common.time import Clock
 from kafkalab.engine.security.failures import HandshakeError, shown
 from kafkalab.engine.telemetry.events import HandshakeFailed
 from kafkalab.engine.telemetry.hub import TelemetrySink
-
-log = logging.getLogger(__name__)
 
 INTERVAL_MS: Final = 10_000.0
 DISTINCT_MAX: Final = 50
@@ -59,26 +56,12 @@ class FailureLog:
             self._repeated[key] = event
         else:
             self._repeated[key] = None
-            self._emit(event)
+            self._sink.emit(event)
 
     def _end_interval(self) -> None:
         repeated = {key: event for key, event in self._repeated.items() if event is not None}
         self._repeated = dict.fromkeys(repeated)
         for event in repeated.values():
-            self._emit(replace(event, at_ms=self._clock.wall_ms()))
+            self._sink.emit(replace(event, at_ms=self._clock.wall_ms()))
         if repeated:
             self._clock.call_later(INTERVAL_MS, self._end_interval)
-
-    def _emit(self, event: HandshakeFailed) -> None:
-        party = "the node" if event.is_outgoing else event.client_id or "a client"
-        times = f" (the last of {event.count} such failures)" if event.count > 1 else ""
-        log.info(
-            "node %d, %s: handshake with %s at %s failed%s: %s",
-            event.node_id,
-            event.listener,
-            party,
-            event.peer,
-            times,
-            event.detail,
-        )
-        self._sink.emit(event)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import errno
-import logging
 import sys
 from collections.abc import Callable, Collection, Sequence
 from typing import Final
@@ -21,8 +20,6 @@ from kafkalab.engine.server.connection_quotas import Gate
 from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.telemetry.events import BadInput
 from kafkalab.engine.telemetry.hub import TelemetrySink
-
-log = logging.getLogger(__name__)
 
 BACKLOG: Final = 128
 IDLE_LOOK_MIN_MS: Final = 1_000.0
@@ -196,7 +193,6 @@ class Listener:
         if reason == "tls":
             self._wrong_protocol(connection, Reason.TLS_TO_PLAINTEXT, "The client speaks TLS, and the listener expects plaintext.")
             return
-        log.info("node %d closes the connection of %s on %s (%s): %s", self._node_id, peer, self.name, reason, detail)
         self._sink.emit(BadInput(at_ms=self.clock.wall_ms(), node_id=self._node_id, peer=peer, reason=reason, detail=detail))
 
     def handshake_failed(self, connection: Connection, error: HandshakeError) -> None:

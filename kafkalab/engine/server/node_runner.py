@@ -243,7 +243,6 @@ class NodeRunner:
         """End the node because it cannot continue. Its files stay as after a crash."""
         if self.failure is None and not self._dying:
             self.failure = why
-            log.error("node %d stops: %s", self.spec.node_id, why)
             self._die()
 
     def _broken(self, loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:

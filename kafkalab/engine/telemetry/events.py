@@ -132,10 +132,12 @@ class TopicCreated(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TopicCreationFailed(Event):
-    """A broker asked the controller to create a topic that a client needs, and was refused. Reported once per cause."""
+    """The controller refused a topic that a client asked for, or that a broker needs for a client (reported once per cause)."""
 
     topic: str
     cause: str  # "default.replication.factor is 3, and the cluster has 1 broker"
+    error: str = ""  # "INVALID_REPLICATION_FACTOR"
+    is_untold: bool = False  # the client does not learn the cause, and no other topic has failed for it
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,6 +1,6 @@
 """The telemetry hub: the only object that several threads share.
 
-Nodes emit into it; that never waits, never fails, and does not depend on readers. Readers drain it at their own pace.
+Nodes emit into it; that never fails, and does not depend on readers. Readers drain it at their own pace.
 For levels the hub keeps the latest value of each key, and each reader gets the keys that changed since its last drain.
 Events go into one bounded queue per reader, which counts the events that it dropped.
 """
@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import threading
 from collections import deque
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final, Protocol
 
 from kafkalab.engine.telemetry.events import Event
@@ -100,9 +100,12 @@ class TelemetryHub:
         self._lock = threading.Lock()
         self._levels: dict[LevelKey, Level] = {}
         self._readers: set[Reader] = set()
+        self.on_event: Callable[[Event], None] = lambda event: None
+        """Called with each event before readers get it, in the thread that reports it. For the log."""
 
     def emit(self, event: Event) -> None:
         """Report an event to every reader."""
+        self.on_event(event)
         with self._lock:
             for reader in self._readers:
                 if len(reader._events) == reader._events.maxlen:
@@ -134,6 +137,8 @@ class TelemetryHub:
 
     def take_in(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None], dropped: int) -> None:
         """Add what a reader of another process's hub drained; its dropped events count as dropped here."""
+        for event in events:
+            self.on_event(event)
         with self._lock:
             are_counters = not events and all(
                 key.kind in _COUNTERS and value is not None and key in self._levels for key, value in levels.items()

@@ -31,5 +31,6 @@ class RebalanceStepped(Event):
     generation: int
     members: tuple[MemberStep, ...]  # those that have changed
     cause: str = ""
+    removal: str = ""  # why the members that are gone were removed; empty if none is gone
     is_settled: bool = False  # the group is Stable or Empty, and ``members`` includes all that it has
     is_delayed: bool = False  # a group that was empty now waits for group.initial.rebalance.delay.ms

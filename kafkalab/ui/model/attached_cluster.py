@@ -11,7 +11,9 @@ from dataclasses import replace
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeSighted
-from kafkalab.ui.language import tr, tr_message
+from kafkalab.engine.telemetry.wording.contact import gap
+from kafkalab.engine.telemetry.wording.voice import Words
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
@@ -31,7 +33,7 @@ class AttachedModel(ClusterModel):
         """The last poll that was answered."""
         self.loss: ContactLost | None = None
         """Why the cluster does not answer now."""
-        self._address = attachment.address
+        self._timeline.voice.cluster = attachment.address
         self._event_handlers = {**self._event_handlers, ContactMade: self._contact_made, ContactLost: self._contact_lost}
         self._event_writers[NodeSighted] = self._write_sighting
         self._judge()
@@ -61,20 +63,18 @@ class AttachedModel(ClusterModel):
         if before is not None and before.cluster_id != event.cluster_id:
             self.quorum.epoch = 0  # Another cluster has the address now.
         if before is None or self.loss is not None or before.cluster_id != event.cluster_id:
-            detail = tr("cluster id {id}").format(id=event.cluster_id or UNKNOWN)
-            self._timeline.add(event, "●", Tone.OK, tr("connected to {address}").format(address=self._address), detail, Link.cluster())
+            self._timeline.tell(replace(event, gaps=()), "●", Tone.OK, Link.cluster())
             change.parts.add(Part.NODES)
         elif before.gaps != event.gaps:
             change.parts.add(Part.QUORUM)
         for api, error in event.gaps:
             if before is None or (api, error) not in before.gaps:
-                self._timeline.add(event, "▲", Tone.WARN, tr("what {api} tells stays unknown").format(api=api), error, Link.cluster())
+                self._timeline.add(event, "▲", Tone.WARN, Words(gap(api, self._timeline.voice), error), Link.cluster())
         self.contact, self.loss = event, None
 
     def _contact_lost(self, event: ContactLost, change: ChangeSet) -> None:
         if self.loss is None:
-            headline = tr("no connection to {address}").format(address=self._address)
-            self._timeline.add(event, "✕", Tone.ERROR, headline, tr_message(event.cause), Link.cluster())
+            self._timeline.tell(event, "✕", Tone.ERROR, Link.cluster())
             self.loss = event
             change.parts.add(Part.NODES)
 
@@ -82,14 +82,15 @@ class AttachedModel(ClusterModel):
         # With the connection all nodes come and go, and its row says so.
         if event.cause or (self.contact is not None and self.loss is None):
             sign = NODE_SIGNS[NodeState(event.presence)]
-            headline = f"{self.node_name(event.node_id)}: {sign.word}"
-            self._timeline.add(event, sign.glyph, sign.tone, headline, tr_message(event.cause), Link.node(event.node_id))
+            self._timeline.tell(event, sign.glyph, sign.tone, Link.node(event.node_id))
 
     def _partition_changed(self, event: ev.PartitionChanged, change: ChangeSet) -> None:
         self._partition_narrator.partition_changed(event, None)
 
     def _group_state_changed(self, event: ev.GroupStateChanged, change: ChangeSet) -> None:
-        self._timeline.add(event, "◌", Tone.TEXT, f"{event.group_id} {event.old_state} → {event.new_state}", "", Link.group(event.group_id))
+        self._timeline.add(
+            event, "◌", Tone.TEXT, Words(f"{event.group_id} {event.old_state} → {event.new_state}"), Link.group(event.group_id)
+        )
 
     def _judge(self) -> None:
         if self.loss is not None:

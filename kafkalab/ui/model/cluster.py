@@ -40,6 +40,7 @@ from kafkalab.ui.model.timeline.nodes import NodeNarrator
 from kafkalab.ui.model.timeline.partitions import PartitionNarrator
 from kafkalab.ui.model.timeline.rows import TimelineRow, TimelineRows
 from kafkalab.ui.model.timeline.transactions import TransactionNarrator
+from kafkalab.ui.model.timeline.voice import WindowVoice
 from kafkalab.ui.model.transactions import Transactions
 from kafkalab.ui.model.trouble import Costs, awaited, below_min_isr, could_lead, unreached
 
@@ -91,7 +92,7 @@ class ClusterModel:
         self.closed_connections: Final = self._clients.closed  # clients' connections that were closed lately
         self.peer_links: Final = self._clients.peer_links  # by (the node that accepted, the node that connected)
 
-        self._timeline = TimelineRows()
+        self._timeline = TimelineRows(WindowVoice(self.node_name))
         self._partition_narrator = PartitionNarrator(self._timeline, self.failover, self._partitions, self.node_name)
         self._node_narrator = NodeNarrator(self._timeline, self.failover, self.nodes, self._outages, self.node_name)
         self._group_narrator = GroupNarrator(self._timeline, self.node_name)

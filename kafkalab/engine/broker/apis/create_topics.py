@@ -28,6 +28,7 @@ from kafkalab.engine.controller.new_partitions import automatic_placements, chec
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Body, Plan
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.metadata_records import CONFIG_TOPIC, ClearElrRecord, ConfigRecord, MetadataRecord, TopicRecord
+from kafkalab.engine.telemetry.events import TopicCreationFailed
 
 QUOTA_ERROR_FROM: Final = 6
 
@@ -48,7 +49,24 @@ def authorize(access: Access, request: Any) -> None:
 
 def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
     """Each topic succeeds or fails separately."""
-    services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout)
+
+    def respond(body: Body) -> None:
+        # A broker that asks by itself reports its own failures, and without the repetitions.
+        if ctx.is_forwarded and not request.validate_only:
+            _report_refusals(services, body)
+        ctx.respond(body)
+
+    services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout, respond=respond)
+
+
+def _report_refusals(services: ControllerServices, body: Body) -> None:
+    at_ms = services.clock.wall_ms()
+    for row in body["topics"]:
+        error = Errors.of(row["error_code"])
+        # After NOT_CONTROLLER, the broker asks the next controller.
+        if error not in (Errors.NONE, Errors.NOT_CONTROLLER):
+            cause = row["error_message"] or ""
+            services.sink.emit(TopicCreationFailed(at_ms=at_ms, node_id=services.node_id, topic=row["name"], cause=cause, error=error.name))
 
 
 def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Plan:

@@ -317,7 +317,7 @@ class ClassicGroups:
         name = member_name(member)
         keeps_assignment = group.state is GroupState.STABLE and group.select_protocol() == group.protocol
         if not keeps_assignment:
-            self.telemetry.member_gone(group, old_id)
+            self.telemetry.member_gone(group, old_id, f"another process joined with the instance id {name}")
             self.telemetry.member_joining(group, member)
         match group.state:
             case GroupState.STABLE if keeps_assignment:
@@ -402,7 +402,7 @@ class ClassicGroups:
         self._timers.cancel(("join", group.group_id))
         missing = [member for member in group.not_yet_rejoined() if not member.is_static]
         for member in missing:
-            self.telemetry.member_gone(group, member.member_id)
+            self.telemetry.member_gone(group, member.member_id, "it did not join again before the rebalance timeout")
             group.remove(member.member_id)
             self._timers.cancel(("session", group.group_id, member.member_id))
         if group.members and not group.elect_joined_leader():
@@ -498,7 +498,7 @@ class ClassicGroups:
             return None
         names = ", ".join(sorted(member_name(group.members[member_id]) for member_id in late))
         for member_id in late:
-            self.telemetry.member_gone(group, member_id)
+            self.telemetry.member_gone(group, member_id, f"no SyncGroup for {milliseconds(group.rebalance_timeout_ms)}")
             group.remove(member_id)
             self._timers.cancel(("session", group.group_id, member_id))
         return self._prepare_rebalance(group, f"{names} sent no SyncGroup for {milliseconds(group.rebalance_timeout_ms)}")
@@ -551,7 +551,7 @@ class ClassicGroups:
             if known_id is not None and not error:
                 member = group.members[known_id]
                 left.append(f"member {member_name(member)} left" + (f" ({reason})" if reason else ""))
-                self._remove_member(group, member)
+                self._remove_member(group, member, "it left" + (f" ({reason})" if reason else ""))
             elif known_id is None and member_id == UNKNOWN_MEMBER_ID:
                 error = Errors.UNKNOWN_MEMBER_ID
             results.append({"member_id": member_id, "group_instance_id": instance_id, "error_code": error})
@@ -560,9 +560,9 @@ class ClassicGroups:
         respond({"error_code": Errors.NONE, "members": results})
         return result
 
-    def _remove_member(self, group: ClassicGroup, member: ClassicMember, silent_ms: int = 0) -> None:
+    def _remove_member(self, group: ClassicGroup, member: ClassicMember, removal: str, silent_ms: int = 0) -> None:
         """Remove a member. If it is waiting for a response, it is told to join as a new member."""
-        self.telemetry.member_gone(group, member.member_id, silent_ms)
+        self.telemetry.member_gone(group, member.member_id, removal, silent_ms)
         self._timers.cancel(("session", group.group_id, member.member_id))
         group.remove(member.member_id)
         member.answer_join({"error_code": Errors.UNKNOWN_MEMBER_ID, "member_id": UNKNOWN_MEMBER_ID, "protocol_name": None})
@@ -589,7 +589,7 @@ class ClassicGroups:
         if member is None or member.has_satisfied_heartbeat:
             return None
         timeout = NEW_MEMBER_JOIN_TIMEOUT_MS if member.is_new else member.session_timeout_ms
-        self._remove_member(group, member, silent_ms=timeout)
+        self._remove_member(group, member, f"no heartbeat for {milliseconds(timeout)}", silent_ms=timeout)
         self.telemetry.touch_group(group.group_id)
         return self._after_removal(group, f"member {member_name(member)}: no heartbeat for {milliseconds(timeout)}")
 

@@ -89,9 +89,9 @@ class GroupTelemetry:
             group.group_id, group.generation, [MemberStep(member.member_id, "joining", member.instance_id or member.client_id, kept)]
         )
 
-    def member_gone(self, group: ClassicGroup, member_id: str, silent_ms: int = 0) -> None:
-        """Report that a member has left or was removed."""
-        self.stepped(group.group_id, group.generation, [MemberStep(member_id, "gone", silent_ms=silent_ms)])
+    def member_gone(self, group: ClassicGroup, member_id: str, removal: str, silent_ms: int = 0) -> None:
+        """Report that a member has left or was removed, and why."""
+        self.stepped(group.group_id, group.generation, [MemberStep(member_id, "gone", silent_ms=silent_ms)], removal=removal)
 
     def stepped(
         self,
@@ -100,6 +100,7 @@ class GroupTelemetry:
         members: Iterable[MemberStep],
         cause: str = "",
         *,
+        removal: str = "",
         is_settled: bool = False,
         is_delayed: bool = False,
     ) -> None:
@@ -113,6 +114,7 @@ class GroupTelemetry:
                 generation=generation,
                 members=tuple(members),
                 cause=cause,
+                removal=removal,
                 is_settled=is_settled,
                 is_delayed=is_delayed,
             )

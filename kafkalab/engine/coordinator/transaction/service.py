@@ -6,7 +6,6 @@ the transactions, and writes their markers through the leaders of the partitions
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Callable, Collection, Mapping
 from functools import partial
 from typing import Any, Final
@@ -35,7 +34,6 @@ from kafkalab.engine.telemetry.levels import TransactionKey
 NextProducerId = Callable[[Callable[[int | None], None]], None]
 """Passes a new producer id to the callback, or None when the controller did not answer in time."""
 
-log = logging.getLogger(__name__)
 
 _STATES: Final = {str(state): state for state in TransactionState}
 _TRANSIENT_STATES: Final = frozenset({"Dead", "PrepareEpochFence"})
@@ -277,7 +275,6 @@ class TransactionCoordinator:
         self._abort_later()
         for shard in list(self.runtime.shards.values()):
             for transactional_id in shard.timed_out() if shard.context.is_active else ():
-                log.info("The transaction of %s has timed out and is aborted", transactional_id)
 
                 def abort(shard: TransactionShard, new_producer_id: int | None, name: str = transactional_id) -> Result | None:
                     return shard.abort_timed_out(name, new_producer_id=new_producer_id)

@@ -9,12 +9,12 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.failover import FailoverHistory, Mark
-from kafkalab.ui.model.faults import CLIENTS, NameOf, describe_offset, pair_of, party_list, party_name
+from kafkalab.ui.model.faults import CLIENTS, NameOf, pair_of, party_list, party_name
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.model.timeline.rows import EventWriters, TimelineRow, TimelineRows, by, dots
+from kafkalab.ui.model.timeline.rows import EventWriters, TimelineRow, TimelineRows
 
 ONE_COMMAND_MS: Final = 100.0
 """Links that are changed within this time of each other were changed by one command."""
@@ -48,12 +48,8 @@ class FaultNarrator:
         source = self._party(event.source)
         if command is None:
             target = self._party(event.target)
-            one_way = tr("{target} receives nothing from {source}").format(target=target, source=source)
-            headline = (
-                tr("{source} and {target} are cut off from each other").format(source=source, target=target) if event.both_ways else one_way
-            )
             link = _link(event.source, event.target)
-            row = self._timeline.add(event, "⊘", Tone.ERROR, headline, by(event.cause), link)
+            row = self._timeline.tell(event, "⊘", Tone.ERROR, link)
             sign = "–" if event.both_ways else "→"
             mark = self._failover.mark(
                 event.at_ms, tr("{source} {sign} {target} cut").format(source=source, sign=sign, target=target), Tone.ERROR, link
@@ -67,7 +63,7 @@ class FaultNarrator:
             if event.both_ways
             else tr("{others} receive nothing from {source}").format(others=others, source=source)
         )
-        self._timeline.rewrite(command.row, headline, by(event.cause))
+        self._timeline.rewrite(command.row, headline, command.row.detail)
         command.row.link = Link.node(event.source)
         self._failover.relabel(
             command.mark,
@@ -76,9 +72,7 @@ class FaultNarrator:
         )
 
     def _link_impaired(self, event: ev.LinkImpaired) -> None:
-        text = tr("link between {source} and {target}: {fault}") if event.both_ways else tr("link from {source} to {target}: {fault}")
-        headline = text.format(source=self._party(event.source), target=self._party(event.target), fault=tr_message(event.detail))
-        self._timeline.add(event, "▲", Tone.WARN, headline, by(event.cause), _link(event.source, event.target))
+        self._timeline.tell(event, "▲", Tone.WARN, _link(event.source, event.target))
 
     def _link_healed(self, event: ev.LinkHealed) -> None:
         key = ("healed", event.cause)
@@ -86,14 +80,7 @@ class FaultNarrator:
         if command is None:
             link = _link(event.source, event.target)
             source, target = (self._party(party) for party in pair_of(event.source, event.target))
-            row = self._timeline.add(
-                event,
-                "✓",
-                Tone.OK,
-                tr("link between {source} and {target} healed").format(source=source, target=target),
-                by(event.cause),
-                link,
-            )
+            row = self._timeline.tell(event, "✓", Tone.OK, link)
             mark = self._failover.mark(event.at_ms, tr("{source} – {target} healed").format(source=source, target=target), Tone.OK, link)
             self._keep(key, row, mark, event)
             return
@@ -107,17 +94,13 @@ class FaultNarrator:
         else:
             headline = label = tr("{count} links healed").format(count=len(command.pairs))
             command.row.link = Link.cluster()
-        self._timeline.rewrite(command.row, headline, by(event.cause))
+        self._timeline.rewrite(command.row, headline, command.row.detail)
         self._failover.relabel(command.mark, label, command.row.link)
 
     def _clock_jumped(self, event: ev.ClockJumped) -> None:
         name = self._name_of(event.node)
-        now = tr("now {offset}").format(offset=describe_offset(event.offset_seconds)) if event.offset_seconds else tr("now correct")
-        detail = dots(now, by(event.cause))
         link = Link.node(event.node)
-        self._timeline.add(
-            event, "▲", Tone.WARN, tr("clock of {name} jumped by {seconds:+g} s").format(name=name, seconds=event.seconds), detail, link
-        )
+        self._timeline.tell(event, "▲", Tone.WARN, link)
         self._failover.mark(event.at_ms, tr("clock of {name} {seconds:+g} s").format(name=name, seconds=event.seconds), Tone.WARN, link)
 
     def _party(self, party: int) -> str:

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.wording.groups import generation
+from kafkalab.engine.telemetry.wording.voice import Words
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.faults import NameOf
 from kafkalab.ui.model.links import Link
@@ -36,15 +39,9 @@ class GroupNarrator:
             return
         self._rebalances.pop(event.group_id, None)
         is_stable = event.new_state == "Stable"
-        headline = f"{event.group_id} {event.old_state} → {event.new_state}, {_epoch(event)}"
         measure = tr("rebalance took {span}").format(span=format_ms(took_ms)) if took_ms >= 0 else ""
-        self._timeline.add(
-            event,
-            "●" if is_stable else "◌",
-            Tone.OK if is_stable else Tone.MUTED,
-            headline,
-            dots(_cause(event), trn("{n} member", "{n} members", event.members), measure),
-            Link.group(event.group_id),
+        self._timeline.tell(
+            _short(event), "●" if is_stable else "◌", Tone.OK if is_stable else Tone.MUTED, Link.group(event.group_id), measure
         )
 
     def group_state_held(self, event: ev.GroupStateChanged) -> None:
@@ -53,16 +50,14 @@ class GroupNarrator:
         headline = tr("{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator").format(
             name=name, group_id=event.group_id, new_state=event.new_state, generation=event.generation
         )
-        self._timeline.add(event, "▲", Tone.MUTED, headline, _cause(event), Link.node(event.node_id))
+        self._timeline.add(event, "▲", Tone.MUTED, Words(headline, _cause(event)), Link.node(event.node_id))
 
     def _rebalance_goes_on(self, event: ev.GroupStateChanged) -> None:
         """A rebalance has one row for its course, however many members join meanwhile, and one for its end."""
         cause = _cause(event)
         course = self._rebalances.get(event.group_id)
         if course is None:
-            headline = f"{event.group_id} {event.old_state} → {event.new_state}, {_epoch(event)}"
-            detail = dots(cause, trn("{n} member", "{n} members", event.members))
-            row = self._timeline.add(event, "◌", Tone.TEXT, headline, detail, Link.group(event.group_id))
+            row = self._timeline.tell(_short(event), "◌", Tone.TEXT, Link.group(event.group_id))
             if len(self._rebalances) >= REBALANCES_MAX:
                 self._rebalances.pop(next(iter(self._rebalances)))
             self._rebalances[event.group_id] = JoinedRow(row, [cause], total=event.generation)
@@ -73,7 +68,11 @@ class GroupNarrator:
         generations = f"{course.total} → {event.generation}" if event.generation != course.total else f"{event.generation}"
         detail = dots(join_names(course.names, CAUSES_SHOWN_MAX), trn("{n} member", "{n} members", event.members))
         self._timeline.rewrite(
-            course.row, tr("{group_id} rebalancing, {epoch}").format(group_id=event.group_id, epoch=_epoch(event, generations)), detail
+            course.row,
+            tr("{group_id} rebalancing, {epoch}").format(
+                group_id=event.group_id, epoch=generation(event, self._timeline.voice, generations)
+            ),
+            detail,
         )
 
     def _coordinator_loaded(self, event: ev.CoordinatorLoaded) -> None:
@@ -81,19 +80,7 @@ class GroupNarrator:
         name = self._name_of(event.node_id)
         joined = self._timeline.joinable(key, event)
         if joined is None:
-            contents = tr("{groups}, {offsets} loaded in {span}").format(
-                groups=trn("{n} group", "{n} groups", event.groups),
-                offsets=trn("{n} offset", "{n} offsets", event.offsets),
-                span=format_ms(event.took_ms),
-            )
-            row = self._timeline.add(
-                event,
-                "✓",
-                Tone.MUTED,
-                tr("{name} is the coordinator for __consumer_offsets-{partition}").format(name=name, partition=event.partition),
-                contents,
-                Link.of_partition("__consumer_offsets", event.partition),
-            )
+            row = self._timeline.tell(event, "✓", Tone.MUTED, Link.of_partition("__consumer_offsets", event.partition))
             self._timeline.keep_joinable(key, row, str(event.partition), total=event.groups)
             return
         joined.names.append(str(event.partition))
@@ -102,11 +89,10 @@ class GroupNarrator:
         self._timeline.rewrite(joined.row, headline, trn("{n} group", "{n} groups", joined.total))
 
 
-def _epoch(event: ev.GroupStateChanged, span: str = "") -> str:
-    number = span or event.generation
-    return tr("epoch {number}").format(number=number) if event.group_type == "consumer" else tr("generation {number}").format(number=number)
+def _short(event: ev.GroupStateChanged) -> ev.GroupStateChanged:
+    """The event without the UUIDs at the end of member ids."""
+    return replace(event, cause=_UUID_TAIL.sub("", event.cause))
 
 
 def _cause(event: ev.GroupStateChanged) -> str:
-    """In the user's language, and without the UUIDs at the end of member ids."""
-    return tr_message(_UUID_TAIL.sub("", event.cause))
+    return tr_message(_short(event).cause)

@@ -4,25 +4,19 @@ from __future__ import annotations
 
 from typing import Final
 
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.engine.telemetry.wording.partitions import partition_changed
+from kafkalab.engine.telemetry.wording.voice import Words
+from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.elections import METHODS, LeaderElection
 from kafkalab.ui.model.failover import FailoverHistory
 from kafkalab.ui.model.faults import NameOf
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.partitions import OWN_PREFIX, Partitions
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.model.timeline.rows import NAMES_SHOWN_MAX, EventWriters, JoinedRow, TimelineRows, dots, id_set, partition_names
-from kafkalab.ui.theme.formats import format_count, format_ms, format_offset, join_names
-
-_ELECTED: Final = {
-    "isr": translatable("elected from the ISR"),
-    "elr": translatable("elected from the ELR: no committed record lost"),
-    "last known leader": translatable("last known leader, no other replica is known to have more records: {loss}"),
-    "unclean": translatable("unclean: {loss}"),
-    "preferred": translatable("preferred replica"),
-}
-"""How a leader was elected."""
+from kafkalab.ui.model.timeline.rows import NAMES_SHOWN_MAX, EventWriters, JoinedRow, TimelineRows, dots, partition_names
+from kafkalab.ui.theme.formats import format_ms, format_offset, join_names
 
 
 class PartitionNarrator:
@@ -43,61 +37,31 @@ class PartitionNarrator:
         }
 
     def _topic_created(self, event: ev.TopicCreated) -> None:
-        shape = (
-            f"{trn('{n} partition', '{n} partitions', event.partitions)} × {trn('{n} replica', '{n} replicas', event.replication_factor)}"
-        )
-        self._timeline.add(event, "✓", Tone.TEXT, tr("topic {topic} created").format(topic=event.topic), shape, Link.topic(event.topic))
+        self._timeline.tell(event, "✓", Tone.TEXT, Link.topic(event.topic))
 
     def _topic_creation_failed(self, event: ev.TopicCreationFailed) -> None:
+        if event.error == Errors.TOPIC_ALREADY_EXISTS.name:
+            return  # Many programs ask for their topics at each start.
         # Clients may ask several brokers for the same topic, and one cause may concern many topics.
         key: tuple[object, ...] = ("not created", event.cause)
         joined = self._timeline.joinable(key, event)
         if joined is None:
-            headline = tr("topic {topic}, requested by a client, cannot be created").format(topic=event.topic)
-            row = self._timeline.add(event, "✕", Tone.WARN, headline, tr_message(event.cause), Link.node(event.node_id))
+            row = self._timeline.tell(event, "✕", Tone.WARN, Link.node(event.node_id))
             self._timeline.keep_joinable(key, row, event.topic)
         elif event.topic not in joined.names:
             joined.names.append(event.topic)
             headline = tr("topics {names}, requested by clients, cannot be created").format(names=join_names(joined.names, NAMES_SHOWN_MAX))
-            self._timeline.rewrite(joined.row, headline, tr_message(event.cause))
+            self._timeline.rewrite(joined.row, headline, joined.row.detail)
 
     def _topic_deleted(self, event: ev.TopicDeleted) -> None:
-        self._timeline.add(event, "✕", Tone.TEXT, tr("topic {topic} deleted").format(topic=event.topic), "", Link.topic(event.topic))
+        self._timeline.tell(event, "✕", Tone.TEXT, Link.topic(event.topic))
 
     def _partitions_added(self, event: ev.PartitionsAdded) -> None:
-        headline = trn(
-            "topic {topic}: {count} → {n} partition",
-            "topic {topic}: {count} → {n} partitions",
-            event.new_count,
-            topic=event.topic,
-            count=format_count(event.old_count),
-        )
-        self._timeline.add(event, "✓", Tone.TEXT, headline, "", Link.topic(event.topic))
+        self._timeline.tell(event, "✓", Tone.TEXT, Link.topic(event.topic))
 
     def _reassignment_changed(self, event: ev.ReassignmentChanged) -> None:
-        name = f"{event.topic}-{event.partition}"
-        link = Link.of_partition(event.topic, event.partition)
-        if event.state in ("started", "changed"):
-            new, old = (join_names(list(map(self._name_of, ids)), NAMES_SHOWN_MAX) for ids in (event.adding, event.removing))
-            if new and old:
-                text = tr("{partition} is moving to {new}, away from {old}")
-            else:
-                text = tr("{partition} is moving to {new}") if new else tr("{partition} is moving away from {old}")
-            self._timeline.add(event, "⇄", Tone.ACCENT, text.format(partition=name, new=new, old=old), tr_message(event.cause), link)
-            return
-        headline = (
-            tr("reassignment of {name} cancelled").format(name=name)
-            if event.state == "taken back"
-            else tr("{name} has moved").format(name=name)
-        )
-        self._timeline.add(
-            event,
-            "⇄",
-            Tone.TEXT,
-            tr("{headline}: replicas {ids}").format(headline=headline, ids=id_set(event.new_replicas)),
-            tr_message(event.cause),
-            link,
-        )
+        tone = Tone.ACCENT if event.state in ("started", "changed") else Tone.TEXT
+        self._timeline.tell(event, "⇄", tone, Link.of_partition(event.topic, event.partition))
 
     def partition_changed(self, event: ev.PartitionChanged, election: LeaderElection | None) -> None:
         """A leader, ISR or ELR changed. ``election`` is None if the leader did not, or if a later one is known already."""
@@ -129,35 +93,18 @@ class PartitionNarrator:
         if first is not None:
             self._more_leaders_changed(event, name, first)
             return
-        isr = f", ISR {id_set(event.old_isr)} → {id_set(event.new_isr)}" if event.old_isr != event.new_isr else ""
-        epochs = tr("epoch {old_leader_epoch} → {new_leader_epoch}").format(
-            old_leader_epoch=event.old_leader_epoch, new_leader_epoch=event.new_leader_epoch
-        )
-        if lost:
-            headline = tr("{name} has no leader, {epochs}{isr}").format(name=name, epochs=epochs, isr=isr)
-        else:
-            headline = tr("{name} leader {old_leader} → {new_leader}, {epochs}{isr}").format(
-                name=name, old_leader=_leader(event.old_leader), new_leader=event.new_leader, epochs=epochs, isr=isr
-            )
         gap = tr("leaderless for {span}").format(span=format_ms(election.gap_ms)) if election is not None and election.gap_ms >= 0 else ""
-        loss = tr("records may be lost") if election is None else election.loss_words
-        method = tr(_ELECTED.get(event.election, "")).format(loss=loss)
+        words = partition_changed(event, self._timeline.voice, gap=gap, loss=None if election is None else election.loss_words)
         tone = METHODS[event.election].tone if event.election in METHODS else Tone.TEXT
-        row = self._timeline.add(
-            event,
-            "✕" if lost else "★",
-            Tone.ERROR if lost else tone,
-            headline,
-            dots(tr_message(event.cause), gap, method, _eligible(event)),
-            Link.of_partition(event.topic, event.partition),
-        )
+        link = Link.of_partition(event.topic, event.partition)
+        row = self._timeline.add(event, "✕" if lost else "★", Tone.ERROR if lost else tone, words, link)
         self._timeline.keep_joinable(key, row, name)
 
     def _more_leaders_changed(self, event: ev.PartitionChanged, name: str, first: JoinedRow) -> None:
         key = ("leaders", first.row.number)
         more = self._timeline.joinable(key, event)
         if more is None:
-            row = self._timeline.add(event, first.row.glyph, first.row.tone, "", "", Link.of_partition(event.topic, event.partition))
+            row = self._timeline.add(event, first.row.glyph, first.row.tone, Words(""), Link.of_partition(event.topic, event.partition))
             row.count = 0
             more = self._timeline.keep_joinable(key, row, name, _leader(event.new_leader), 0)
         else:
@@ -184,14 +131,8 @@ class PartitionNarrator:
         joined = self._timeline.joinable(key, event)
         if joined is None:
             grew = bool(came) and not left
-            row = self._timeline.add(
-                event,
-                "●" if grew else "○",
-                Tone.OK if grew else Tone.WARN,
-                f"{name} ISR {id_set(event.old_isr)} → {id_set(event.new_isr)}",
-                dots(tr_message(event.cause), _eligible(event)),
-                Link.of_partition(event.topic, event.partition),
-            )
+            link = Link.of_partition(event.topic, event.partition)
+            row = self._timeline.tell(event, "●" if grew else "○", Tone.OK if grew else Tone.WARN, link)
             self._timeline.keep_joinable(key, row, name)
             return
         joined.names.append(name)
@@ -207,16 +148,9 @@ class PartitionNarrator:
 
     def _elr_changed(self, event: ev.PartitionChanged) -> None:
         """Only the eligible leader replicas changed."""
-        name = f"{event.topic}-{event.partition}"
         shrank = len(event.new_elr) < len(event.old_elr)
-        self._timeline.add(
-            event,
-            "▲" if shrank else "●",
-            Tone.WARN if shrank else Tone.TEXT,
-            f"{name} ELR {id_set(event.old_elr)} → {id_set(event.new_elr)}",
-            tr_message(event.cause),
-            Link.of_partition(event.topic, event.partition),
-        )
+        link = Link.of_partition(event.topic, event.partition)
+        self._timeline.tell(event, "▲" if shrank else "●", Tone.WARN if shrank else Tone.TEXT, link)
 
     def _first_write(self, event: ev.FirstWriteAcknowledged) -> None:
         client = event.client_id or tr("a client")
@@ -227,14 +161,7 @@ class PartitionNarrator:
             partition = self._partitions.find(event.topic, event.partition)
             since = -1.0 if partition is None else partition.elected_at_ms
             after = tr("{span} after the election").format(span=format_ms(event.at_ms - since)) if 0 <= since <= event.at_ms else ""
-            row = self._timeline.add(
-                event,
-                "✓",
-                Tone.OK,
-                tr("{client}: first write acknowledged").format(client=client),
-                dots(place, after),
-                Link.of_partition(event.topic, event.partition),
-            )
+            row = self._timeline.tell(event, "✓", Tone.OK, Link.of_partition(event.topic, event.partition), after)
             self._timeline.keep_joinable(key, row, place)
             return
         joined.names.append(place)
@@ -253,7 +180,3 @@ class PartitionNarrator:
 
 def _leader(node_id: int) -> str:
     return tr("none") if node_id < 0 else str(node_id)
-
-
-def _eligible(event: ev.PartitionChanged) -> str:
-    return tr("still eligible to lead: {ids}").format(ids=id_set(event.new_elr)) if event.new_elr and event.new_elr != event.old_elr else ""

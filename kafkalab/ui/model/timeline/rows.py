@@ -1,13 +1,19 @@
-"""The rows of the timeline: one for each event, or for several similar ones at one moment."""
+"""The rows of the timeline: one for each event, or for several similar ones at one moment.
+
+The words for one event are those of the log (:mod:`kafkalab.engine.telemetry.wording`). Narrators add what only the model knows, and
+have the words for rows that stand for several events.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.engine.telemetry.wording import words_of
+from kafkalab.engine.telemetry.wording.voice import Voice, Words
+from kafkalab.ui.language import trn
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import join_names
@@ -52,7 +58,8 @@ class JoinedRow:
 class TimelineRows:
     """The rows, oldest first, bounded; remembers what changed since the last :meth:`take_changes`."""
 
-    def __init__(self) -> None:
+    def __init__(self, voice: Voice) -> None:
+        self.voice: Final = voice
         self.rows: list[TimelineRow] = []
         self.removed_total = 0
         self._removed = 0
@@ -60,17 +67,20 @@ class TimelineRows:
         self._known = 0  # number of the first row that was added since the last ``take_changes``
         self._joinable: dict[tuple[object, ...], JoinedRow] = {}
 
-    def add(
-        self, event: ev.Event, glyph: str, tone: Tone, headline: str, detail: str, link: Link, *, at_ms: float | None = None
-    ) -> TimelineRow:
+    def tell(self, event: ev.Event, glyph: str, tone: Tone, link: Link, *more: str) -> TimelineRow:
+        """Append a row with the event's own words, and more details."""
+        words = words_of(event, self.voice)
+        return self.add(event, glyph, tone, Words(words.headline, *words.details, *more), link)
+
+    def add(self, event: ev.Event, glyph: str, tone: Tone, words: Words, link: Link) -> TimelineRow:
         """Append a row."""
         row = TimelineRow(
             number=self.removed_total + len(self.rows),
-            at_ms=event.at_ms if at_ms is None else at_ms,
+            at_ms=event.at_ms,
             glyph=glyph,
             tone=tone,
-            headline=headline,
-            detail=detail,
+            headline=words.headline,
+            detail=dots(*words.details),
             link=link,
             kind=type(event).__name__,
             node_id=event.node_id,
@@ -117,22 +127,12 @@ class TimelineRows:
         return changes
 
 
-def id_set(ids: Iterable[int]) -> str:
-    """``{1,2}``."""
-    return "{" + ",".join(map(str, ids)) + "}"
-
-
 def partition_names(names: list[str]) -> str:
     """``orders-0, orders-1``; for many of one topic only how many there are."""
     topics = {name.rpartition("-")[0] for name in names}
     if len(names) > NAMES_SHOWN_MAX and len(topics) == 1:
         return trn("{n} partition of {topic}", "{n} partitions of {topic}", len(names), topic=topics.pop())
     return join_names(names, NAMES_SHOWN_MAX)
-
-
-def by(cause: str) -> str:
-    """The cause of what was done to the cluster: ``by you``, or ``by signal 9`` when another program killed a process."""
-    return tr("by {cause}").format(cause=tr_message(cause)) if cause else ""
 
 
 def dots(*parts: str) -> str:

@@ -5,11 +5,9 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.model.timeline.rows import EventWriters, TimelineRows, dots
-from kafkalab.ui.theme.formats import format_ms
+from kafkalab.ui.model.timeline.rows import EventWriters, TimelineRows
 
 
 class TransactionNarrator:
@@ -20,6 +18,4 @@ class TransactionNarrator:
         self.event_writers: Final[EventWriters] = {ev.TransactionTimedOut: self._timed_out}
 
     def _timed_out(self, event: ev.TransactionTimedOut) -> None:
-        detail = dots(tr("open for {span}").format(span=format_ms(event.open_ms)), f"transaction.timeout.ms {format_ms(event.timeout_ms)}")
-        headline = tr("transaction of {transactional_id} timed out: aborted").format(transactional_id=event.transactional_id)
-        self._timeline.add(event, "▲", Tone.WARN, headline, detail, Link.transaction(event.transactional_id))
+        self._timeline.tell(event, "▲", Tone.WARN, Link.transaction(event.transactional_id))

@@ -16,13 +16,13 @@ from kafkalab.engine.client.errors import AuthenticationFailed
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.security.failures import Reason
+from kafkalab.engine.telemetry.wording.clients import HANDSHAKE_CAUSES
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
 from kafkalab.ui.dialogs.connect import ConnectDialog
 from kafkalab.ui.dialogs.login_lines import LoginLines
 from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
 from kafkalab.ui.features.clusters.forms import AttachForm
-from kafkalab.ui.model.timeline.handshakes import CAUSES
 from kafkalab.ui.panels.stage import RECORDS
 from tests.support.whole_program import Steps, User, use_program
 
@@ -109,4 +109,4 @@ def test_the_command_line_checks_the_properties(tmp_path: Path, capsys: pytest.C
 
 
 def test_each_failure_has_words() -> None:
-    assert set(CAUSES) == set(Reason)
+    assert set(HANDSHAKE_CAUSES) == set(Reason)

@@ -16,7 +16,7 @@ from kafkalab.engine.common.ids import INTERNAL_TOPICS, OFFSETS_TOPIC, TRANSACTI
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import TopicCreationFailed
-from tests.support.recording_sink import RecordingSink
+from tests.support.logged_events import LoggingSink
 
 TOO_FEW = (Errors.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition 3 time(s).")
 
@@ -40,7 +40,7 @@ class Controller:
 class Broker:
     def __init__(self, **config: str) -> None:
         self.controller = Controller()
-        self.sink = RecordingSink()
+        self.sink = LoggingSink()
         self.image = SimpleNamespace(brokers={1: object()})
         self.creation = TopicCreation(
             self.controller,  # type: ignore[arg-type]
@@ -109,7 +109,8 @@ def test_a_failure_is_reported_once_with_its_cause(caplog: pytest.LogCaptureFixt
         (OFFSETS_TOPIC, "offsets.topic.replication.factor is 2, and the cluster has 1 broker"),
     ]
     assert [record.getMessage() for record in caplog.records if record.levelno == logging.WARNING] == [
-        f"broker 1: topic {topic} could not be created: {cause} (INVALID_REPLICATION_FACTOR)" for topic, cause in broker.told
+        f"[TopicCreationFailed node=1] topic {topic}, requested by a client, cannot be created: {cause}; INVALID_REPLICATION_FACTOR"
+        for topic, cause in broker.told
     ]
 
 

@@ -28,7 +28,7 @@ def test_who_is_not_started_and_what_is_only_there_is_said(tmp_path: Path, caplo
     assert elsewhere > 1, "brokers take turns"
     cost = f"{elsewhere} partitions are only there"
     assert (event.broker_ids, event.cost) == ((2, 3), cost)
-    assert f"{tmp_path} holds brokers 2, 3 too, which are not started: {cost}" in caplog.text
+    assert f"brokers 2, 3 are not started: {cost}" in caplog.text
 
 
 @pytest.mark.parametrize(

@@ -15,6 +15,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import BrokerRegistrationChangeRecord, PartitionChangeRecord, RegisterBrokerRecord
 from kafkalab.engine.telemetry.events import BrokerFenced, BrokerRegistered, BrokerUnfenced, PartitionChanged
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, PartitionKey, PartitionLevel
+from tests.support.logged_events import log_event
 from tests.unit.engine.controller.harness import ControllerHarness
 
 
@@ -198,25 +199,27 @@ def test_a_broker_can_request_to_be_fenced() -> None:
 
 
 def test_fencing_is_logged_with_its_reason(caplog: pytest.LogCaptureFixture) -> None:
-    caplog.set_level(logging.INFO, "kafkalab.engine.controller")
+    caplog.set_level(logging.INFO, "kafkalab")
     lab = ControllerHarness()
 
     def told() -> list[str]:
-        lines = [record.getMessage() for record in caplog.records]
+        for event in lab.sink.events:
+            if isinstance(event, BrokerFenced | BrokerUnfenced):
+                log_event(event)
+        lab.sink.events.clear()
+        lines = caplog.messages
         caplog.clear()
         return lines
 
     lab.start_brokers(1, 2)
-    assert told() == [f"controller 1: broker {one} is unfenced: it has caught up with its registration" for one in (1, 2)]
+    assert told() == [f"[BrokerUnfenced node=1] node {one} in service: unfenced by node 1" for one in (1, 2)]
     lab.clock.advance(5_000)
     lab.heartbeat(2)
     lab.clock.advance(4_000)
-    assert told() == [
-        "controller 1: broker 1 is fenced: no heartbeat for 9 000 ms (broker.session.timeout.ms); its last heartbeat was 9000 ms ago"
-    ]
+    assert told() == ["[BrokerFenced node=1] node 1 fenced: by node 1; no heartbeat for 9 000 ms (broker.session.timeout.ms)"]
     lab.heartbeat(1)
     lab.heartbeat(1, want_fence=True)
-    assert told()[1:] == ["controller 1: broker 1 is fenced: broker 1 requested it"]
+    assert told()[1:] == ["[BrokerFenced node=1] node 1 fenced: by node 1; broker 1 requested it"]
     lab.heartbeat(1)
     lab.assigned("orders", (1, 2))
     told()
@@ -225,7 +228,7 @@ def test_fencing_is_logged_with_its_reason(caplog: pytest.LogCaptureFixture) -> 
     lab.heartbeat(1, want_shut_down=True)
     assert told() == [
         "controller 1: broker 1 is shutting down: other brokers take over its leaderships before it is fenced",
-        "controller 1: broker 1 is fenced: controlled shutdown",
+        "[BrokerFenced node=1] node 1 fenced: by node 1; controlled shutdown",
     ]
 
 

@@ -10,13 +10,13 @@ from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.security.failure_log import DISTINCT_MAX, INTERVAL_MS, FailureLog
 from kafkalab.engine.security.failures import HandshakeError, Reason
 from kafkalab.engine.telemetry.events import HandshakeFailed
-from tests.support.recording_sink import RecordingSink
+from tests.support.logged_events import LoggingSink
 
 
 @pytest.mark.parametrize(("users", "lines_max"), [(1, 7), (10_000, 7 * (DISTINCT_MAX + 2))])
 def test_ten_thousand_failures_in_a_minute(caplog: pytest.LogCaptureFixture, users: int, lines_max: int) -> None:
     caplog.set_level(logging.INFO, "kafkalab")
-    clock, sink = ManualClock(), RecordingSink()
+    clock, sink = ManualClock(), LoggingSink()
     failures = FailureLog(1, "SASL", clock, sink)
     for number in range(10_000):
         failures.report(HandshakeError(Reason.UNKNOWN_USER, f"no user {number % users}"), ("127.0.0.1", number), "a\nb")

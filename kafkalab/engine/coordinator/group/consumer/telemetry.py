@@ -64,7 +64,8 @@ class ConsumerGroupTelemetry:
             else:
                 owned, target = self._partitions(member.assigned, member.revoking), self._partitions(group.target_of(member_id))
                 steps.append(MemberStep(member_id, "active", member.instance_id or member.client_id, owned, target))
-        self._shared.stepped(group.group_id, group.epoch, steps, cause, is_settled=is_settled)
+        removal = cause if any(step.phase == "gone" for step in steps) else ""
+        self._shared.stepped(group.group_id, group.epoch, steps, cause, removal=removal, is_settled=is_settled)
 
     def deleted(self, group: ConsumerGroup, cause: str) -> None:
         """Report the deletion of a group."""

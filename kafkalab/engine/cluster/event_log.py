@@ -1,0 +1,116 @@
+"""Writes every event of a cluster as a line of the log, in the words of the window's timeline, and in English."""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from collections import Counter
+from contextlib import suppress
+from typing import Final
+
+from kafkalab.engine.common.ids import INTERNAL_TOPICS, OWN_TOPIC_PREFIX
+from kafkalab.engine.common.texts import one_line
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
+from kafkalab.engine.telemetry.wording import WORDINGS, words_of
+from kafkalab.engine.telemetry.wording.voice import Voice
+
+_log = logging.getLogger("kafkalab.events")
+
+BURST_S: Final = 5.0
+PARTITION_LINES_MAX: Final = 10
+"""For each kind of event about a partition, in one burst. The failure of one broker may concern thousands of partitions."""
+LINES_MAX: Final = 200
+"""For each other kind, in one burst."""
+PART_LENGTH_MAX: Final = 1_000
+"""For the headline, and for each detail. A client's name for a group may have 32,767 characters."""
+
+
+class EventLog:
+    """Takes events in the threads that emit them. Beyond the limits of a burst, one line counts them; at level DEBUG there is no limit."""
+
+    def __init__(self, voice: Voice) -> None:
+        self._voice = voice
+        self._lock = threading.Lock()
+        self._counts: Counter[tuple[str, int, str]] = Counter()
+        """The events of this burst, by class, level and what else sets them apart."""
+        self._burst_ends_s = 0.0
+        self._left_out: Counter[tuple[str, int]] = Counter()
+        self._timer: threading.Timer | None = None
+        """Logs the counts of what was left out, at the end of the burst."""
+        self._is_closed = False
+        self._contact: object = None
+
+    def write(self, event: Event) -> None:
+        """Log an event."""
+        if self._repeats_contact(event):
+            return
+        topic = getattr(event, "topic", "")
+        level = logging.DEBUG if topic.startswith(OWN_TOPIC_PREFIX) else WORDINGS[type(event)].level_of(event)
+        if _log.isEnabledFor(level) and not _log.isEnabledFor(logging.DEBUG) and not self._admit(event, level, topic):
+            return
+        # The words are made when a handler asks for them. So a hidden line costs little, and no error reaches the node.
+        _log.log(level, "%s", _Line(event, self._voice))
+
+    def close(self) -> None:
+        """End the burst. Later events are logged without a limit."""
+        with self._lock:
+            self._is_closed = True
+            timer = self._timer
+        if timer is not None:
+            timer.cancel()
+            timer.join()
+        self._tell_left_out()
+
+    def _repeats_contact(self, event: Event) -> bool:
+        """Each poll of an attached cluster is an event. Only a change is news."""
+        if not isinstance(event, ContactMade | ContactLost):
+            return False
+        before, self._contact = self._contact, (event.cluster_id, event.gaps) if isinstance(event, ContactMade) else "lost"
+        return before == self._contact
+
+    def _admit(self, event: Event, level: int, topic: str) -> bool:
+        kind = type(event).__name__
+        # The many partitions of internal topics must not crowd out those of the user, nor other changes a loss of records.
+        key = (kind, level, topic if topic in INTERNAL_TOPICS else getattr(event, "election", ""))
+        now_s = time.monotonic()
+        with self._lock:
+            if now_s >= self._burst_ends_s:
+                self._burst_ends_s = now_s + BURST_S
+                self._counts.clear()
+            self._counts[key] += 1
+            if self._is_closed or self._counts[key] <= (PARTITION_LINES_MAX if hasattr(event, "partition") else LINES_MAX):
+                return True
+            self._left_out[kind, level] += 1
+            if self._timer is None:
+                timer = threading.Timer(self._burst_ends_s - now_s, self._tell_left_out)
+                timer.name, timer.daemon = "kafkalab-log", True
+                with suppress(RuntimeError):  # No thread is left. The next event tries again.
+                    timer.start()
+                    self._timer = timer
+            return False
+
+    def _tell_left_out(self) -> None:
+        with self._lock:
+            left_out, self._left_out = self._left_out, Counter()
+            self._timer = None
+        for (kind, level), count in left_out.items():
+            _log.log(level, "[%s] and %d more within %g s, which the log level debug shows", kind, count, BURST_S)
+
+
+class _Line:
+    def __init__(self, event: Event, voice: Voice) -> None:
+        self._event = event
+        self._voice = voice
+
+    def __str__(self) -> str:
+        words = words_of(self._event, self._voice)
+        headline, *details = (_shortened(part) for part in (words.headline, *words.details))
+        node = f" node={self._event.node_id}" if self._event.node_id >= 0 else ""
+        return one_line(f"[{type(self._event).__name__}{node}] {headline}{': ' if details else ''}{'; '.join(details)}")
+
+
+def _shortened(text: str) -> str:
+    half = PART_LENGTH_MAX // 2
+    return text if len(text) <= PART_LENGTH_MAX else f"{text[:half]}…{text[-half:]}"

@@ -1,0 +1,46 @@
+"""The words for injected faults of links and clocks."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
+
+
+def _party(party: int, say: Voice) -> str:
+    return say.tr("clients") if party < 0 else say.node(party)
+
+
+def _link_cut(event: ev.LinkCut, say: Voice) -> Words:
+    text = (
+        say.tr("{source} and {target} are cut off from each other")
+        if event.both_ways
+        else say.tr("{target} receives nothing from {source}")
+    )
+    return Words(text.format(source=_party(event.source, say), target=_party(event.target, say)), say.by(event.cause))
+
+
+def _link_impaired(event: ev.LinkImpaired, say: Voice) -> Words:
+    text = say.tr("link between {source} and {target}: {fault}") if event.both_ways else say.tr("link from {source} to {target}: {fault}")
+    headline = text.format(source=_party(event.source, say), target=_party(event.target, say), fault=say.message(event.detail))
+    return Words(headline, say.by(event.cause))
+
+
+def _link_healed(event: ev.LinkHealed, say: Voice) -> Words:
+    source, target = (_party(party, say) for party in sorted((event.source, event.target), key=lambda party: (party < 0, party)))
+    return Words(say.tr("link between {source} and {target} healed").format(source=source, target=target), say.by(event.cause))
+
+
+def _clock_jumped(event: ev.ClockJumped, say: Voice) -> Words:
+    now = say.tr("now {offset}").format(offset=say.clock_offset(event.offset_seconds)) if event.offset_seconds else say.tr("now correct")
+    headline = say.tr("clock of {name} jumped by {seconds:+g} s").format(name=say.node(event.node), seconds=event.seconds)
+    return Words(headline, now, say.by(event.cause))
+
+
+WORDINGS: Final[Wordings] = {
+    ev.LinkCut: Wording(_link_cut),
+    ev.LinkImpaired: Wording(_link_impaired),
+    ev.LinkHealed: Wording(_link_healed),
+    ev.ClockJumped: Wording(_clock_jumped),
+}

@@ -1,0 +1,56 @@
+"""The words for events of coordinators: groups and transactions."""
+
+from __future__ import annotations
+
+import logging
+from typing import Final
+
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
+
+
+def _state_changed(event: ev.GroupStateChanged, say: Voice) -> Words:
+    headline = f"{event.group_id} {event.old_state} → {event.new_state}, {generation(event, say)}"
+    return Words(headline, say.message(event.cause), say.trn("{n} member", "{n} members", event.members))
+
+
+def generation(event: ev.GroupStateChanged, say: Voice, span: str = "") -> str:
+    """``generation 3``, or ``epoch 3`` with the consumer protocol. ``span`` stands in place of the number."""
+    text = say.tr("epoch {number}") if event.group_type == "consumer" else say.tr("generation {number}")
+    return text.format(number=span or event.generation)
+
+
+def _stepped(event: RebalanceStepped, say: Voice) -> Words:
+    """In English only: the window draws these steps, and has no row for them."""
+    if event.removal:
+        gone = say.names([step.member_id for step in event.members if step.phase == "gone"])
+        return Words(f"member {gone} removed from group {event.group_id}", event.removal)
+    steps = say.names([f"{step.member_id} {step.phase} with {len(step.owned)} partitions" for step in event.members])
+    return Words(f"group {event.group_id}, generation {event.generation}", steps, event.cause)
+
+
+def _coordinator_loaded(event: ev.CoordinatorLoaded, say: Voice) -> Words:
+    contents = say.tr("{groups}, {offsets} loaded in {span}").format(
+        groups=say.trn("{n} group", "{n} groups", event.groups),
+        offsets=say.trn("{n} offset", "{n} offsets", event.offsets),
+        span=say.span(event.took_ms),
+    )
+    text = say.tr("{name} is the coordinator for __consumer_offsets-{partition}")
+    return Words(text.format(name=say.node(event.node_id), partition=event.partition), contents)
+
+
+def _transaction_timed_out(event: ev.TransactionTimedOut, say: Voice) -> Words:
+    return Words(
+        say.tr("transaction of {transactional_id} timed out: aborted").format(transactional_id=event.transactional_id),
+        say.tr("open for {span}").format(span=say.span(event.open_ms)),
+        f"transaction.timeout.ms {say.span(event.timeout_ms)}",
+    )
+
+
+WORDINGS: Final[Wordings] = {
+    ev.GroupStateChanged: Wording(_state_changed),
+    RebalanceStepped: Wording(_stepped, lambda event: logging.INFO if event.removal else logging.DEBUG),
+    ev.CoordinatorLoaded: Wording(_coordinator_loaded, lambda event: logging.INFO if event.groups else logging.DEBUG),
+    ev.TransactionTimedOut: Wording(_transaction_timed_out),
+}

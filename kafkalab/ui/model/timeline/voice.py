@@ -1,0 +1,38 @@
+"""The window's voice for the words of events: the user's language, and numbers as the other views show them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.ui import language
+from kafkalab.ui.model.faults import describe_offset
+from kafkalab.ui.theme.formats import format_bytes, format_count, format_ms, join_names
+
+
+class WindowVoice(Voice):
+    """Translates, groups digits, and shortens lists."""
+
+    def tr(self, text: str) -> str:
+        return language.tr(text)
+
+    def trn(self, singular: str, plural: str, n: int, /, **values: object) -> str:
+        return language.trn(singular, plural, n, **values)
+
+    def message(self, message: str) -> str:
+        return language.tr_message(message)
+
+    def number(self, value: int) -> str:
+        return format_count(value)
+
+    def span(self, value_ms: float) -> str:
+        return format_ms(value_ms)
+
+    def size(self, size_bytes: int) -> str:
+        return format_bytes(size_bytes)
+
+    def clock_offset(self, seconds: float) -> str:
+        return describe_offset(seconds)
+
+    def names(self, names: Sequence[str]) -> str:
+        return join_names(list(names))
