@@ -18,4 +18,4 @@ class LoggingSink(RecordingSink):
 
 def log_event(event: Event) -> None:
     """Write one event to the log. All nodes are called ``node``."""
-    EventLog(Voice("node {}".format)).write(event)
+    EventLog(Voice()).write(event)

@@ -11,7 +11,7 @@ from typing import Final
 
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, OWN_TOPIC_PREFIX
 from kafkalab.engine.common.texts import one_line
-from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.events import Event, PartitionChanged
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.wording import WORDINGS, words_of
 from kafkalab.engine.telemetry.wording.voice import Voice
@@ -39,6 +39,8 @@ class EventLog:
         self._left_out: Counter[tuple[str, int]] = Counter()
         self._timer: threading.Timer | None = None
         """Logs the counts of what was left out, at the end of the burst."""
+        self.is_cluster_stopping = False
+        """Then every partition loses its leader, which is no news."""
         self._is_closed = False
         self._contact: object = None
 
@@ -47,7 +49,8 @@ class EventLog:
         if self._repeats_contact(event):
             return
         topic = getattr(event, "topic", "")
-        level = logging.DEBUG if topic.startswith(OWN_TOPIC_PREFIX) else WORDINGS[type(event)].level_of(event)
+        is_routine = topic.startswith(OWN_TOPIC_PREFIX) or (self.is_cluster_stopping and isinstance(event, PartitionChanged))
+        level = logging.DEBUG if is_routine else WORDINGS[type(event)].level_of(event)
         if _log.isEnabledFor(level) and not _log.isEnabledFor(logging.DEBUG) and not self._admit(event, level, topic):
             return
         # The words are made when a handler asks for them. So a hidden line costs little, and no error reaches the node.

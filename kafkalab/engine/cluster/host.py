@@ -56,6 +56,7 @@ from kafkalab.engine.cluster.secure.folder import FOLDER_NAME, unmark_secure
 from kafkalab.engine.cluster.secure.users import set_passwords
 from kafkalab.engine.cluster.settings import node_settings
 from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
+from kafkalab.engine.cluster.starvation import watch_for_starvation
 from kafkalab.engine.common.config import ConfigError, settings_without_effect, warning_of
 from kafkalab.engine.common.endpoints import LOOPBACK, Address, ListenerReach, address_text
 from kafkalab.engine.common.errors import Errors
@@ -160,6 +161,8 @@ class ClusterHost(ClusterCommands):
                 self.hub.emit(BrokersAbsent(at_ms=wall_ms(), node_id=-1, broker_ids=absent.broker_ids, cost=absent.cost))
             controllers = [node.node_id for node in cluster.controllers]
             others = [node_id for node_id in self._supervisor.nodes if node_id not in controllers]
+        if self.has_own_process:
+            watch_for_starvation(self.hub, self._closing)
         failures: dict[int, str] = {}
         for node_id in controllers:
             self._supervisor.launch(node_id)
@@ -248,6 +251,7 @@ class ClusterHost(ClusterCommands):
                 return
             self._closed = True
             self._closing.set()
+        self._event_log.is_cluster_stopping = True
         self._supervisor.stop_all()
         self._event_log.close()
         if self._dir_lock is not None:

@@ -22,7 +22,7 @@ from kafkalab.ui.model.failover import FailoverHistory
 from kafkalab.ui.model.faults import CLIENTS, Faults, party_name
 from kafkalab.ui.model.feed import by_kind, merge
 from kafkalab.ui.model.groups import Groups
-from kafkalab.ui.model.health import Health, judge
+from kafkalab.ui.model.health import Health, blame_machine, judge
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.nodes import Nodes
 from kafkalab.ui.model.notice import Notice, compose_notice
@@ -42,7 +42,7 @@ from kafkalab.ui.model.timeline.rows import TimelineRow, TimelineRows
 from kafkalab.ui.model.timeline.transactions import TransactionNarrator
 from kafkalab.ui.model.timeline.voice import WindowVoice
 from kafkalab.ui.model.transactions import Transactions
-from kafkalab.ui.model.trouble import Costs, awaited, below_min_isr, could_lead, unreached
+from kafkalab.ui.model.trouble import Costs, awaited, below_min_isr, could_lead, unaware_leaders, unreached
 
 SPARKLINE_POINTS: Final = 60
 
@@ -418,6 +418,7 @@ class ClusterModel:
             unreached=unreached(self.topics, hosted, self.faults),
             awaited=awaited(self.topics, self.waiting),
             could_lead=could_lead(self.topics, self.leaderless),
+            unaware=unaware_leaders(self.topics, self.leaderless),
             stale_leads={node_id: count for node_id in hosted if (count := self.stale_leads(node_id))},
         )
         self.health = judge(
@@ -430,5 +431,8 @@ class ClusterModel:
             awaited=costs.awaited,
             is_starting=self._is_starting,
             cuts=len(self.faults.cuts),
+            unaware=costs.unaware.total(),
         )
+        if self._nodes.are_starved:
+            self.health = blame_machine(self.health, ordered, len(self.faults.cuts))
         self.notice = compose_notice(ordered, self.health, self._outages.by_broker, self.faults, costs, self.quorum, self.node_name)

@@ -1,4 +1,4 @@
-"""The words for events of nodes and of the quorum."""
+"""The words for events of nodes, of their machine, and of the quorum."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.membership import NodeRemoved
+from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
 
 
@@ -87,6 +88,18 @@ def _quorum_leader_elected(event: ev.QuorumLeaderElected, say: Voice) -> Words:
     return Words(headline, say.message(event.cause), votes)
 
 
+def _starvation_began(event: StarvationBegan, say: Voice) -> Words:
+    text = say.tr(
+        "the nodes waited up to {wait} for a processor: timeouts, elections and fenced brokers from here on may have no other cause"
+    )
+    return Words(say.tr("this machine is too busy"), text.format(wait=say.span(event.wait_ms)))
+
+
+def _starvation_ended(event: StarvationEnded, say: Voice) -> Words:
+    detail = say.tr("the longest wait for a processor was {wait}").format(wait=say.span(event.wait_ms))
+    return Words(say.tr("this machine has room again"), detail)
+
+
 WORDINGS: Final[Wordings] = {
     ev.NodeStarted: Wording(_started),
     ev.BrokersAbsent: Wording(_absent, logging.WARNING),
@@ -103,4 +116,6 @@ WORDINGS: Final[Wordings] = {
     ev.RaftStateChanged: Wording(_raft_state_changed, logging.DEBUG),
     ev.VoteAnswered: Wording(vote_answered, logging.DEBUG),
     ev.QuorumLeaderElected: Wording(_quorum_leader_elected),
+    StarvationBegan: Wording(_starvation_began, logging.WARNING),
+    StarvationEnded: Wording(_starvation_ended),
 }

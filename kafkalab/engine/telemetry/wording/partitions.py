@@ -27,7 +27,7 @@ def _created(event: ev.TopicCreated, say: Voice) -> Words:
 
 def _creation_failed(event: ev.TopicCreationFailed, say: Voice) -> Words:
     headline = say.tr("topic {topic}, requested by a client, cannot be created").format(topic=event.topic)
-    return Words(headline, say.message(event.cause), event.error)
+    return Words(headline, event.error, say.message(event.cause))
 
 
 def _deleted(event: ev.TopicDeleted, say: Voice) -> Words:

@@ -16,7 +16,7 @@ class Voice:
     :param cluster: the address of a cluster that is only watched.
     """
 
-    def __init__(self, name_of: Callable[[int], str], cluster: str = "") -> None:
+    def __init__(self, name_of: Callable[[int], str] = "node {}".format, cluster: str = "") -> None:
         self.node = name_of
         self.cluster = cluster
 

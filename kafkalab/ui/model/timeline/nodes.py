@@ -8,6 +8,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.membership import NodeRemoved
+from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.wording.nodes import vote_answered
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.elections import QuorumElection
@@ -48,6 +49,8 @@ class NodeNarrator:
             ev.VoteAnswered: self._vote_answered,
             ev.BadInput: self._bad_input,
             ev.RequestFailed: self._request_failed,
+            StarvationBegan: self._starvation_began,
+            StarvationEnded: self._starvation_ended,
         }
 
     def _node_started(self, event: ev.NodeStarted) -> None:
@@ -134,3 +137,9 @@ class NodeNarrator:
 
     def _request_failed(self, event: ev.RequestFailed) -> None:
         self._timeline.tell(event, "✕", Tone.ERROR, Link.node(event.node_id))
+
+    def _starvation_began(self, event: StarvationBegan) -> None:
+        self._timeline.tell(event, "▲", Tone.WARN, Link.cluster())
+
+    def _starvation_ended(self, event: StarvationEnded) -> None:
+        self._timeline.tell(event, "●", Tone.OK, Link.cluster())

@@ -109,7 +109,7 @@ def test_a_failure_is_reported_once_with_its_cause(caplog: pytest.LogCaptureFixt
         (OFFSETS_TOPIC, "offsets.topic.replication.factor is 2, and the cluster has 1 broker"),
     ]
     assert [record.getMessage() for record in caplog.records if record.levelno == logging.WARNING] == [
-        f"[TopicCreationFailed node=1] topic {topic}, requested by a client, cannot be created: {cause}; INVALID_REPLICATION_FACTOR"
+        f"[TopicCreationFailed node=1] topic {topic}, requested by a client, cannot be created: INVALID_REPLICATION_FACTOR; {cause}"
         for topic, cause in broker.told
     ]
 

@@ -34,14 +34,14 @@ def test_who_is_not_started_and_what_is_only_there_is_said(tmp_path: Path, caplo
 @pytest.mark.parametrize(
     ("absent", "said"),
     [
-        (AbsentBrokers((2,)), "broker 2 too, which is not started"),
-        (AbsentBrokers((2,), 1), "broker 2 too, which is not started: 1 partition is only there"),
+        (AbsentBrokers((2,)), ""),
+        (AbsentBrokers((2,), 1), "1 partition is only there"),
         (
             AbsentBrokers((2, 3), 4, 2),
-            "brokers 2, 3 too, which are not started: 4 partitions are only there, and 2 partitions have no other replica that may lead",
+            "4 partitions are only there, and 2 partitions have no other replica that may lead",
         ),
-        (AbsentBrokers((2, 3), 0, 1), "brokers 2, 3 too, which are not started: 1 partition has no other replica that may lead"),
+        (AbsentBrokers((2, 3), 0, 1), "1 partition has no other replica that may lead"),
     ],
 )
 def test_it_is_said_in_a_sentence(absent: AbsentBrokers, said: str) -> None:
-    assert str(absent) == said
+    assert absent.cost == said

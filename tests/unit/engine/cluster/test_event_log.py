@@ -157,20 +157,22 @@ def test_a_cluster_logs_topics_and_groups_once(isolation: Isolation, protocol: s
         del admin
         with closing(Consumer({"bootstrap.servers": lab.bootstrap_servers, "group.id": "billing", "group.protocol": protocol})) as consumer:
             consumer.subscribe(["orders"])
-            wait_for(lambda: (consumer.poll(0.1), consumer.assignment())[1] and "→ Stable" in caplog.text, "the group is stable")
+            wait_for(
+                lambda: consumer.poll(0.1) is None and bool(consumer.assignment()) and "→ Stable" in caplog.text, "the group is stable"
+            )
         lab.delete_topic("orders")
         wait_for(lambda: "→ Empty" in caplog.text and "topic orders deleted" in caplog.text, "the events arrive")
     for words in (
         "[NodeStarted node=1] broker 1 started",
         "topic orders created: 2 partitions × 1 replica",
-        "topic wide, requested by a client, cannot be created: Unable to replicate the partition 7 time(s)",
+        "topic wide, requested by a client, cannot be created: INVALID_REPLICATION_FACTOR; Unable to replicate the partition 7 time(s)",
         "billing Empty → ",
         "removed from group billing: ",
         "topic orders deleted",
         "broker 1 stopped",
     ):
         assert sum(words in line for line in caplog.messages) == 1, words
-    assert "__kafkalab" not in caplog.text
+    assert "__kafkalab" not in caplog.text and "has no leader" not in caplog.text
 
 
 def test_a_lab_prints_nothing_and_loads_no_window() -> None:
