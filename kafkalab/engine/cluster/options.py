@@ -8,8 +8,9 @@ from pathlib import Path
 from typing import Final, Literal
 
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.layout import check_options
+from kafkalab.engine.cluster.layout import check_cluster_id, check_options
 from kafkalab.engine.cluster.listeners import ListenerPlans, plan_listeners
+from kafkalab.engine.cluster.new_topics import NewTopic
 from kafkalab.engine.cluster.secure.folder import is_marked_secure
 from kafkalab.engine.common.config.providers import fill_variables
 
@@ -44,6 +45,10 @@ class ClusterOptions:
     """How many log directories each node has; the first one holds the metadata log."""
     secure: bool | None = None
     """TLS, users and the authorizer, with keys and passwords that KafkaLab makes. None is as at the folder's last start."""
+    cluster_id: str | None = None
+    """The id of a new cluster; one in the data folder must have it. None takes that of the folder, or a random one."""
+    topics: tuple[NewTopic, ...] = ()
+    """Created before the cluster is ready, unless they exist."""
 
     def check(self) -> ListenerPlans:
         """Check everything that does not depend on the nodes in the data folder; returns the planned listeners.
@@ -53,6 +58,8 @@ class ClusterOptions:
         """
         if self.isolation not in ISOLATIONS:
             raise HostError(f"The isolation was {self.isolation!r}; it can be 'thread' or 'process'.")
+        if self.cluster_id is not None:
+            check_cluster_id(self.cluster_id)
         secure = self.data_dir is not None and is_marked_secure(self.data_dir) if self.secure is None else self.secure
         config = fill_variables(self.config)
         for key, value in config.items():
