@@ -24,6 +24,16 @@ def _own_commands() -> Command:
 
 
 def main() -> None:
+    """The console script."""
+    try:
+        _dispatch()
+    except ModuleNotFoundError as e:
+        from kafkalab.engine.common.missing_parts import explain_missing
+
+        sys.exit(f"kafkalab: {explain_missing(e)}")
+
+
+def _dispatch() -> None:
     """Run what the program's name, or else its first argument, asks for."""
     # Where Hypothesis is installed, kio imports it to register test strategies, which more than doubles a tool's time.
     sys.modules.setdefault("hypothesis", None)  # type: ignore[arg-type]
