@@ -17,6 +17,7 @@ from kafkalab.tools.frame.command import Command
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error
 from kafkalab.tools.frame.parser import check_complete, parse
 from kafkalab.tools.table import TOOLS, load
+from kafkalab.version import __version__
 
 KAFKA_VERSION: Final = "4.3.1"
 EXIT_INTERRUPTED: Final = 130
@@ -28,10 +29,11 @@ def run(name: str, words: Sequence[str], program: str | None = None) -> int:
     with closing(Call(program or f"kafka-{name}.sh", argparse=tool.argparse)) as call:
         try:
             command = parse(tool, words, call)
-            if not words or call.has("help"):
+            if (tool.needs_arguments and not words) or call.has("help"):
                 return _help(name, tool, call)
             if ("version", None) in call.given:
-                call.print(KAFKA_VERSION, {"version": KAFKA_VERSION})
+                # Scripts read the first word. Kafka 3 had its commit in the parentheses.
+                call.print(f"{KAFKA_VERSION} (KafkaLab {__version__})", {"version": KAFKA_VERSION, "kafkalab": __version__})
                 return 0
             if call.words and not (tool.argparse or command.takes_words):
                 call.hint(_stray_words(call.words))

@@ -21,6 +21,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.own_addresses import is_own_address, network_address
 from kafkalab.engine.cluster.ports import PORT_MAX
 from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.common.endpoints import (
     BROKER_LISTENER,
     CONTROLLER_LISTENER,
@@ -100,7 +101,7 @@ def default_port(config: Mapping[str, str]) -> int | None:
 
     :raises ConfigError: when the listener settings are invalid.
     """
-    return None if configured_listeners(config)[0] else DEFAULT_PORT
+    return None if configured_listeners(fill_variables(config))[0] else DEFAULT_PORT
 
 
 def plan_listeners(
@@ -141,7 +142,7 @@ def plan_listeners(
     return ListenerPlans(
         brokers=tuple(sorted(plans, key=_preference)),
         controller=replace(quorum, name=CONTROLLER_LISTENER),
-        inter_broker=_inter_broker_name(config, plans, default=here.name),
+        inter_broker=inter_broker_name(config, plans, default=here.name),
         protocols={CONTROLLER_LISTENER: SSL, **protocols, OWN_TLS_LISTENER: SSL} if is_guarded else {},
         is_secure=secure,
         controller_alias=controller[0].name if controller else "",
@@ -265,7 +266,11 @@ def advertised_addresses(config: Mapping[str, str], listeners: Sequence[Named]) 
     return {one.name: (one.host, one.port) for one in told}
 
 
-def _inter_broker_name(config: Mapping[str, str], plans: Sequence[Endpoint], *, default: str) -> str:
+def inter_broker_name(config: Mapping[str, str], plans: Sequence[Endpoint], *, default: str) -> str:
+    """The listener that the settings choose for traffic between brokers.
+
+    :raises ConfigError: when it is not advertised.
+    """
     name, protocol = config.get(BETWEEN_BROKERS, "").strip().upper(), config.get(PROTOCOL_BETWEEN_BROKERS, "").strip()
     if name and protocol:
         raise refusal(config, BETWEEN_BROKERS, f"only one of it and {PROTOCOL_BETWEEN_BROKERS} can be set")

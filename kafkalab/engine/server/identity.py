@@ -30,4 +30,5 @@ def identity_settings(spec: NodeSpec) -> dict[str, str]:
         "inter.broker.listener.name": spec.inter_broker_listener,
         "controller.listener.names": CONTROLLER_LISTENER,
         "log.dirs": ",".join(map(str, spec.directories)),
+        **({} if spec.metadata_dir == spec.directories[0] else {"metadata.log.dir": str(spec.metadata_dir)}),
     }

@@ -5,11 +5,12 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Final
 
 from kafkalab.engine.broker.dynamic_config import DynamicConfig
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, address_text
+from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_PARTITION, ZERO_UUID
 from kafkalab.engine.controller.controller import QuorumController
@@ -77,7 +78,7 @@ class Node:
         self._connections = NodeConnections(self._context, lambda: (0, 0) if self._broker is None else self._broker.record_bytes())
         self._disk_worker = machine.disk_worker
         self._storage = machine.storage
-        self._directories = NodeDirectories(spec.data_dir, spec.directories, machine.lock)
+        self._directories = NodeDirectories(spec.data_dir, tuple(dict.fromkeys((spec.metadata_dir, *spec.directories))), machine.lock)
         self._directory_id = ZERO_UUID
         self._raft_log: Log | None = None
         self._metadata_log: SnapshottedLog | None = None
@@ -209,13 +210,13 @@ class Node:
     def _open_logs(self) -> None:
         directories = self._directories
         self._log_manager = LogManager(
-            list(directories.paths),
+            list(self._spec.directories),
             LogConfig.from_broker(self._config),
             self._clock,
             self._storage,
             self._sink,
             self._spec.node_id,
-            directory_ids=directories.ids,
+            directory_ids={path: one for path, one in directories.ids.items() if path in self._spec.directories},
             failures=directories.failures,
         )
         self._log_manager.load(self._machine.turn_to_open_logs)
@@ -251,10 +252,10 @@ class Node:
             rng=self._rng,
             network=self._connections.network(f"raft-client-{spec.node_id}", self._voter_address, to_controllers=True),
             sink=self._sink,
-            config=RaftConfig.from_broker(self._config),
+            config=replace(RaftConfig.from_broker(self._config), listener_name=spec.quorum_listener),
             listener=loader,
             on_fatal=self._quorum_failed,
-            endpoints={} if controller is None else {CONTROLLER_LISTENER: controller.local_address},
+            endpoints={} if controller is None else {spec.quorum_listener: spec.quorum_address or controller.local_address},
             bootstrap_servers=spec.bootstrap_servers,
             can_become_voter="controller" in spec.roles,
         )

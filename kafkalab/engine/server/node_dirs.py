@@ -25,7 +25,7 @@ class ForeignDirectory(Exception):
 
 
 class NodeDirectories:
-    """The directories in the order of ``log.dirs``. Call :meth:`open` first and :meth:`release` last."""
+    """The directories, beginning with that of the metadata log. Call :meth:`open` first and :meth:`release` last."""
 
     def __init__(self, data_dir: Path, paths: tuple[Path, ...], lock: Callable[[Path], Lock] = DirLock) -> None:
         self._data_dir = data_dir
@@ -72,7 +72,7 @@ class NodeDirectories:
         return self.ids[self.metadata_dir]
 
     def _check_layout(self, storage: Storage) -> None:
-        is_single = self.paths == (self._data_dir,)
+        is_single = self._data_dir in self.paths
         other = self._data_dir / "dir-1" if is_single else self._data_dir
         if storage.exists(other / META_PROPERTIES_FILE):
             what = "several log directories" if is_single else "one log directory"

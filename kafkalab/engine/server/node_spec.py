@@ -46,6 +46,12 @@ class NodeSpec:
     """The listener that brokers connect to."""
     peers: Mapping[int, Address] = field(default_factory=dict)
     """The addresses of brokers whose inter-broker listener advertises an address for other machines."""
+    log_paths: tuple[Path, ...] = ()
+    """Log directories at any place, instead of ``log_dirs``. ``data_dir`` holds the metadata log then, and need not be one of them."""
+    quorum_listener: str = CONTROLLER_LISTENER
+    """The name of the controllers' listener in the voters' records, which is that of the settings at formatting."""
+    quorum_address: Address | None = None
+    """Where the other nodes reach this controller; None if they are all on this machine."""
 
     @property
     def endpoints(self) -> tuple[Endpoint, ...]:
@@ -68,5 +74,10 @@ class NodeSpec:
 
     @property
     def directories(self) -> tuple[Path, ...]:
-        """The log directories; the first one holds the metadata log."""
-        return log_directories(self.data_dir, self.log_dirs)
+        """The log directories."""
+        return self.log_paths or log_directories(self.data_dir, self.log_dirs)
+
+    @property
+    def metadata_dir(self) -> Path:
+        """The directory of the metadata log."""
+        return self.data_dir if self.log_paths else self.directories[0]

@@ -13,7 +13,7 @@ from kafkalab.tools.frame.options import Option
 _EVERYWHERE: Final = (
     Option("json", "Print each result as one line of JSON."),
     Option("help", "Print this help.", aliases=("h",)),
-    Option("version", "Print the version of Apache Kafka that this tool follows."),
+    Option("version", "Print the version of Apache Kafka that this tool follows, and KafkaLab's."),
 )
 
 
@@ -33,7 +33,7 @@ def report_on_output(command_name: str) -> Callable[[Call, ToolError], None]:
 
 
 class Command(NamedTuple):
-    """A tool, or one of its subcommands. Only a tool's own ``argparse``, ``report`` and ``shows_progress`` count."""
+    """A tool, or one of its subcommands. Only a tool's own ``argparse``, ``report``, ``shows_progress`` and ``needs_arguments`` count."""
 
     options: Sequence[Option] = ()
     run: Callable[[Call], int | None] | None = None
@@ -49,6 +49,10 @@ class Command(NamedTuple):
     """False for tools that read the terminal, or write to it past :meth:`Call.print`."""
     takes_words: bool = False
     """Words without an option have a meaning."""
+    passes_rest: bool = False
+    """The first word without an option and all that follows it are another program's command line."""
+    needs_arguments: bool = True
+    """An empty command line gets the help."""
     examples: Sequence[str] = ()
     """For the help, without the program's name."""
 

@@ -40,6 +40,9 @@ def parse(tool: Command, words: Sequence[str], arguments: Arguments) -> Command:
             command = command.subcommands[arguments.subcommand]
             # Kafka takes a tool's own options only before the subcommand, a frequent mistake that does no harm here.
             options = [*command.options, *options]
+        elif command.passes_rest:
+            arguments.words += [word, *rest]
+            break
         else:
             arguments.words.append(word)
     return command

@@ -25,7 +25,7 @@ def help_lines(program: str, summary: str, tool: Command, subcommand: str) -> It
     yield from map(_option, [*(command.options if subcommand else ()), *tool.all_options])
     if command.examples:
         yield "\nExamples:"
-        yield from (f"  {program} {example}" for example in command.examples)
+        yield from (f"  {program} {example}".rstrip() for example in command.examples)
 
 
 def _option(option: Option) -> str:

@@ -11,6 +11,7 @@ from random import SystemRandom
 from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig, ConfigError, read_properties
+from kafkalab.engine.common.config.providers import fill_variables, is_provider_setting
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.common.metadata_versions import MetadataVersion, metadata_version_named, names_of_metadata_versions
 from kafkalab.engine.log.storage import FileStorage, StorageError
@@ -117,7 +118,9 @@ def _formatter(options: FormatOptions) -> Formatter:
 
 def _settings(path: Path) -> BrokerConfig:
     # All other settings are validated when the node starts.
-    return BrokerConfig({setting.key: setting.value for setting in read_properties(path) if setting.key in _READ_KEYS})
+    return BrokerConfig(
+        fill_variables({key: value for key, value, _ in read_properties(path) if key in _READ_KEYS or is_provider_setting(key)})
+    )
 
 
 def _directories(settings: BrokerConfig) -> list[Path]:

@@ -1,0 +1,202 @@
+"""One node by its own ``server.properties``, as Apache Kafka starts it.
+
+No host plans ids, ports or folders for it: the settings name them, the directories must be formatted, and all defaults are Kafka's.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from random import SystemRandom
+from typing import Final
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.layout import BROKER, CONTROLLER
+from kafkalab.engine.cluster.listeners import (
+    BETWEEN_BROKERS,
+    DEFAULT_PORT,
+    LISTENER_KEYS,
+    LISTENERS,
+    OF_CONTROLLERS,
+    PLAINTEXT,
+    PROTOCOL_BETWEEN_BROKERS,
+    PROTOCOLS,
+    Named,
+    advertised_addresses,
+    configured_listeners,
+    controller_names,
+    inter_broker_name,
+    planned,
+    protocol_map,
+    protocols_of,
+    with_controller_prefix,
+)
+from kafkalab.engine.cluster.ports import PORT_MAX, free_ports
+from kafkalab.engine.cluster.settings import OWNED_KEYS
+from kafkalab.engine.common.config import BrokerConfig, ConfigError, refuse_promises_of_safety
+from kafkalab.engine.common.config.providers import fill_variables
+from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, Address, Endpoint
+from kafkalab.engine.common.ids import ZERO_UUID
+from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, MetaProperties
+from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.server.node_spec import NodeSpec
+
+VOTERS: Final = "controller.quorum.voters"
+BOOTSTRAP_SERVERS: Final = "controller.quorum.bootstrap.servers"
+_ADDRESS: Final = re.compile(r"(?:(?P<id>\d{1,10})@)?(?:\w+://)?\[?(?P<host>[\w.%:-]+?)\]?:(?P<port>\d{1,5})", re.ASCII)
+
+
+class NotFormatted(HostError):
+    """A directory has no ``meta.properties``. The message is Kafka's."""
+
+
+def _directories_of(config: BrokerConfig) -> list[Path]:
+    """All directories of a node, beginning with that of the metadata log."""
+    return list(dict.fromkeys(Path(text) for text in (config.get_string("metadata.log.dir"), *config.log_dirs) if text))
+
+
+def single_node_spec(settings: Mapping[str, str]) -> NodeSpec:
+    """The node that the settings and their directories describe. Nothing is written.
+
+    :raises ConfigError: when a setting is missing or not allowed.
+    :raises HostError: when a directory is not formatted, or is another node's.
+    """
+    settings = fill_variables(settings)
+    config = BrokerConfig(settings)
+    refuse_promises_of_safety(settings, names_listeners=LISTENERS in settings)
+    roles, node_id = _roles(config), _node_id(config)
+    voters, bootstrap_servers = _quorum(config, roles, node_id)
+    if not config.get_list(OF_CONTROLLERS):
+        raise _missing(OF_CONTROLLERS, "CONTROLLER")
+    alias = controller_names(settings)[0]
+    endpoints, protocols = _listeners(settings, roles, alias, voters.get(node_id))
+    directories = _directories_of(config)
+    if not config.log_dirs:
+        raise _missing("log.dirs", "a folder")
+    own = {key: value for key, value in settings.items() if key not in OWNED_KEYS | LISTENER_KEYS}
+    controller = endpoints[-1] if CONTROLLER in roles else None
+    return NodeSpec(
+        node_id=node_id,
+        roles=roles,
+        data_dir=directories[0].absolute(),
+        cluster_id=_cluster_id(directories, node_id),
+        host=endpoints[0].host,
+        broker_port=endpoints[0].port if BROKER in roles else None,
+        controller_port=None if controller is None else controller.port,
+        voters=voters,
+        bootstrap_servers=bootstrap_servers,
+        config={**with_controller_prefix(own, alias), PROTOCOLS: ",".join(map(":".join, protocols.items()))},
+        log_paths=tuple(dict.fromkeys(Path(text).absolute() for text in config.log_dirs)),
+        listeners=endpoints,
+        inter_broker_listener=_inter_broker(settings, endpoints) if BROKER in roles else PLAINTEXT,
+        quorum_listener=alias,
+        quorum_address=None if controller is None else controller.advertised,
+    )
+
+
+def _missing(key: str, example: str) -> ConfigError:
+    return ConfigError(key, None, f'Missing required configuration "{key}" which has no default value. Set it to {example}.')
+
+
+def _roles(config: BrokerConfig) -> frozenset[str]:
+    if not (roles := frozenset(config.get_list("process.roles"))):
+        raise _missing("process.roles", "broker, controller or broker,controller: Kafka 4 has no ZooKeeper")
+    return roles
+
+
+def _node_id(config: BrokerConfig) -> int:
+    ids = {config.get_int(key) for key in ("node.id", "broker.id") if config.is_overridden(key)}
+    if len(ids) > 1:
+        raise ConfigError("node.id", None, "You must set `node.id` to the same value as `broker.id`.")
+    if not ids or min(ids) < 0:
+        raise _missing("node.id", "a number from 0 on")
+    return ids.pop()
+
+
+def _quorum(config: BrokerConfig, roles: frozenset[str], node_id: int) -> tuple[dict[int, Address], tuple[Address, ...]]:
+    """The static voters, and the controllers to ask for the leader."""
+    voters = {int(match["id"]): (match["host"], int(match["port"])) for match in _addresses(config, VOTERS)}
+    servers = tuple((match["host"], int(match["port"])) for match in _addresses(config, BOOTSTRAP_SERVERS))
+    if not voters and not servers:
+        raise _missing(BOOTSTRAP_SERVERS, f"the controllers' addresses, such as localhost:9093, or set {VOTERS}")
+    if voters and (node_id in voters) != (CONTROLLER in roles):
+        rule = "must be" if CONTROLLER in roles else "must not be"
+        raise ConfigError(VOTERS, None, f"With process.roles={config.text('process.roles')}, the node id {node_id} {rule} in {VOTERS}.")
+    return voters, servers
+
+
+def _addresses(config: BrokerConfig, key: str) -> list[re.Match[str]]:
+    found = []
+    for text in config.get_list(key):
+        match = _ADDRESS.fullmatch(text)
+        if match is None or bool(match["id"]) != (key == VOTERS) or int(match["port"]) > PORT_MAX:
+            raise ConfigError(key, text, f"{key}: {text!r} is not of the form {'ID@' if key == VOTERS else ''}HOST:PORT.")
+        found.append(match)
+    return found
+
+
+def _listeners(
+    settings: Mapping[str, str], roles: frozenset[str], alias: str, as_voter: Address | None
+) -> tuple[tuple[Endpoint, ...], dict[str, str]]:
+    """The node's listeners with that of a controller last, and the protocols of all listeners that it has or connects to."""
+    brokers, controllers = configured_listeners(settings)
+    if LISTENERS not in settings:
+        # Kafka's default is this port on all addresses. Nodes of KafkaLab listen on loopback unless a setting says otherwise.
+        brokers = [Named(PLAINTEXT, LOCALHOST, DEFAULT_PORT)]
+    for role, named, kind in ((CONTROLLER, controllers, "in"), (BROKER, brokers, "outside")):
+        if bool(named) != (role in roles):
+            rule = f"{LISTENERS} must have {'no' if named else 'a'} listener whose name is {kind} {OF_CONTROLLERS}"
+            raise ConfigError(LISTENERS, None, f"With process.roles={settings['process.roles']}, {rule}.")
+    told = advertised_addresses(settings, [*brokers, *controllers])
+    if told is not None and BROKER in roles and told.keys().isdisjoint(one.name for one in brokers):
+        raise ConfigError(LISTENERS, None, "There must be at least one broker advertised listener.")
+    endpoints = [planned(one, told) for one in brokers]
+    for one in controllers:
+        address = (told or {}).get(one.name) or as_voter or (one.host, one.port)
+        endpoints.append(replace(planned(one, {one.name: address}), name=CONTROLLER_LISTENER))
+    protocols = {CONTROLLER_LISTENER: protocol_map(settings).get(alias, PLAINTEXT)}
+    return _on_ports(endpoints), protocols | protocols_of(settings, brokers, controllers, secure=False)
+
+
+def _on_ports(endpoints: Sequence[Endpoint]) -> tuple[Endpoint, ...]:
+    """The listeners, with a free port for each that has port 0."""
+    taken = {one.port for one in endpoints}
+    placed = []
+    for one in endpoints:
+        port = one.port or next(free_ports(one.host, taken, (), SystemRandom()))
+        taken.add(port)
+        placed.append(one.moved_to(port))
+    return tuple(placed)
+
+
+def _inter_broker(settings: Mapping[str, str], endpoints: Sequence[Endpoint]) -> str:
+    brokers = [one for one in endpoints if one.name != CONTROLLER_LISTENER]
+    name = inter_broker_name(settings, brokers, default=PLAINTEXT)
+    if not any(one.name == name and one.advertised for one in brokers):
+        names = " or ".join(one.name for one in brokers if one.advertised)
+        why = f"Without it or {PROTOCOL_BETWEEN_BROKERS}, brokers connect to a listener {PLAINTEXT}, which is not advertised"
+        raise ConfigError(BETWEEN_BROKERS, None, f"Set {BETWEEN_BROKERS} to {names}. {why}.")
+    return name
+
+
+def _cluster_id(directories: Sequence[Path], node_id: int) -> str:
+    """The id in the first directory. The node compares the others with it, and does without those that it cannot read."""
+    try:
+        empty = [path for path in directories if not (path / META_PROPERTIES_FILE).exists()]
+        if len(empty) == len(directories):
+            raise NotFormatted("No readable meta.properties files found.")
+        if empty:
+            raise NotFormatted(f"No `meta.properties` found in {empty[0]} (have you run `kafka-storage.sh` to format the directory?)")
+        meta = MetaProperties.read(directories[0] / META_PROPERTIES_FILE, make_id=lambda: ZERO_UUID)
+    except StorageError as e:
+        raise HostError(str(e)) from e
+    except OSError as e:
+        raise HostError(f"{e.filename} cannot be read: {e.strerror}.") from e
+    if meta.node_id != node_id:
+        raise HostError(
+            f"Stored node id {meta.node_id} doesn't match previous node id {node_id} in {directories[0] / META_PROPERTIES_FILE}. "
+            "Each node needs log.dirs of its own."
+        )
+    return meta.cluster_id

@@ -1,0 +1,90 @@
+"""``kafka-run-class.sh``: runs a tool by the name of its Java class."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from kafkalab.tools import launch
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.errors import ToolError, UsageError, did_you_mean
+from kafkalab.tools.frame.options import Option
+
+CLASSES: Final[Mapping[str, str]] = {
+    "AclCommand": "acls",
+    "BrokerApiVersionsCommand": "broker-api-versions",
+    "ClientMetricsCommand": "client-metrics",
+    "ClusterTool": "cluster",
+    "ConfigCommand": "configs",
+    "ConsoleConsumer": "console-consumer",
+    "ConsoleProducer": "console-producer",
+    "ConsumerGroupCommand": "consumer-groups",
+    "ConsumerPerformance": "consumer-perf-test",
+    "DelegationTokenCommand": "delegation-tokens",
+    "DeleteRecordsCommand": "delete-records",
+    "DumpLogSegments": "dump-log",
+    "EndToEndLatency": "e2e-latency",
+    "FeatureCommand": "features",
+    "GetOffsetShell": "get-offsets",
+    "GroupsCommand": "groups",
+    "Kafka": "server-start",
+    "LeaderElectionCommand": "leader-election",
+    "LogDirsCommand": "log-dirs",
+    "MetadataQuorumCommand": "metadata-quorum",
+    "ProducerPerformance": "producer-perf-test",
+    "ReassignPartitionsCommand": "reassign-partitions",
+    "ShareGroupCommand": "share-groups",
+    "StorageTool": "storage",
+    "StreamsGroupCommand": "streams-groups",
+    "TopicCommand": "topics",
+    "TransactionsCommand": "transactions",
+    "VerifiableConsumer": "verifiable-consumer",
+    "VerifiableProducer": "verifiable-producer",
+}
+"""Tools by the simple names of their classes, which have stayed while Kafka moved them from package to package."""
+_PACKAGES: Final = ("kafka.", "org.apache.kafka.")
+_SUCCESSORS: Final = {
+    "ConsumerOffsetChecker": "kafka-consumer-groups.sh --describe",
+    "PreferredReplicaLeaderElectionCommand": "kafka-leader-election.sh --election-type preferred",
+    "SimpleConsumerShell": "kafka-console-consumer.sh --partition",
+}
+"""For classes that Kafka has removed and old tutorials still show."""
+
+
+def _run_class(call: Call) -> int:
+    if not call.words:
+        raise UsageError(f"USAGE: {call.program} [-daemon] [-name servicename] [-loggc] classname [opts]")
+    class_name, *words = call.words
+    simple_name = class_name.rpartition(".")[2]
+    tool = CLASSES.get(simple_name) if class_name.startswith(_PACKAGES) or class_name == simple_name else None
+    if tool is None:
+        raise ToolError(f"Error: Could not find or load main class {class_name}", hint=_why_not(simple_name))
+    if call.has("daemon") and tool != "server-start":
+        raise UsageError("Only kafka.Kafka runs with -daemon.")
+    if tool == "get-offsets":
+        # Scripts that name this class were written before Kafka 3, when it had no script and this was its only spelling.
+        words = [word.replace("--broker-list", "--bootstrap-server", 1) if word.startswith("--broker-list") else word for word in words]
+    return launch.run(tool, [*(f"--{name}" for name in call.which("daemon", "json")), *words])
+
+
+def _why_not(simple_name: str) -> str:
+    if simple_name in _SUCCESSORS:
+        return f"Kafka has removed this tool. Use {_SUCCESSORS[simple_name]}."
+    near = did_you_mean(simple_name, CLASSES) if simple_name not in CLASSES else None
+    return f"This is KafkaLab, which runs no Java: it knows only the classes of its own tools. {near or 'kafkalab --help lists the tools.'}"
+
+
+COMMAND: Final = Command(
+    [
+        Option("daemon", "With kafka.Kafka: run in the background; also -daemon."),
+        Option("name", "Accepted, without effect.", "NAME"),
+        Option("loggc", "Accepted, without effect."),
+    ],
+    _run_class,
+    report=report_message,
+    shows_progress=False,
+    takes_words=True,
+    passes_rest=True,
+    examples=["kafka.tools.DumpLogSegments --files orders-0/00000000000000000000.log", "kafka.Kafka config/server.properties"],
+)

@@ -1,0 +1,66 @@
+"""``kafka-server-start.sh``: runs one node on the directories of its ``server.properties``. The engine is imported only for a start."""
+
+from __future__ import annotations
+
+import logging
+import sys
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.options import Option
+
+LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
+
+
+def _start(call: Call) -> int:
+    from kafkalab.engine.cluster.errors import HostError
+    from kafkalab.engine.cluster.settings import read_settings
+    from kafkalab.engine.cluster.single_node import NotFormatted, single_node_spec
+    from kafkalab.tools.servers import daemon, foreground
+
+    if not call.words:
+        raise UsageError(f"USAGE: {call.program} [-daemon] server.properties [--override property=value]*")
+    file, *others = call.words
+    if others:
+        raise UsageError(f"Found non argument parameters: {len(others)}", hint="Each setting needs an --override of its own before it.")
+    logging.basicConfig(stream=sys.stderr, format=LOG_FORMAT, level=logging.WARNING)
+    logging.getLogger("kafkalab").setLevel(logging.INFO)
+    try:
+        spec = single_node_spec(read_settings(call.texts("override"), Path(file), owned_keys=()))
+    except NotFormatted as e:
+        hint = f"Format log.dirs first; for a single node: kafka-storage.sh format --standalone -t ID -c {file}"
+        raise ToolError(str(e), hint=f"{hint} (kafka-storage.sh random-uuid makes an ID).") from e
+    except (ConfigError, HostError) as e:
+        raise ToolError(str(e)) from e
+    foreground.warn_of_settings(spec)
+    if not call.has("daemon"):
+        return foreground.run_node(spec, lambda line: _say(call, line))
+    output = daemon.output_file(spec.node_id)
+    daemon.start_daemon([*(f"--override={pair}" for pair in call.texts("override")), "--", file], output, foreground.node_line_start(spec))
+    call.warn(f"Node {spec.node_id} runs, and logs to {output}. kafka-server-stop.sh stops it.", style=None)
+    call.data({"node_id": spec.node_id, "output": output})
+    return 0
+
+
+def _say(call: Call, line: str) -> None:
+    with suppress(OSError):  # The node continues when the reader has closed the pipe.
+        call.print(line, {"message": line})
+        sys.stdout.flush()
+
+
+COMMAND: Final = Command(
+    [
+        Option("daemon", "Run in the background, with the output in a file; also -daemon."),
+        Option("override", "A setting that replaces the file's; may be repeated.", "KEY=VALUE"),
+    ],
+    _start,
+    report=report_message,
+    shows_progress=False,
+    takes_words=True,
+    examples=["config/server.properties", "-daemon config/server.properties --override num.partitions=3"],
+)

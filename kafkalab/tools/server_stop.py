@@ -1,0 +1,81 @@
+"""``kafka-server-stop.sh``: stops nodes that ``kafka-server-start.sh`` has started, and waits for their end."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Sequence
+from typing import Final
+
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.frame.options import Option
+from kafkalab.tools.servers.registry import RunningNode, Stop, running_nodes
+
+WAIT_S: Final = 120.0
+POLL_S: Final = 0.05
+_ROLES: Final = ("broker", "controller", "broker,controller")
+
+
+def _stop(call: Call) -> int:
+    running = running_nodes()
+    chosen = _chosen(call, running)
+    if not chosen:
+        call.print("No kafka server to stop")
+        listed = ", ".join(f"{node.node_id} ({','.join(sorted(node.roles))})" for node in running)
+        call.hint(f"These nodes run: {listed}." if running else "Only nodes that you started with KafkaLab's kafka-server-start.sh count.")
+        return 1
+    kills = os.environ.get("SIGNAL", "").upper() in ("KILL", "SIGKILL", "9")
+    controllers = [node for node in chosen if "controller" in node.roles]
+    # Brokers go first: their controlled shutdown needs the controllers.
+    _end(call, [node for node in chosen if node not in controllers], Stop.KILL if kills else Stop.IN_ORDER)
+    _end(call, controllers, Stop.KILL if kills else Stop.WITH_QUORUM if len(controllers) > 1 else Stop.IN_ORDER)
+    return 0
+
+
+def _chosen(call: Call, running: Sequence[RunningNode]) -> list[RunningNode]:
+    """As in Kafka, an id outranks a role, and a node's roles must be exactly those given."""
+    node_id, role = call.number("node-id"), call.text("process-role")
+    if call.words:
+        # Without this, `kafka-server-stop.sh broker-2.properties` would stop every node.
+        if len(running) > 1 and node_id is None and role is None:
+            raise UsageError(
+                f"{len(running)} nodes run, and {call.words[0]} does not choose one.", hint="Give --node-id, or nothing for all."
+            )
+        call.hint(f"{call.words[0]} is ignored: nodes are chosen with --node-id or --process-role.")
+    if node_id is not None:
+        return [node for node in running if node.node_id == node_id]
+    if role is None:
+        return list(running)
+    roles = {one.strip() for one in role.split(",")}
+    if ",".join(sorted(roles)) not in _ROLES:
+        raise UsageError(f"{role!r} is no role.", hint=f"--process-role takes {' or '.join(_ROLES)}.")
+    return [node for node in running if node.roles == roles]
+
+
+def _end(call: Call, nodes: Sequence[RunningNode], request: Stop) -> None:
+    for node in nodes:
+        node.ask(request)
+    deadline = time.monotonic() + WAIT_S
+    for node in nodes:
+        call.progress(f"Stopping node {node.node_id}")
+        while node.is_running():
+            if time.monotonic() > deadline:
+                message = f"Node {node.node_id} (process {node.pid}) has not stopped within {WAIT_S:g} s."
+                raise ToolError(message, hint="It may be suspended, or still be writing its logs. It stops as soon as it can.")
+            time.sleep(POLL_S)
+        call.data({"node_id": node.node_id, "roles": sorted(node.roles), "pid": node.pid})
+
+
+COMMAND: Final = Command(
+    [
+        Option("node-id", "Only the node with this id.", "ID"),
+        Option("process-role", "Only the nodes with exactly these roles.", "ROLES", choices=_ROLES),
+    ],
+    _stop,
+    report=report_message,
+    takes_words=True,
+    needs_arguments=False,
+    examples=["", "--node-id=2", "--process-role=broker"],
+)

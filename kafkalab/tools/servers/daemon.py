@@ -1,0 +1,58 @@
+"""Starts a node in a process that outlives this one and its terminal."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import time
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final
+
+import platformdirs
+
+from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.launchers import own_command
+
+POLL_S: Final = 0.05
+_CREATION_FLAGS: Final = getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0) | getattr(subprocess, "CREATE_NO_WINDOW", 0)
+"""On Windows the node gets a hidden console of its own, so that Ctrl+C and the closing of this one do not reach it."""
+
+
+def output_file(node_id: int) -> Path:
+    """Where a node's output goes: as in Kafka if ``LOG_DIR`` is set, and otherwise to a file for each id."""
+    if folder := os.environ.get("LOG_DIR"):
+        return Path(folder) / "kafkaServer.out"
+    return Path(platformdirs.user_log_dir("kafkalab", appauthor=False)) / f"kafkaServer-{node_id}.out"
+
+
+def start_daemon(words: Sequence[str], output: Path, started: str) -> None:
+    """Run ``kafkalab server-start`` with these words, and return when it has appended a line that begins with ``started``.
+
+    :raises ToolError: when the process ends before that; the message has its last line.
+    """
+    try:
+        output.parent.mkdir(parents=True, exist_ok=True)
+        with output.open("ab") as log:
+            position = log.tell()
+            process = subprocess.Popen(
+                [*own_command(), "server-start", *words],
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+                env={**os.environ, "PYTHONIOENCODING": "utf-8"},
+                start_new_session=True,
+                creationflags=_CREATION_FLAGS,
+            )
+    except OSError as e:
+        raise ToolError(f"{e.filename or output}: {e.strerror}", hint="LOG_DIR names the folder for the node's output.") from e
+    while True:
+        has_ended = process.poll() is not None
+        with output.open("rb") as written:
+            written.seek(position)
+            lines = written.read().decode(errors="replace").splitlines()
+        if has_ended:
+            raise ToolError(f"The node did not start. {''.join(lines[-1:])}", hint=f"Its output is in {output}.")
+        if any(line.startswith(started) for line in lines):
+            return
+        time.sleep(POLL_S)

@@ -1,0 +1,120 @@
+"""Runs one node in this process, until a signal or ``kafka-server-stop.sh`` stops it."""
+
+from __future__ import annotations
+
+import logging
+import os
+import queue
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager, suppress
+from functools import partial
+from typing import Final
+
+from kafkalab.engine.cluster.collector import collect_rarely
+from kafkalab.engine.cluster.command import STOP_TIMEOUT_S
+from kafkalab.engine.cluster.layout import ClusterPlan, NodePlan
+from kafkalab.engine.cluster.node_supervisor import QUICK_STOP_TIMEOUT_S
+from kafkalab.engine.cluster.ports import accepts_connections
+from kafkalab.engine.cluster.reach import warning_of_reach
+from kafkalab.engine.cluster.session_end import session_end_heard
+from kafkalab.engine.cluster.signals import end_signals, heard_signals
+from kafkalab.engine.common.config import settings_without_effect, warning_of
+from kafkalab.engine.security.protocols import protocol_in
+from kafkalab.engine.server.node_runner import NodeRunner
+from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.tools.servers.registry import Registration, Stop
+
+_log = logging.getLogger(__name__)
+
+POLL_S: Final = 0.1
+SIGNALS_BEFORE_KILL: Final = 3
+LEADER_QUESTION_S: Final = 1.0
+
+
+def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
+    """Run the node to its end, and return the exit status. ``say`` gets a line ``NODE`` when it listens, and ``READY`` when it serves."""
+    collect_rarely()
+    runner = NodeRunner(spec, TelemetryHub())
+    signals: queue.SimpleQueue[int] = queue.SimpleQueue()
+    with (
+        _registered(spec) as request,
+        heard_signals(end_signals(), signals.put),
+        session_end_heard(partial(signals.put, 0)),
+    ):
+        runner.start()
+        threading.Thread(target=_announce, args=(runner, say), name="kafkalab-announce", daemon=True).start()
+        stopping: threading.Thread | None = None
+        while runner.is_alive:
+            time.sleep(POLL_S)
+            asked = Stop.KILL if signals.qsize() >= SIGNALS_BEFORE_KILL else request() or (None if signals.empty() else Stop.IN_ORDER)
+            if asked is Stop.KILL:
+                _log.warning("node %d is killed", spec.node_id)
+                runner.kill()
+                return 1
+            if asked is not None and stopping is None:
+                _log.info("stopping")
+                stopping = threading.Thread(target=_stop, args=(runner, asked), name="kafkalab-stop", daemon=True)
+                stopping.start()
+    if runner.failure is not None:
+        return 1
+    _log.info("node %d was stopped", spec.node_id)
+    return 0
+
+
+def warn_of_settings(spec: NodeSpec) -> None:
+    """Log what a cluster's host logs at its start: settings without effect, and listeners that are open to other machines."""
+    if unheeded := settings_without_effect(spec.config):
+        _log.warning(warning_of(unheeded))
+    protocols = {one.name: protocol_in(spec.config["listener.security.protocol.map"], one.name).name for one in spec.endpoints}
+    if warning := warning_of_reach(ClusterPlan(spec.cluster_id, (_plan_of(spec),)), protocols):
+        _log.warning("%s To keep them out, write localhost as the host of each entry of listeners.", warning)
+
+
+def node_line_start(spec: NodeSpec) -> str:
+    """How the line begins that says that the node has opened its files and ports."""
+    return f"NODE {_plan_of(spec).role} {spec.node_id} "
+
+
+def _plan_of(spec: NodeSpec) -> NodePlan:
+    return NodePlan(spec.node_id, spec.roles, spec.endpoints)
+
+
+@contextmanager
+def _registered(spec: NodeSpec) -> Iterator[Callable[[], Stop | None]]:
+    try:
+        registration = Registration(spec.node_id, spec.roles)
+    except OSError as e:
+        _log.warning("kafka-server-stop.sh will not find this node: %s cannot be written (%s)", e.filename, e.strerror)
+        registration = None
+    if registration is None:
+        yield lambda: None
+    else:
+        with closing(registration):
+            yield registration.request
+
+
+def _announce(runner: NodeRunner, say: Callable[[str], None]) -> None:
+    spec, address = runner.spec, _plan_of(runner.spec).address
+    try:
+        runner.wait_ready(threading.TIMEOUT_MAX)
+    except NodeFailed:
+        return  # The runner has logged the reason.
+    say(f"{node_line_start(spec)}{address} pid={os.getpid()}")
+    # A broker accepts connections once the controller has unfenced it.
+    while not accepts_connections(*spec.endpoints[0].local_address):
+        if not runner.is_alive:
+            return
+        time.sleep(POLL_S)
+    # Scripts wait for these words of Kafka's.
+    _log.info("[KafkaRaftServer nodeId=%d] Kafka Server started (kafka.server.KafkaRaftServer)", spec.node_id)
+    say(f"READY {'bootstrap' if spec.broker_endpoints else 'controller'}={address}")
+
+
+def _stop(runner: NodeRunner, request: Stop) -> None:
+    has_controller = False
+    with suppress(TimeoutError):
+        has_controller = runner.visit(lambda node: node.raft is not None and node.raft.leader_id >= 0, LEADER_QUESTION_S)
+    runner.stop(STOP_TIMEOUT_S if has_controller and request is Stop.IN_ORDER else QUICK_STOP_TIMEOUT_S)
