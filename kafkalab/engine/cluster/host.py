@@ -60,6 +60,7 @@ from kafkalab.engine.cluster.starvation import watch_for_starvation
 from kafkalab.engine.common.config import ConfigError, settings_without_effect, warning_of
 from kafkalab.engine.common.endpoints import LOOPBACK, Address, ListenerReach, address_text
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.missing_parts import explain_missing
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.dir_lock import WINDOW, DirLock, DirLocked
 from kafkalab.engine.protocol.apis import ApiKey
@@ -404,7 +405,7 @@ class ClusterHost(ClusterCommands):
 
     @property
     def _racks(self) -> Sequence[str]:
-        return self.options.racks or [rack for name, rack in self.options.config.items() if name == RACK]
+        return self.options.racks or [rack for name, rack in self._settings.items() if name == RACK]
 
     def _set_rack(self, node_id: int, rack: str | None) -> None:
         """Store the rack of a broker, which reports it at its next registration."""
@@ -522,6 +523,8 @@ class ClusterHost(ClusterCommands):
                 # Apache Kafka does not start with a foreign folder in its log directory.
                 folder = self._temporary_keys = Path(tempfile.mkdtemp(prefix=f"{FOLDER_NAME}-"))
             self._security = security = SecuritySetup(folder, self._listeners, self._settings)
+        except ModuleNotFoundError as e:
+            raise HostError(explain_missing(e)) from e
         except OSError as e:
             raise HostError(f"The keys in {folder} cannot be written: {e.strerror or e}. Change its owner or its permissions.") from e
         except ConfigError as e:
