@@ -1,4 +1,4 @@
-"""What every installer holds: CPython, the program with its dependencies, and the licences of all of it.
+"""What every installer holds: CPython and the program with its dependencies. ``licences.py`` adds the licences.
 
 CPython comes from Maven Central, where the same build is kept for the three systems; it runs on glibc 2.35 and newer.
 The dependencies are the wheels that PyPI has for the target, chosen by uv. So each bundle can be made on any system
@@ -88,6 +88,9 @@ PACKAGES_LEFT_OUT: Final = (
     "pycparser",
     # Of Google's common messages, schemas of records use google/type.
     "google/[!_pt]*",
+    # The compiler of grpcio-tools runs without gRPC.
+    "grpc",
+    "grpcio-*.dist-info",
     "MANIFEST.in",
     "shiboken6/vcamp*",
     "README.md",
@@ -188,7 +191,6 @@ def make_bundle(target: Target) -> Path:
     _unpack_python(target, python)
     packages = python / target.stdlib / "site-packages"
     _install_packages(target, packages)
-    _collect_licences(packages, python, target.folder / "licenses")
     _trim(packages, PACKAGES_LEFT_OUT)
     _trim_qt(packages / "PySide6")
     if target is LINUX:
@@ -327,23 +329,6 @@ def _remove(path: Path) -> None:
         shutil.rmtree(path)
     else:
         path.unlink()
-
-
-def _collect_licences(packages: Path, python: Path, licences: Path) -> None:
-    """The licence files of everything in the bundle, each package's in a folder of its name."""
-    own = licences / "kafkalab"
-    own.mkdir(parents=True)
-    shutil.copy(ROOT / "LICENSE", own)
-    for path in python.rglob("LICENSE.txt"):
-        if packages not in path.parents:
-            (licences / "cpython").mkdir(exist_ok=True)
-            shutil.copy(path, licences / "cpython")
-    for info in sorted(packages.glob("*.dist-info")):
-        name = info.name.split("-")[0]
-        for path in sorted(info.rglob("*")):
-            if path.is_file() and any(word in str(path.relative_to(info)).upper() for word in ("LICEN", "COPYING", "NOTICE")):
-                (licences / name).mkdir(exist_ok=True)
-                shutil.copy(path, licences / name / path.name)
 
 
 def compile_modules(folder: Path) -> None:

@@ -16,6 +16,7 @@ from typing import Final
 import bundle
 import icons
 import libraries
+import licences
 
 from kafkalab.tools.launchers import write_launchers
 
@@ -43,6 +44,7 @@ def build(dist: Path) -> list[Path]:
     (folder / "kafkalab").chmod(0o755)
     shutil.copy(HERE / "start.py", folder)
     write_launchers(folder / "bin", program="../kafkalab", windows=False)
+    licences.collect(folder)
     wanted = sorted(libraries.missing(python, from_system=FROM_BASE))
     return [_make_package(dist, wanted), _make_archive(dist, wanted)]
 
@@ -96,6 +98,9 @@ def _make_package(dist: Path, wanted: list[str]) -> Path:
         "Description": "A real Kafka cluster in a window\n Start it, connect a client to it, break it, and watch.",
     }
     (root / "DEBIAN" / "control").write_text("".join(f"{name}: {value}\n" for name, value in control.items()))
+    links = " ".join(sorted(f"/usr/bin/{link.name}" for link in (root / "usr" / "bin").iterdir()))
+    (root / "DEBIAN" / "preinst").write_text((HERE / "preinst").read_text().replace("LINKS", links))
+    (root / "DEBIAN" / "preinst").chmod(0o755)
     path = dist / f"kafkalab_{version}_{ARCHITECTURE}.deb"
     bundle.run("dpkg-deb", "--root-owner-group", "-Zzstd", "-z12", "--build", root, path)
     shutil.rmtree(root)
@@ -132,7 +137,6 @@ def _copy_libraries(wanted: list[str], into: Path) -> None:
     """Copy the system's libraries of these names, and all that they want in turn."""
     shutil.rmtree(into, ignore_errors=True)
     into.mkdir()
-    licences = bundle.LINUX.folder / "licenses"
     waiting = list(wanted)
     while waiting:
         name = waiting.pop()
@@ -143,7 +147,7 @@ def _copy_libraries(wanted: list[str], into: Path) -> None:
             raise SystemExit(f"{name} is not on this system. Run make setup first: it installs what Qt wants.")
         _check_glibc(source)
         shutil.copy(source.resolve(), into / name)
-        _copy_licence(source, licences)
+        licences.collect_from_debian(source, bundle.LINUX.folder)
         waiting += [library for library in _needed_by(source) if not FROM_BASE.search(library)]
 
 
@@ -162,13 +166,3 @@ def _check_glibc(library: Path) -> None:
     for major, minor in re.findall(rb"GLIBC_(\d+)\.(\d+)", library.resolve().read_bytes()):
         if (int(major), int(minor)) > GLIBC_MAX:
             raise SystemExit(f"{library} wants glibc {int(major)}.{int(minor)}: make installers on an older system.")
-
-
-def _copy_licence(library: Path, licences: Path) -> None:
-    owner = subprocess.run(["dpkg", "-S", str(library.resolve())], capture_output=True, text=True, check=False).stdout
-    owner = owner or subprocess.run(["dpkg", "-S", library.resolve().name], capture_output=True, text=True, check=False).stdout
-    package = owner.partition(":")[0]
-    text = Path("/usr/share/doc") / package / "copyright"
-    if package and text.exists():
-        (licences / package).mkdir(exist_ok=True)
-        shutil.copy(text, licences / package / "copyright")

@@ -15,6 +15,7 @@ from typing import Final
 import bundle
 import icons
 import libraries
+import licences
 import lief
 from macos import thin
 
@@ -28,6 +29,7 @@ def build(dist: Path) -> list[Path]:
     """Make the application and its archive."""
     python = bundle.make_bundle(bundle.MACOS)
     thin.thin(python)
+    licences.collect(bundle.MACOS.folder)
     application = bundle.MACOS.folder / "KafkaLab.app"
     contents = application / "Contents"
     programs, resources = contents / "MacOS", contents / "Resources"

@@ -1,0 +1,121 @@
+"""Puts the licence texts of all parts of a bundle into its folder ``licenses``, and ends the build where a part has none.
+
+Most wheels bring their text. ``licenses/`` beside this file has those of the others, and of the libraries inside wheels and CPython.
+"""
+
+from __future__ import annotations
+
+import re
+import shutil
+import subprocess
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+HERE: Final = Path(__file__).resolve().parent
+TEXTS: Final = HERE / "licenses"
+LICENCE_FILE: Final = re.compile(r"LICEN[CS]E|COPYING|NOTICE", re.IGNORECASE)
+MODULE: Final = re.compile(r"\.(pyd|(abi3|cpython-[\w-]+)\.so)$")
+"""An extension module of Python, which the licence of its package or of CPython covers."""
+LIBRARY: Final = re.compile(r"\.(dll|exe|dylib|so(\.\d+)*)$|^Qt[A-Za-z]+$")
+"""Qt's libraries for macOS have no ending."""
+QT: Final = ("LGPL-3.0.txt", "GPL-3.0.txt", "qt.txt")
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    """Code of another project that is in a bundle without a package of its own."""
+
+    name: str
+    files: str = ""
+    """A pattern for the paths of the binaries that are this part."""
+    inside: str = ""
+    """A pattern for the paths of other parts' binaries into which it is linked, on at least one of the systems."""
+    texts: tuple[str, ...] = ()
+    """In ``licenses/``, where the text has another name than the part."""
+
+
+PARTS: Final = (
+    Part("cpython", r"/(lib)?python[\d.]*\.(dll|exe|dylib|so)"),
+    Part("qt", r"/(PySide6|shiboken6)/(.*/)?(lib)?(Qt|q|pyside|shiboken|xdg|bradient|compose|ibus|adwaita)[^/]*$", texts=QT),
+    Part("icu", r"/libicu"),
+    Part("openssl", r"/lib(ssl|crypto)", r"/(_ssl|_hashlib|_rust|librdkafka)\b", ("Apache-2.0.txt",)),
+    Part("libffi", r"/libffi", r"/(_ctypes|_cffi_backend)\."),
+    Part("zlib", r"/(zlib1|z-\w+)\.dll", r"/(zlib|librdkafka|Qt6?Core)\b"),
+    Part("zstd", r"/zstd-\w+\.dll", r"/(librdkafka|cramjam)\b"),
+    Part("curl", r"/libcurl", r"/librdkafka\b"),
+    Part("visual-cpp-runtime", r"/(vcruntime|msvcp|concrt|vcomp|vccorlib)140"),
+    Part("bzip2", inside=r"/(_bz2|cramjam)\."),
+    Part("xz", inside=r"/(_lzma|cramjam)\."),
+    Part("lz4", inside=r"/cramjam\."),
+    Part("expat", inside=r"/pyexpat\."),
+    Part("mpdecimal", inside=r"/_decimal\."),
+    Part("cyrus-sasl", inside=r"/librdkafka\.dylib"),
+    Part("libuv", inside=r"/(uv|win)loop/loop\."),
+    Part("abseil", inside=r"/(_re2|_protoc_compiler)\.", texts=("Apache-2.0.txt",)),
+    Part("protoc", inside=r"/_protoc_compiler\.", texts=("protobuf.txt",)),
+    Part("pcre2", inside=r"Qt6?Core\b"),
+    Part("double-conversion", inside=r"Qt6?Core\b"),
+    Part("harfbuzz", inside=r"Qt6?Gui\b"),
+    Part("freetype", inside=r"Qt6?Gui\b"),
+    Part("libpng", inside=r"Qt6?Gui\b"),
+    Part("mingw-w64", inside=r"/KafkaLab\.exe"),
+    Part("nsis", inside=r"/KafkaLab\.exe"),
+)
+COVERED: Final = re.compile(r"/(KafkaLab|kafkalab)\.exe$|/librdkafka|/numpy[./].*/?lib(scipy_openblas|gfortran|quadmath|gcc_s)")
+"""Our own programs, and the libraries whose texts are part of their wheel's."""
+WHEELS_WITHOUT_TEXT: Final = {"pyside6_essentials": QT, "shiboken6": QT, "grpcio_tools": ("Apache-2.0.txt",)}
+
+
+def collect(bundle: Path) -> None:
+    """Fill the folder ``licenses`` of a bundle that is otherwise complete."""
+    into = bundle / "licenses"
+    files = sorted(path for path in bundle.rglob("*") if path.is_file())
+    lacking = []
+    for info in sorted(bundle.glob("**/site-packages/*.dist-info")):
+        name = info.name.partition("-")[0]
+        own = [path for path in _files_of_wheel(info) if LICENCE_FILE.search(str(path.relative_to(info.parent)))]
+        for path in own:
+            # Within a wheel several files may be called LICENSE.
+            _copy(path, into / name / Path(*(part for part in path.relative_to(info.parent).parts[1:] if part != "licenses")))
+        for text in WHEELS_WITHOUT_TEXT.get(name, ()):
+            _copy(TEXTS / text, into / name / text)
+        if not own and name not in WHEELS_WITHOUT_TEXT:
+            lacking.append(f"the package {name}")
+    binaries = [f"/{path.relative_to(bundle).as_posix()}" for path in files if LIBRARY.search(path.name) or MODULE.search(path.name)]
+    for part in PARTS:
+        if any(pattern and re.search(pattern, path) for pattern in (part.files, part.inside) for path in binaries):
+            for text in part.texts or (f"{part.name}.txt",):
+                _copy(TEXTS / text, into / part.name / text)
+    known = [MODULE.pattern, COVERED.pattern, *(part.files for part in PARTS if part.files)]
+    lacking += [path[1:] for path in binaries if not any(re.search(pattern, path) for pattern in known)]
+    if lacking:
+        raise SystemExit("These parts have no licence text; see packaging/licences.py:\n" + "\n".join(f"  {part}" for part in lacking))
+
+
+def collect_from_debian(library: Path, bundle: Path) -> None:
+    """Add the copyright file of the package that has a library of this system, and the texts to which that refers."""
+    # With /lib merged into /usr, dpkg may know the file by its other path.
+    owner = subprocess.run(["dpkg", "-S", f"*/{library.resolve().name}"], capture_output=True, text=True, check=False).stdout
+    package = owner.partition(":")[0]
+    text = Path("/usr/share/doc") / package / "copyright"
+    if not package or not text.is_file():
+        raise SystemExit(f"{library} has no licence text: no package of this system has it with a copyright file.")
+    _copy(text, bundle / "licenses" / package / "copyright")
+    for name in re.findall(r"/usr/share/common-licenses/([\w.-]*\w)", text.read_text(encoding="utf-8", errors="replace")):
+        if (common := Path("/usr/share/common-licenses") / name).is_file():
+            _copy(common, bundle / "licenses" / "common-licenses" / name)
+
+
+def _files_of_wheel(info: Path) -> Iterator[Path]:
+    """Those that are still in the bundle, and are no modules."""
+    for line in (info / "RECORD").read_text(encoding="utf-8").splitlines():
+        path = info.parent / line.partition(",")[0]
+        if path.is_file() and path.suffix not in (".py", ".pyc"):
+            yield path
+
+
+def _copy(source: Path, target: Path) -> None:
+    target.parent.mkdir(parents=True, exist_ok=True)
+    shutil.copyfile(source, target)

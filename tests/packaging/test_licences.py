@@ -1,0 +1,57 @@
+"""A bundle gets the licence texts of its parts, or the build ends."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import licences
+import pytest
+
+PACKAGES = "python/Lib/site-packages"
+
+
+def make_bundle(folder: Path, *files: str) -> Path:
+    for name in files:
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(name)
+    return folder
+
+
+def add_wheel(bundle: Path, name: str, *files: str) -> None:
+    make_bundle(bundle / PACKAGES, *files, f"{name}-1.0.dist-info/RECORD")
+    (bundle / PACKAGES / f"{name}-1.0.dist-info" / "RECORD").write_text("".join(f"{file},,\n" for file in files))
+
+
+def test_libraries_and_wheels_get_their_texts(tmp_path: Path) -> None:
+    make_bundle(tmp_path, "python/python313.dll", "python/libffi-8.dll", "python/_ssl.pyd")
+    add_wheel(tmp_path, "pyside6_essentials", "PySide6/Qt/lib/libQt6Core.so.6", "PySide6/Qt/lib/libicuuc.so.73")
+    add_wheel(tmp_path, "two", "two-1.0.dist-info/licenses/LICENSE", "two/vendored/LICENSE")
+    licences.collect(tmp_path)
+    for name, words in {
+        "qt/LGPL-3.0.txt": "GNU LESSER GENERAL PUBLIC LICENSE",
+        "qt/GPL-3.0.txt": "GNU GENERAL PUBLIC LICENSE",
+        "icu/icu.txt": "Unicode",
+        "openssl/Apache-2.0.txt": "Apache License",
+        "libffi/libffi.txt": "Anthony Green",
+        "cpython/cpython.txt": "Python Software Foundation",
+        "two/LICENSE": "dist-info",
+        "two/vendored/LICENSE": "vendored",
+    }.items():
+        assert words in (tmp_path / "licenses" / name).read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("library", ["novel.dll", "libnovel.so.2", "libnovel.dylib", "PySide6/Qt/lib/libavcodec.so.61"])
+def test_an_unknown_library_ends_the_build(tmp_path: Path, library: str) -> None:
+    with pytest.raises(SystemExit, match=library):
+        licences.collect(make_bundle(tmp_path, f"{PACKAGES}/{library}"))
+
+
+def test_a_wheel_without_a_text_ends_the_build(tmp_path: Path) -> None:
+    add_wheel(tmp_path, "bare", "bare/license.py")
+    with pytest.raises(SystemExit, match="the package bare"):
+        licences.collect(tmp_path)
+
+
+def test_each_text_that_is_named_exists_and_each_text_is_named() -> None:
+    named = {text for part in licences.PARTS for text in part.texts or (f"{part.name}.txt",)}
+    assert named.union(*licences.WHEELS_WITHOUT_TEXT.values()) == {path.name for path in licences.TEXTS.iterdir()}
