@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import re
+import shlex
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 from typing import Final
 
 import bundle
 import icons
 import libraries
+import licences
+from windows import own_files, sign
 
 from kafkalab.tools.launchers import write_launchers
 
@@ -19,31 +23,32 @@ GCC: Final = "x86_64-w64-mingw32-gcc"
 WINDRES: Final = "x86_64-w64-mingw32-windres"
 OBJDUMP: Final = "x86_64-w64-mingw32-objdump"
 PYTHON_DLL: Final = f"python{bundle.PYTHON_VERSION.replace('.', '')}.dll"
+PARTS: Final = bundle.BUILD / "windows-parts"
+"""What the build needs besides the bundle."""
 DATA_FOLDER: Final = r"$LOCALAPPDATA\kafkalab"
 """Where the program keeps clusters and settings."""
 
 
 def build(dist: Path) -> list[Path]:
     """Make the bundle and both of its forms."""
-    work = _make_program()
+    _make_program()
     name = f"KafkaLab-{bundle.version()}-windows-x64"
-    return [_make_setup(work, dist / f"{name}-setup.exe"), _make_archive(dist / f"{name}.zip", name)]
+    return [make_setup(bundle.WINDOWS.folder, dist / f"{name}-setup.exe"), _make_archive(dist / f"{name}.zip", name)]
 
 
 def build_for_trial(path: Path) -> Path:
     """A setup that is packed in seconds, and large."""
-    return _make_setup(_make_program(), path, "-DFOR_TRIAL")
+    _make_program()
+    return make_setup(bundle.WINDOWS.folder, path, "-DFOR_TRIAL")
 
 
-def _make_program() -> Path:
-    """Put the program together; the folder of the parts that the setup needs besides."""
+def _make_program() -> None:
     python = bundle.make_bundle(bundle.WINDOWS)
-    work = bundle.BUILD / "windows-parts"
-    work.mkdir(parents=True, exist_ok=True)
-    _forward_stable_names(python, work)
-    _make_launchers(work)
+    PARTS.mkdir(parents=True, exist_ok=True)
+    _forward_stable_names(python, PARTS)
+    _make_launchers(PARTS)
     libraries.require_all(bundle.WINDOWS.folder, from_system=libraries.FROM_WINDOWS)
-    return work
+    licences.collect(bundle.WINDOWS.folder)
 
 
 def _forward_stable_names(python: Path, work: Path) -> None:
@@ -79,21 +84,35 @@ def _make_launchers(work: Path) -> None:
     common = ("-O2", "-s", "-municode", "-Wall", f'-DPYTHON_DLL=L"{PYTHON_DLL}"', HERE / "launcher.c", resources)
     bundle.run(GCC, "-mwindows", "-DWINDOWED", '-DHOME=L""', *common, "-o", folder / "KafkaLab.exe")
     bundle.run(GCC, '-DHOME=L"..\\\\"', *common, "-o", folder / "bin" / "kafkalab.exe")
+    if sign.is_wanted():
+        sign.sign(folder / "KafkaLab.exe", folder / "bin" / "kafkalab.exe")
     write_launchers(folder / "bin", program="kafkalab.exe", windows=True)
 
 
-def _make_setup(work: Path, path: Path, *options: str) -> Path:
+def make_setup(folder: Path, path: Path, *options: str) -> Path:
+    """Pack a folder's files into a setup."""
     path.parent.mkdir(parents=True, exist_ok=True)
+    # The setup knows a folder only by the files in it, and would never remove an empty one.
+    for inner in sorted(folder.rglob("*"), reverse=True):
+        if inner.is_dir() and not any(inner.iterdir()):
+            inner.rmdir()
+    icon = icons.ico(PARTS / "kafkalab.ico")
+    own_files.write_lists(folder, PARTS)
     values = {
         "VERSION": bundle.version(),
         "VERSION_NUMBERS": _version_numbers("."),
-        "BUNDLE": bundle.WINDOWS.folder,
-        "ICON": work / "kafkalab.ico",
+        "BUNDLE": folder,
+        "LISTS": PARTS,
+        "ICON": icon,
         "DATA": DATA_FOLDER,
         "PYTHON_DLL": PYTHON_DLL,
         "OUT": path,
     }
+    if sign.is_wanted():
+        values["SIGN"] = shlex.join([sys.executable, sign.__file__])
     bundle.run("makensis", "-V2", "-WX", *options, *(f"-D{name}={value}" for name, value in values.items()), HERE / "setup.nsi")
+    if sign.is_wanted():
+        sign.sign(path)
     return path
 
 

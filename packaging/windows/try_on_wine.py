@@ -1,7 +1,8 @@
 """Installs and uses the Windows program on Linux, under Wine: the setup, clusters with a client from outside, the window.
 
 ``make try-windows`` runs it. Each step prints a line; the first that fails ends the script. With ``--if-available`` it
-ends well, and says so, where a package registry does not answer.
+ends well, and says so, where a package registry does not answer. ``--setup-only`` ends after the steps of ``try_setup.py``,
+which need no build of the program.
 """
 
 from __future__ import annotations
@@ -25,11 +26,12 @@ import make_installers
 from confluent_kafka import Consumer, KafkaException, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 from trial import STEP_TIMEOUT_S, Screen, done, require, until
-from windows import build, unit_tests, wine
+from windows import build, try_setup, unit_tests, wine
 from windows.wine import Program
 
 HERE: Final = Path(__file__).resolve().parent
 IF_AVAILABLE: Final = "--if-available"
+SETUP_ONLY: Final = "--setup-only"
 DATA: Final = r"C:\Data with spaces\클러스터"
 DATA_FOLDER: Final = wine.DRIVE_C / "Data with spaces" / "클러스터"
 RECORDS: Final = 2_000
@@ -53,7 +55,7 @@ FIRST_ITEM: Final = (50, 18)
 
 def install(setup: Path) -> Path:
     """Run the setup silently; the program's folder."""
-    wine.begin(bundle.WINDOWS.folder / "python")
+    wine.make_stand_ins(bundle.WINDOWS.folder / "python")
     refuse_bad_disks(setup)
     status = Program(setup, "/S").end()
     found = list(wine.DRIVE_C.glob("users/*/AppData/Local/Programs/KafkaLab"))
@@ -95,11 +97,12 @@ def refuse_while_running(setup: Path, program: Path) -> None:
 
 def update(setup: Path, program: Path) -> None:
     """A setup over an older version: the program's files are replaced; clusters and settings stay."""
-    older = program / "python" / "Lib" / "site-packages" / "kafkalab" / "of_an_older_version.py"
-    older.touch()
-    kept = files_of_user()
+    kept, before = files_of_user(), set(program.rglob("*"))
+    module = program / "python" / "Lib" / "site-packages" / "kafkalab" / "version.py"
+    module.write_text("of an older version")
     status = Program(setup, "/S").end()
-    require(status == 0 and (program / "KafkaLab.exe").exists() and not older.exists(), f"the update ended with {status}")
+    require(status == 0 and "__version__" in module.read_text(), f"the update ended with {status}")
+    require(set(program.rglob("*")) == before, "the update added or lost files")
     require(len(kept) > 10 and files_of_user() == kept, "the update changed clusters or settings")
     done(f"an update kept all {len(kept)} files of clusters and settings")
 
@@ -411,36 +414,43 @@ def try_window(program: Path, picture: Path) -> None:
     wine.kill_all()
 
 
+def try_program() -> None:
+    """Build the program, install it, use it, and remove it."""
+    setup = build.build_for_trial(wine.FOLDER / "KafkaLab-setup.exe")
+    unit_tests.fetch_packages()
+    done(f"a setup was made ({setup.stat().st_size / 1e6:.0f} MB, packed in haste)")
+    program = install(setup)
+    import_all(program)
+    simulate(program)
+    try_cluster(setup, program)
+    with Screen() as screen:
+        try_files(program, screen.display)
+    try_secure(program)
+    try_processes(program)
+    try_console(program)
+    unit_tests.run(program)
+    try_window(program, wine.FOLDER / "window.png")
+    update(setup, program)
+    uninstall(program)
+
+
 def main(arguments: list[str]) -> None:
     """All steps."""
     shutil.rmtree(wine.FOLDER, ignore_errors=True)
     wine.FOLDER.mkdir(parents=True)
     try:
         make_installers.install_tools({**make_installers.TOOLS, **wine.TOOLS})
-        setup = build.build_for_trial(wine.FOLDER / "KafkaLab-setup.exe")
-        unit_tests.fetch_packages()
+        try:
+            wine.begin()
+            try_setup.run()
+            if SETUP_ONLY not in arguments:
+                try_program()
+        finally:
+            wine.kill_all()
     except bundle.NotFetched as failure:
         if IF_AVAILABLE not in arguments:
             raise
         print(f"NOT TRIED: the Windows program, because {failure}", flush=True)
-        return
-    done(f"a setup was made ({setup.stat().st_size / 1e6:.0f} MB, packed in haste)")
-    try:
-        program = install(setup)
-        import_all(program)
-        simulate(program)
-        try_cluster(setup, program)
-        with Screen() as screen:
-            try_files(program, screen.display)
-        try_secure(program)
-        try_processes(program)
-        try_console(program)
-        unit_tests.run(program)
-        try_window(program, wine.FOLDER / "window.png")
-        update(setup, program)
-        uninstall(program)
-    finally:
-        wine.kill_all()
 
 
 if __name__ == "__main__":

@@ -47,7 +47,9 @@ class Program:
     def __init__(
         self, *command: str | Path, display: str | None = None, variables: Mapping[str, str] | None = None, folder: Path | None = None
     ) -> None:
-        environment = {**os.environ, "WINEPREFIX": str(PREFIX), "WINEDEBUG": "-all", "WINEDLLOVERRIDES": "mscms=n;mshtml=;mscoree="}
+        # winemenubuilder would write start menu entries and file types into the user's own desktop.
+        overrides = "mscms=n;mshtml=;mscoree=;winemenubuilder.exe="
+        environment = {**os.environ, "WINEPREFIX": str(PREFIX), "WINEDEBUG": "-all", "WINEDLLOVERRIDES": overrides}
         environment["KAFKALAB_PORT"] = "0"  # The window, which takes no options here, leaves the usual ports to others.
         environment.pop("DISPLAY", None)
         if display is not None:
@@ -109,14 +111,10 @@ def windows_path(path: Path) -> str:
     return "C:\\" + str(path.relative_to(DRIVE_C)).replace("/", "\\")
 
 
-def begin(python: Path) -> None:
-    """Make Wine's folder.
-
-    :param python: a bundle's, whose Qt names what Wine lacks.
-    """
+def begin() -> None:
+    """Make Wine's folder."""
     PREFIX.mkdir(parents=True)
     Program("wineboot", "-i").end()
-    _make_stand_ins(python)
 
 
 def end_session(display: str) -> None:
@@ -131,8 +129,11 @@ def kill_all() -> None:
         subprocess.run(["wineserver", "-k", "-w"], env=environment, check=False, timeout=20)
 
 
-def _make_stand_ins(python: Path) -> None:
-    """A source of random numbers, and the functions of ICU and of colour management, which Qt can do without."""
+def make_stand_ins(python: Path) -> None:
+    """A source of random numbers, and the functions of ICU and of colour management, which Qt can do without.
+
+    :param python: a bundle's, whose Qt names what Wine lacks.
+    """
     source = FOLDER / "library.c"
     source.write_text(PROCESS_PRNG)
     bundle.run(build.GCC, "-shared", "-o", SYSTEM / "bcryptprimitives.dll", source, "-ladvapi32")

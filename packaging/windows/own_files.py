@@ -1,0 +1,51 @@
+"""The lists by which the setup and the uninstaller know the program's files from the user's. ``setup.nsi`` reads them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Final
+
+LIST: Final = "kafkalab-files.txt"
+"""In the program's folder: one file a line. A folder is removed when the last file in it has gone."""
+PACKAGES: Final = "python/Lib/site-packages/"
+
+# The setups up to 1897e5f wrote no list. These describe what they installed, and never change.
+UNLISTED_TOOLS: Final = """
+    acls broker-api-versions client-metrics cluster configs console-consumer console-producer consumer-groups consumer-perf-test
+    delegation-tokens delete-records dump-log e2e-latency features get-offsets groups leader-election log-dirs metadata-quorum
+    producer-perf-test reassign-partitions share-groups storage streams-groups topics transactions verifiable-consumer verifiable-producer
+"""
+UNLISTED_PACKAGES: Final = """
+    annotated_doc antlr4_python3_runtime attrs backports_zstd cffi click colorama confluent_kafka cramjam crc32c cryptography fastavro
+    google_re2 googleapis_common_protos jmespath joserfc jsonschema jsonschema_specifications kafkalab kio lark markdown_it_py mdurl
+    msgspec numpy platformdirs proto_schema_parser protobuf pycparser pygments pyqtgraph pyside6_essentials qasync referencing regex rich
+    rpds_py shellingham shiboken6 truststore typer typing_extensions winloop xxhash
+"""
+"""Their versions depend on the day of the build, so the setup reads their files from each package's RECORD."""
+UNLISTED_FILES: Final = (
+    "KafkaLab.exe",
+    "uninstall.exe",
+    "bin/kafkalab.exe",
+    "licenses/kafkalab/LICENSE",
+    f"{PACKAGES}.lock",
+    f"{PACKAGES}PySide6/QtOpenGL.py",
+    f"{PACKAGES}PySide6/__pycache__/QtOpenGL.cpython-313.pyc",
+)
+
+
+def write_lists(bundle: Path, into: Path) -> None:
+    """Write the list of a bundle's files, and the two from which the setup makes one for an installation that has none."""
+    files = sorted(path.relative_to(bundle).as_posix() for path in bundle.rglob("*") if path.is_file())
+    _write(into / LIST, [*files, "uninstall.exe"])
+    scripts = [f"bin/{form.format(tool)}" for tool in UNLISTED_TOOLS.split() for form in ("kafka-{}", "kafka-{}.sh", "kafka-{}.bat")]
+    scripts += [f"bin/windows/kafka-{tool}.bat" for tool in UNLISTED_TOOLS.split()]
+    # What a later CPython no longer has stays behind in such an installation, and harms nothing.
+    cpython = [name for name in files if name.startswith("python/") and not name.startswith(PACKAGES)]
+    _write(into / "unlisted-files.txt", [*UNLISTED_FILES, *scripts, *cpython])
+    _write(into / "unlisted-packages.txt", UNLISTED_PACKAGES.split())
+
+
+def _write(path: Path, names: Iterable[str]) -> None:
+    # NSIS reads text in the system's code page; only ASCII means the same in all of them.
+    path.write_text("".join(f"{name}\n" for name in names).replace("/", "\\"), encoding="ascii", newline="\r\n")

@@ -1,0 +1,93 @@
+"""Shows under Wine that the setup and the uninstaller remove only the program's files. The setups hold a few small files."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Final
+
+from trial import done, require, until
+from windows import build, wine
+from windows.own_files import LIST, PACKAGES
+from windows.wine import Program
+
+FOREIGN_FOLDER: Final = 5
+"""The exit status of the setup and the uninstaller."""
+COMMON: Final = ("KafkaLab.exe", "bin/kafkalab.exe", "licenses/kafkalab/LICENSE", "python/Lib/os.py", f"{PACKAGES}kafkalab/version.py")
+OLD: Final = dict.fromkeys((*COMMON, "bin/kafka-topics.sh", f"{PACKAGES}lark/parsers/earley.pyc"), "old")
+NEW: Final = dict.fromkeys((*COMMON, "bin/kafka-newer.sh"), "new")
+UNLISTED: Final = {
+    **OLD,
+    "uninstall.exe": "old",
+    "licenses/lark/LICENSE": "old",
+    f"{PACKAGES}lark-1.0.dist-info/licenses/LICENSE": "old",
+    f"{PACKAGES}lark-1.0.dist-info/RECORD": "lark/parsers/earley.py,sha256=0,3\nlark-1.0.dist-info/licenses/LICENSE,,\n"
+    "../../../notes.txt,,\nlark-1.0.dist-info/RECORD,,\n",
+    f"{PACKAGES}kafkalab/__pycache__/version.cpython-313.pyc": "old",
+    f"{PACKAGES}kafkalab-0.1.0.dist-info/RECORD": "kafkalab/version.py,,\nkafkalab-0.1.0.dist-info/RECORD,,\n",
+}
+"""The shape of what the setups up to 1897e5f installed."""
+USERS: Final = {
+    **dict.fromkeys(("notes.txt", "bin/my tool.bat", "new/draft.txt", "python/메모.txt", "licenses/bought.txt"), "the user's"),
+    f"{PACKAGES}kafkalab/patch.py": "the user's",
+    f"{PACKAGES}six.py": "the user's",
+    f"{PACKAGES}six-1.0.dist-info/RECORD": "six.py,,\nsix-1.0.dist-info/RECORD,,\n",
+}
+
+
+def run() -> None:
+    """All steps."""
+    old, new = _make_setup("old", OLD), _make_setup("new", NEW)
+
+    tools = _write(wine.DRIVE_C / "Tools", USERS)
+    status = _set_up(new, tools)
+    require(status == FOREIGN_FOLDER, f"the setup into a folder of the user's ended with {status}")
+    _require_only(tools, USERS)
+    done(f"a folder that has a bin was refused with status {status}, and is as it was")
+
+    folder = wine.DRIVE_C / "Empty"
+    folder.mkdir()
+    require(_set_up(old, folder) == 0, "an empty folder was refused")
+    status = Program(folder / "uninstall.exe", "/S", f"_?={wine.windows_path(tools)}").end()
+    require(status == FOREIGN_FOLDER, f"the uninstaller in a folder of the user's ended with {status}")
+    _require_only(tools, USERS)
+    _update_and_remove(new, folder)
+    done("the user's files in the program's folders outlived an update and the uninstaller")
+
+    _update_and_remove(new, _write(wine.DRIVE_C / "Unlisted", UNLISTED))
+    done("they did so too in an installation that had no list of its files")
+
+
+def _update_and_remove(setup: Path, folder: Path) -> None:
+    _write(folder, {**USERS, "bin/kafka-newer.sh": "the user's"})
+    kept = {**USERS, "bin/kafka-newer.sh.kept": "the user's"}
+    status = _set_up(setup, folder)
+    require(status == 0, f"the update ended with {status}")
+    _require_only(folder, {**NEW, **kept, LIST: None, "uninstall.exe": None})
+    # The uninstaller runs as a copy of itself, which holds the pipes that are waited for.
+    Program(folder / "uninstall.exe", "/S").end()
+    until(lambda: not list(wine.PREFIX.rglob("KafkaLab.lnk")), "the start menu still has the entry")
+    _require_only(folder, kept)
+
+
+def _make_setup(name: str, files: Mapping[str, str]) -> Path:
+    return build.make_setup(_write(wine.FOLDER / name, files), wine.FOLDER / f"{name}.exe", "-DFOR_TRIAL")
+
+
+def _set_up(setup: Path, folder: Path) -> int:
+    return Program(setup, "/S", f"/D={wine.windows_path(folder)}").end()
+
+
+def _write(folder: Path, files: Mapping[str, str]) -> Path:
+    for name, text in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text, encoding="utf-8")
+    return folder
+
+
+def _require_only(folder: Path, files: Mapping[str, str | None]) -> None:
+    """The folder has these files, with these texts where one is given, and no empty folder."""
+    found = {path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file() or not any(path.iterdir())}
+    require(found == set(files), f"{folder.name} lacks {sorted(set(files) - found)} and has besides {sorted(found - set(files))}")
+    changed = [name for name, text in files.items() if text is not None and (folder / name).read_text(encoding="utf-8") != text]
+    require(not changed, f"{folder.name} has other contents in {changed}")
