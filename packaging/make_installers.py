@@ -16,6 +16,8 @@ from typing import Final
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 
 import bundle  # found by the path above
+from linux.qt_system_packages import apt_get, line_for_root
+from windows import sign
 
 DIST: Final = Path(__file__).resolve().parents[1] / "dist"
 PLATFORMS: Final = ("windows", "macos", "linux")
@@ -26,6 +28,7 @@ TOOLS: Final = {
     "dpkg-deb": "dpkg",
     "strip": "binutils",
     "gcc": "gcc libc6-dev",
+    **(sign.TOOLS if sign.is_wanted() else {}),
 }
 """Programs that are called, and the Debian packages of each."""
 
@@ -38,9 +41,8 @@ def install_tools(tools: Mapping[str, str] = TOOLS) -> None:
     if shutil.which("apt-get") is None:
         raise SystemExit(f"To make installers this system lacks what Debian calls {', '.join(missing)}: install it first.")
     print(f"Installing from the system's packages: {' '.join(missing)}", flush=True)
-    sudo = [] if shutil.which("sudo") is None else ["sudo"]
-    bundle.fetch(*sudo, "apt-get", "update", "-qq")
-    bundle.fetch(*sudo, "apt-get", "install", "-y", "-qq", "--no-install-recommends", *missing)
+    if not (apt_get("update") and apt_get("install", "--no-install-recommends", *missing)):
+        raise bundle.NotFetched(line_for_root(missing))
 
 
 def write_checksums() -> None:

@@ -103,11 +103,15 @@ def available(packages: tuple[str, ...]) -> str:
     return packages[-1]
 
 
-def run(command: list[str]) -> None:
-    """Run it; where it fails, its own words were on standard error and its status is ours."""
-    status = subprocess.run(command, check=False, stdout=subprocess.DEVNULL).returncode
-    if status:
-        sys.exit(f"{' '.join(command)} ended with status {status}")
+def apt_get(*words: str) -> bool:
+    """Run it, with sudo where this is not run as root; whether it succeeded. Its complaints and sudo's go to standard error."""
+    command = [*([] if os.geteuid() == 0 else ["sudo"]), "env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "-y", "-qq", *words]
+    return shutil.which(command[0]) is not None and subprocess.run(command, check=False, stdout=subprocess.DEVNULL).returncode == 0
+
+
+def line_for_root(packages: list[str]) -> str:
+    """What to say where packages could not be installed."""
+    return f"The packages were not installed. As root: apt-get update && apt-get install {' '.join(packages)}"
 
 
 def main() -> None:
@@ -122,19 +126,14 @@ def main() -> None:
     print(f"Qt lacks on this system: {', '.join(lacking)}", flush=True)
     if shutil.which("apt-get") is None:
         sys.exit("No apt-get here: install your system's packages for these and run make again.")
-    sudo = [] if os.geteuid() == 0 else ["sudo"]
-    may_install = not sudo or shutil.which("sudo") is not None
-    if may_install:
-        run([*sudo, "apt-get", "update", "-qq"])
+    is_updated = apt_get("update")
     known = set(libraries & PACKAGE_BY_LIBRARY.keys())
     # A library that the table does not know usually comes with the packages that the table does know.
     candidates = [PACKAGE_BY_LIBRARY[name] for name in (known if known == libraries else PACKAGE_BY_LIBRARY)]
     packages = sorted({available(names) for names in candidates} | (set() if fonts else {FONT_PACKAGE}))
-    if not may_install:
-        sys.exit(f"There is no sudo here to install them. As root: apt-get install {' '.join(packages)}")
-    print(f"Installing {'with sudo ' if sudo else ''}from the system's packages: {' '.join(packages)}", flush=True)
-    install = ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "install", "-y", "-qq", "--no-install-recommends"]
-    run([*sudo, *install, *packages])
+    print(f"Installing from the system's packages: {' '.join(packages)}", flush=True)
+    if not (is_updated and apt_get("install", "--no-install-recommends", *packages)):
+        sys.exit(line_for_root(packages))
     if still := missing_libraries():
         sys.exit(f"Qt still lacks: {', '.join(sorted(still))}. Install the packages that hold these and run make again.")
 
