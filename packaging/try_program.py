@@ -1,6 +1,7 @@
 """Starts a cluster with an installed program, kills and restarts a broker, and ends it as Ctrl+C does.
 
-``python packaging/try_program.py PATH/TO/kafkalab``; it needs nothing but Python, and runs on Windows, macOS and Linux.
+``python packaging/try_program.py [--window] PATH/TO/kafkalab``; with ``--window`` it opens the window instead.
+It needs nothing but Python, and runs on Windows, macOS and Linux.
 """
 
 from __future__ import annotations
@@ -8,11 +9,16 @@ from __future__ import annotations
 import signal
 import subprocess
 import sys
+import tempfile
 import threading
+import time
+from pathlib import Path
 from typing import IO, Final
 
 TIMEOUT_S: Final = 180.0
 ORDERS: Final = ("create-topic orders 3", "kill 2", "restart 2")
+COMMIT_OF_SAMPLE_TRAFFIC: Final = b"\0\7billing\0\6orders"
+"""The group and the topic, as the key of a committed offset has them."""
 
 
 def main(*program: str) -> None:
@@ -48,6 +54,28 @@ def main(*program: str) -> None:
     print("The cluster started, survived a killed broker and shut down.")
 
 
+def commits(cluster: Path) -> int:
+    """How often the consumers of the window's sample traffic have committed an offset."""
+    return sum(path.read_bytes().count(COMMIT_OF_SAMPLE_TRAFFIC) for path in cluster.glob("broker-*/__consumer_offsets-*/*.log"))
+
+
+def try_window(*program: str) -> None:
+    """Exit with a message unless the window opens and starts its cluster and its sample traffic."""
+    with (
+        tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder,
+        subprocess.Popen([*program, "app", "--port", "0", "--data-dir", folder]) as process,
+    ):
+        deadline = time.monotonic() + TIMEOUT_S
+        try:
+            while not commits(Path(folder)):
+                if process.poll() is not None or time.monotonic() > deadline:
+                    raise SystemExit(f"FAILED: the window's sample traffic did not begin; exit status {process.returncode}")
+                time.sleep(0.5)
+        finally:
+            process.terminate()
+    print("The window opened, and its sample traffic began.")
+
+
 def wait_for(output: IO[str], start: str) -> None:
     """Print lines until one begins like this."""
     for line in output:
@@ -60,4 +88,7 @@ def wait_for(output: IO[str], start: str) -> None:
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    if sys.argv[1] == "--window":
+        try_window(*sys.argv[2:])
+    else:
+        main(*sys.argv[1:])

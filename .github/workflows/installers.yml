@@ -23,28 +23,28 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make python3 python3-venv
       - uses: actions/checkout@v4
-      - run: make installers
+      - name: Make the installers
+        # KafkaLab.exe, kafkalab.exe and the uninstaller are signed before they are packed, and then the setup.
+        env:
+          WINDOWS_CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE }}
+          KAFKALAB_WINDOWS_PASSWORD: ${{ secrets.WINDOWS_CERTIFICATE_PASSWORD }}
+          KAFKALAB_TIMESTAMP_URL: http://timestamp.digicert.com
+        run: |
+          if [ -n "$WINDOWS_CERTIFICATE" ]; then
+            export KAFKALAB_WINDOWS_CERTIFICATE="$RUNNER_TEMP/certificate.pfx"
+            echo "$WINDOWS_CERTIFICATE" | base64 --decode > "$KAFKALAB_WINDOWS_CERTIFICATE"
+          fi
+          make installers
       - uses: actions/upload-artifact@v4
         with: { name: made, path: dist, if-no-files-found: error }
 
   windows:
     needs: make
     runs-on: windows-latest
-    env:
-      WINDOWS_CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE }}
-      WINDOWS_CERTIFICATE_PASSWORD: ${{ secrets.WINDOWS_CERTIFICATE_PASSWORD }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with: { name: made, path: dist }
-      - name: Sign the setup
-        if: env.WINDOWS_CERTIFICATE != ''
-        shell: pwsh
-        run: |
-          [IO.File]::WriteAllBytes("$env:RUNNER_TEMP\certificate.pfx", [Convert]::FromBase64String($env:WINDOWS_CERTIFICATE))
-          $signtool = Get-ChildItem "${env:ProgramFiles(x86)}\Windows Kits\10\bin\*\x64\signtool.exe" | Select-Object -Last 1
-          & $signtool sign /f "$env:RUNNER_TEMP\certificate.pfx" /p $env:WINDOWS_CERTIFICATE_PASSWORD /fd sha256 /tr http://timestamp.digicert.com /td sha256 (Get-Item dist\*-setup.exe)
-          if ($LASTEXITCODE) { exit $LASTEXITCODE }
       - name: Install, try and remove
         shell: pwsh
         run: |
@@ -53,13 +53,15 @@ jobs:
           $program = "$env:LOCALAPPDATA\Programs\KafkaLab"
           python packaging\try_program.py "$program\bin\kafkalab.exe"
           if ($LASTEXITCODE) { exit $LASTEXITCODE }
+          python packaging\try_program.py --window "$program\KafkaLab.exe"
+          if ($LASTEXITCODE) { exit $LASTEXITCODE }
           Start-Process "$program\uninstall.exe" /S -Wait
       - uses: actions/upload-artifact@v4
         with: { name: windows, path: "dist/*-windows-*", if-no-files-found: error }
 
   macos:
     needs: make
-    runs-on: macos-latest  # Apple silicon
+    runs-on: macos-15  # Apple silicon; the oldest system that the application supports
     env:
       MACOS_CERTIFICATE: ${{ secrets.MACOS_CERTIFICATE }}
       MACOS_CERTIFICATE_PASSWORD: ${{ secrets.MACOS_CERTIFICATE_PASSWORD }}
@@ -84,12 +86,22 @@ jobs:
           security list-keychains -d user -s signing.keychain login.keychain
       - name: Sign the application
         run: |
-          # Python's modules are not where codesign looks for nested code.
           sign() { codesign --force --options runtime --entitlements packaging/macos/entitlements.plist --sign "${MACOS_SIGNING_IDENTITY:--}" "$@"; }
-          find KafkaLab.app -type f \( -name '*.so' -o -name '*.dylib' \) -print0 | while IFS= read -r -d '' file; do sign "$file"; done
+          # Python's modules and Qt's frameworks are not where codesign looks for nested code. The frameworks come from a wheel, without
+          # their links, and their binaries have no ending: so each Mach-O file is found by its content, and signed outside its folder,
+          # where codesign does not take it for a malformed bundle.
+          find KafkaLab.app -type f ! -name '*.pyc' ! -path '*/Contents/MacOS/*' -print0 | while IFS= read -r -d '' file; do
+            if [[ $(file -b "$file") == Mach-O* ]]; then
+              alone="$RUNNER_TEMP/$(basename "$file")"
+              mv "$file" "$alone"
+              sign "$alone"
+              mv "$alone" "$file"
+            fi
+          done
           sign KafkaLab.app/Contents/MacOS/*
           sign KafkaLab.app
       - run: python3 packaging/try_program.py KafkaLab.app/Contents/MacOS/KafkaLab
+      - run: python3 packaging/try_program.py --window KafkaLab.app/Contents/MacOS/KafkaLab
       - name: Pack
         run: |
           archive=$(ls dist/*-macos-*.zip)
@@ -113,8 +125,9 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with: { name: made, path: dist }
-      - run: sudo apt-get update && sudo apt-get install -y ./dist/kafkalab_*.deb
+      - run: sudo apt-get update && sudo apt-get install -y xvfb ./dist/kafkalab_*.deb
       - run: python3 packaging/try_program.py kafkalab
+      - run: xvfb-run python3 packaging/try_program.py --window kafkalab
       - uses: actions/upload-artifact@v4
         with:
           name: linux
@@ -138,5 +151,5 @@ jobs:
         run: |
           mkdir dist
           cp parts/windows/* parts/macos/* parts/linux/* dist
-          (cd dist && sha256sum * > SHA256SUMS)
+          (cd dist && sha256sum -- * > SHA256SUMS)
           gh release create "$GITHUB_REF_NAME" dist/* --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes

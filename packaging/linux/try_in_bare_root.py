@@ -31,8 +31,6 @@ STARTS: Final = 5
 START_RATIO_MAX: Final = 1.3
 CLUSTER: Final = ROOT / "root" / ".local" / "share" / "kafkalab" / "cluster"
 """The window's."""
-COMMIT_OF_SAMPLE_TRAFFIC: Final = b"\0\7billing\0\6orders"
-"""The group and the topic, as the key of a committed offset has them."""
 IN_ROOT: Final = ("env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LANG=C.UTF-8", "KAFKALAB_PORT=0")
 
 
@@ -56,19 +54,14 @@ def start_to_painted_s(command: Sequence[str | Path]) -> float:
     return took_s
 
 
-def commits() -> int:
-    """How often the consumers of the window's sample traffic have committed an offset."""
-    return sum(path.read_bytes().count(COMMIT_OF_SAMPLE_TRAFFIC) for path in CLUSTER.glob("broker-*/__consumer_offsets-*/*.log"))
-
-
 def use(program: str, picture: Path) -> None:
     """Run a cluster, and open the window."""
     try_program.main(*in_root(program))
-    commits_before = commits()
+    commits_before = try_program.commits(CLUSTER)
     with Screen() as screen:
         window = subprocess.Popen(in_root(f"DISPLAY={screen.display}", program), stderr=subprocess.DEVNULL)
         until(screen.is_painted, f"{program} paints no window")
-        until(lambda: commits() > commits_before, "the window's sample traffic does not begin")
+        until(lambda: try_program.commits(CLUSTER) > commits_before, "the window's sample traffic does not begin")
         screen.picture().save(picture)
         window.send_signal(signal.SIGTERM)
         require(window.wait(STEP_TIMEOUT_S) == 0, f"{program} ended with {window.returncode}")
