@@ -1,0 +1,109 @@
+"""Both distributions, installed into new environments. The tests need a package registry, and are skipped where none answers."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[2]
+HEADLESS = ROOT / "packaging" / "headless"
+HEADLESS_SIZE_MAX_BYTES = 60_000_000
+INSTALL_TIMEOUT_S = 600
+NO_ANSWER = re.compile(r"Failed to (fetch|download)|error sending request|Request failed|timed out|network was disabled", re.IGNORECASE)
+
+pytestmark = [pytest.mark.thorough, pytest.mark.timeout(3 * INSTALL_TIMEOUT_S)]
+
+
+def uv(*words: str | Path) -> None:
+    try:
+        ended = subprocess.run([sys.executable, "-m", "uv", *words], capture_output=True, text=True, timeout=INSTALL_TIMEOUT_S)
+    except subprocess.TimeoutExpired:
+        pytest.skip("NOT TRIED: the package registry is too slow")
+    if ended.returncode and NO_ANSWER.search(ended.stderr):
+        pytest.skip(f"NOT TRIED: the package registry does not answer: {ended.stderr.strip()}")
+    assert ended.returncode == 0, ended.stderr
+
+
+class Environment:
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.root = folder / "venv"
+        self.scripts = self.root / ("Scripts" if os.name == "nt" else "bin")
+        uv("venv", "--python", sys.executable, self.root)
+
+    def pip(self, verb: str, *words: str | Path) -> None:
+        # uv keeps what it has built from a folder until pyproject.toml changes.
+        fresh = ("--refresh-package", "kafkalab", "--refresh-package", "kafkalab-headless", "--link-mode", "copy")
+        uv("pip", verb, "--python", self.root, *(fresh if verb == "install" else ()), *words)
+
+    def run(self, program: str, *words: str | Path, status: int = 0) -> str:
+        """What an installed program prints."""
+        variables = {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "PYTEST"))}
+        ended = subprocess.run(
+            [self.scripts / program, *words], cwd=self.folder, env=variables, stdin=subprocess.DEVNULL, capture_output=True, text=True
+        )
+        assert ended.returncode == status, ended.stdout + ended.stderr
+        return ended.stdout + ended.stderr
+
+    def pass_the_example_of_the_manual(self) -> None:
+        manual = (ROOT / "resources" / "manual" / "testing.md").read_text(encoding="utf-8")
+        (self.folder / "test_example.py").write_text(re.findall(r"```python\n(.*?)```", manual, re.DOTALL)[0], encoding="utf-8")
+        assert "2 passed" in self.run("pytest", "-q", "test_example.py")
+
+    def create_topic(self, *options: str) -> None:
+        """With a tool, in a cluster of ``exec``."""
+        login = ("--command-config", "data/kafkalab-security/admin.properties") if options else ()
+        create = (self.scripts / "kafkalab", "topics", "--bootstrap-server", "{bootstrap}", *login, "--create", "--topic", "a")
+        assert "Created topic a." in self.run("kafkalab", "exec", *options, "--", *create)
+
+
+@pytest.fixture
+def environment(tmp_path: Path) -> Environment:
+    return Environment(tmp_path)
+
+
+def test_headless_is_small_and_names_what_it_lacks(environment: Environment) -> None:
+    environment.pip("install", "--compile-bytecode", HEADLESS)
+    files = [path for path in environment.root.rglob("*") if path.is_file() and not path.is_symlink()]
+    assert sum(path.stat().st_size for path in files) <= HEADLESS_SIZE_MAX_BYTES
+    assert not list(environment.scripts.glob("kafka-*"))
+    environment.create_topic()
+    for words, status, remedy in (
+        ((), 1, "needs the whole program"),
+        (("app", "--attach", "localhost:1"), 1, "needs the whole program"),
+        (("console-consumer", "--help"), 1, "pip install confluent-kafka"),
+        (("exec", "--secure", "--", sys.executable, "-V"), 125, "[secure]"),
+    ):
+        (sentence,) = environment.run("kafkalab", *words, status=status).splitlines()
+        assert remedy in sentence
+
+    environment.pip("install", f"{HEADLESS}[secure]", "pytest", "confluent-kafka>=2.12,<2.13")
+    environment.pass_the_example_of_the_manual()
+    environment.create_topic("--secure", "--data-dir", "data")
+
+
+def test_headless_needs_no_compiler_on_arm64_debian_12(environment: Environment) -> None:
+    system = ("--python-platform", "aarch64-manylinux_2_36", "--only-binary", ":all:", "--no-binary", "kafkalab-headless")
+    environment.pip("install", "--dry-run", *system, f"{HEADLESS}[secure,fast]")
+
+
+def test_the_lowest_allowed_versions_work_and_either_distribution_can_be_removed(environment: Environment) -> None:
+    environment.pip("install", "--resolution", "lowest-direct", "-r", ROOT / "pyproject.toml", ROOT, "pytest>=8.3")
+    assert "modules were imported" in environment.run("python", ROOT / "packaging" / "import_all.py")
+    assert "serve" in environment.run("kafkalab", "--help")
+    assert "--brokers" in environment.run("kafkalab", "serve", "--help")
+    environment.create_topic("--secure", "--data-dir", "data")
+
+    environment.pip("install", HEADLESS)
+    environment.run("python", "-c", "import kafkalab.app")
+    environment.pip("uninstall", "kafkalab-headless")
+    environment.run("python", "-c", "import kafkalab.app")
+    environment.pip("install", HEADLESS)
+    environment.pass_the_example_of_the_manual()
+    environment.pip("uninstall", "kafkalab")
+    environment.pass_the_example_of_the_manual()
