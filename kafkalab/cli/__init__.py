@@ -19,8 +19,10 @@ from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_attachment, rea
 from kafkalab.cli.exec import execute
 from kafkalab.cli.imports import import_qt_without_hook, modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
+from kafkalab.cli.record_files import add_record_files
+from kafkalab.engine.cluster.log_format import log_to_stderr
+from kafkalab.engine.common.missing_parts import require_window
 
-LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
 EXIT_FAILED: Final = 1
 LOG_LEVELS: Final = ("debug", "info", "warning", "error")
 
@@ -39,7 +41,7 @@ LogLevel = Annotated[str, typer.Option("--log-level", help="debug, info, warning
 def _set_up_log(level: str) -> None:
     if level not in LOG_LEVELS:
         raise typer.BadParameter(f"{level!r} is not one of {', '.join(LOG_LEVELS)}", param_hint="--log-level")
-    logging.basicConfig(stream=sys.stderr, format=LOG_FORMAT, level=logging.WARNING)
+    log_to_stderr()
     logging.getLogger("kafkalab").setLevel(level.upper())
 
 
@@ -64,13 +66,16 @@ def app(
     command_config: Annotated[
         Path | None, typer.Option("--command-config", metavar="FILE", help="With --attach: client properties for TLS and SASL.")
     ] = None,
-    reset_window: Annotated[bool, typer.Option("--reset-window", help="Forget layout and preferences; clusters are kept.")] = False,
+    reset_window: Annotated[
+        bool, typer.Option("--reset-window", help="Forget layout and preferences; keep clusters, filters, templates, formats and programs.")
+    ] = False,
     log_level: LogLevel = "info",
 ) -> None:
     """The window, over a cluster that is kept in your user data folder unless --data-dir says otherwise."""
     from kafkalab.cli.display import no_display
     from kafkalab.cli.log_file import default_log_file, log_to_file_if_unheard
 
+    require_window()
     log_file = log_to_file_if_unheard(default_log_file())
     _set_up_log(log_level)
     attaches = attach is not None or read_only or command_config is not None
@@ -230,6 +235,7 @@ def scenario(
     raise typer.Exit(run(scenario_id, live=live, seed=seed, keep=keep, say=typer.echo))
 
 
+add_record_files(commands)
 add_tools(commands)
 
 
