@@ -1,0 +1,94 @@
+"""What the screen says while nodes are late: the machine starves them, or a broker has not learnt of its election."""
+
+from __future__ import annotations
+
+from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.outlook import write_outlook
+from kafkalab.ui.model.states import HealthLevel, ReplicaRole
+from tests.support import telemetry_samples as samples
+
+BUSY = "This machine is too busy: the nodes wait for a processor."
+
+
+def run_without_reports_of(broker_id: int, cluster: samples.SampleCluster, model: ClusterModel, span_ms: int) -> set[HealthLevel]:
+    """Let time pass in which a broker's replicas do not change; returns the levels of health that were shown."""
+    shown = set()
+    for _ in range(span_ms // 50):
+        cluster.advance(50)
+        events, levels, dropped = cluster.drain()
+        kept = {key: level for key, level in levels.items() if not (isinstance(key, lv.ReplicaKey) and key.node_id == broker_id)}
+        model.apply(events, kept, dropped, cluster.now_ms)
+        shown.add(model.health.level)
+    return shown
+
+
+def starve(cluster: samples.SampleCluster, model: ClusterModel) -> None:
+    model.apply([StarvationBegan(at_ms=cluster.now_ms, node_id=-1, wait_ms=800.0)], {}, 0, cluster.now_ms)
+
+
+def test_a_broker_that_does_not_know_a_new_topic_is_not_drawn_as_its_leader() -> None:
+    model = ClusterModel()
+    cluster = samples.running(model, topics=(samples.TopicSpec("orders", 3),), members=0)
+    leads = model.nodes[2].leads
+    cluster.create_topic(samples.TopicSpec("invoices", 3))
+    run_without_reports_of(2, cluster, model, 1_000)
+    partition = model.partition("invoices", 1)
+    assert (partition.leader, partition.serving_leader, model.nodes[2].leads) == (2, -1, leads)
+    assert ReplicaRole.LEADER not in {replica.role for replica in partition.replicas.values()}
+    assert model.health.text == "Degraded · 1 partition waits for its leader"
+    assert model.notice.text == "Broker 2 was elected, but does not lead yet: writes to its partitions wait."
+    outlook = write_outlook(partition, 2)
+    assert not any(answer.succeeds for answer in outlook.answers)
+    assert outlook.note == "The controller has elected broker 2, which does not lead yet. Clients retry until it does."
+
+    cluster.run(model, 100)
+    assert (partition.serving_leader, model.nodes[2].leads, model.health.text, model.notice) == (2, leads + 1, "Healthy", None)
+
+
+def test_a_report_that_follows_the_election_at_once_causes_no_alarm() -> None:
+    model = ClusterModel()
+    cluster = samples.running(model, members=0)
+    cluster.create_topic(samples.TopicSpec("invoices", 3))
+    assert run_without_reports_of(2, cluster, model, 400) == {HealthLevel.HEALTHY}
+    cluster.run(model, 2_000)
+    assert model.health.level is HealthLevel.HEALTHY
+
+
+def test_a_new_leader_that_still_follows_is_not_drawn_as_leader_and_a_deleted_topic_waits_for_none() -> None:
+    model = ClusterModel()
+    cluster = samples.running(model, topics=(samples.TopicSpec("orders", 1),), members=0)
+    cluster.stop(1)
+    run_without_reports_of(2, cluster, model, 3_000)
+    assert (model.partition("orders", 0).leader, model.partition("orders", 0).serving_leader) == (2, -1)
+    assert model.notice.text.startswith("Broker 1 is stopped. Broker 2 was elected, but does not lead yet")
+    cluster.create_topic(samples.TopicSpec("invoices", 3))
+    run_without_reports_of(2, cluster, model, 100)
+    cluster.delete_topic("invoices")
+    cluster.run(model, 2_000)
+    assert not model.leaderless
+
+
+def test_a_starved_cluster_blames_the_machine_and_no_node() -> None:
+    model = ClusterModel()
+    cluster = samples.running(model, topics=(samples.TopicSpec("orders", 3),), members=0)
+    starve(cluster, model)
+    assert (model.health.text, model.notice.text) == ("Healthy", f"{BUSY} Requests are slow, and healthy nodes may time out.")
+    cluster.create_topic(samples.TopicSpec("invoices", 3))
+    run_without_reports_of(2, cluster, model, 1_000)
+    assert model.health.text == "Degraded · this machine is too busy"
+    assert model.notice.text == f"{BUSY} 1 partition has no leader: writes to it wait."
+
+    cluster.run(model, 100)
+    model.apply([StarvationEnded(at_ms=cluster.now_ms, node_id=-1, wait_ms=900.0)], {}, 0, cluster.now_ms)
+    assert (model.health.text, model.notice) == ("Healthy", None)
+
+
+def test_a_killed_broker_is_named_on_a_busy_machine_too() -> None:
+    model = ClusterModel()
+    cluster = samples.running(model, members=0)
+    starve(cluster, model)
+    cluster.kill(2)
+    cluster.run(model, 500)
+    assert model.notice.text.startswith("Broker 2 is down.")
