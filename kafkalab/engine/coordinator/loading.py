@@ -69,7 +69,8 @@ class ReadableLog(Protocol):
     """The part of the replica manager that reads."""
 
     def read_committed_log(self, tp: TopicPartition) -> Iterator[bytes]:
-        """The partition's record batches from the log start offset on, as chunks of complete batches.
+        """The partition's record batches from the log start offset on, as chunks of complete batches. An empty chunk
+        says that the rest is not committed yet.
 
         :raises ApiError: when this broker is not, or no longer, the leader.
         """
@@ -78,9 +79,12 @@ class ReadableLog(Protocol):
         """Call ``on_done`` when everything that is now in the partition's log is committed, or with an error when this
         broker stops leading."""
 
+    def is_below_min_isr(self, tp: TopicPartition) -> bool:
+        """Whether the partition has too few in-sync replicas to commit anything."""
+
 
 class LogReplay:
-    """Reads a log to its end, slice by slice.
+    """Reads the committed records of a log, slice by slice.
 
     Records of a transaction are replayed when its COMMIT marker is reached, and dropped at an ABORT marker.
 
@@ -96,24 +100,32 @@ class LogReplay:
         self._replay = replay
         self._batches = self._read_batches(log)
         self._held = HeldRecords() if held is None else held
+        self.is_complete = False
+        """Whether the end of the log was reached."""
 
     def next_slice(self) -> bool:
-        """Replay one slice; False at the end of the log.
+        """Replay one slice; False at the end of the log, or of its committed part.
 
         :raises ApiError: when this broker is no longer the leader, or the log is corrupt.
         :raises DecodeError: when a record of a known type is invalid.
         """
         end_ms = self._clock.now_ms() + SLICE_MS_MAX
         size = 0
-        for chunk, pos, header in self._batches:
+        for batch in self._batches:
+            if batch is None:
+                return False
+            chunk, pos, header = batch
             self._replay_batch(chunk, pos, header)
             size += header.size_bytes
             if size >= SLICE_BYTES_MAX or self._clock.now_ms() >= end_ms:
                 return True
+        self.is_complete = True
         return False
 
-    def _read_batches(self, log: ReadableLog) -> Iterator[tuple[bytes, int, BatchHeader]]:
+    def _read_batches(self, log: ReadableLog) -> Iterator[tuple[bytes, int, BatchHeader] | None]:
         for chunk in log.read_committed_log(self._topic_partition):
+            if not chunk:
+                yield None
             for pos, header in iter_headers(chunk):
                 yield chunk, pos, header
 

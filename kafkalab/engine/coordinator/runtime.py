@@ -1,9 +1,12 @@
 """The common base of coordinators: for each partition of an internal topic that this broker leads, one shard, whose
 state is the replay of that partition's log.
 
-A new leader replays the log before it accepts requests; a broker that stops leading discards the shard. Records found
-while loading may not be committed yet. The shard accepts requests only when they are, so that clients are never told of
-something that the next leader may not have.
+A new leader replays the log before it accepts requests; a broker that stops leading discards the shard. Only committed
+records are replayed, so that clients are never told of something that the next leader may not have.
+
+The log may go on beyond the high watermark, and the previous leader may have acknowledged that part. So the shard waits
+until it is committed, which normally takes one fetch. Below the minimum ISR it takes until a replica returns. Meanwhile
+writes are refused, and reads are answered from the state at the high watermark, as by Kafka's group coordinator.
 
 A command returns records and an answer (:mod:`~kafkalab.engine.coordinator.result`); what becomes of them is described
 in :mod:`~kafkalab.engine.coordinator.writes`.
@@ -13,7 +16,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Mapping
-from typing import Generic, Protocol, TypeVar
+from typing import Final, Generic, Protocol, TypeVar
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
@@ -25,8 +28,13 @@ from kafkalab.engine.coordinator.shard import CoordinatorShard, ShardContext
 from kafkalab.engine.coordinator.writes import WritableLog
 from kafkalab.engine.log.storage import StorageError
 from kafkalab.engine.protocol.primitives import DecodeError
+from kafkalab.engine.telemetry.events import CoordinatorStalled
+from kafkalab.engine.telemetry.hub import TelemetrySink
 
 log = logging.getLogger(__name__)
+
+STALL_CHECK_MS: Final = 1_000
+"""How often a shard that waits looks whether its partition is below the minimum ISR, in order to report that."""
 
 S = TypeVar("S", bound=CoordinatorShard)
 
@@ -44,12 +52,16 @@ class CoordinatorRuntime(Generic[S]):
         log: CoordinatorLog,
         clock: Clock,
         *,
+        node_id: int,
+        sink: TelemetrySink,
         decode: Decode,
         make_shard: Callable[[ShardContext], S],
         write_timeout_ms: Callable[[], float],
     ) -> None:
         """``decode`` decodes the records of the topic. ``write_timeout_ms`` is called once for each shard."""
         self._topic = topic
+        self._node_id = node_id
+        self._sink = sink
         self._decode = decode
         self._log = log
         self._clock = clock
@@ -114,25 +126,42 @@ class CoordinatorRuntime(Generic[S]):
                 if not (isinstance(error, ApiError) and error.error is Errors.NOT_LEADER_OR_FOLLOWER):
                     log.error("%s cannot be loaded: %s", tp, error)
                 self.on_resigned(tp.partition)
+                return False
+            if replay.is_complete:
+                context.is_active = True
+                shard.begin(self._clock.now_ms() - started_ms)
             else:
-                self._log.when_committed(tp, begin)
+                context.awaits_commit = True
+                self._report_stall(context)
+                self._log.when_committed(tp, go_on)
             return False
 
-        def begin(error: Errors | None) -> None:
+        def go_on(error: Errors | None) -> None:
             if self._shards.get(tp.partition) is not shard:
                 return
-            if error is not None:
+            context.awaits_commit = False
+            context.timers.cancel(("stall",))
+            if error is None:
+                self._loads.add(next_slice)
+            else:
                 self.on_resigned(tp.partition)
-                return
-            context.is_active = True
-            shard.begin(self._clock.now_ms() - started_ms)
 
         self._loads.add(next_slice)
 
+    def _is_stalled(self, context: ShardContext) -> bool:
+        return context.awaits_commit and self._log.is_below_min_isr(context.topic_partition)
+
+    def _report_stall(self, context: ShardContext) -> None:
+        if not self._is_stalled(context):
+            context.timers.schedule(("stall",), STALL_CHECK_MS, lambda: self._report_stall(context))
+            return
+        topic, partition = context.topic_partition
+        self._sink.emit(CoordinatorStalled(at_ms=self._clock.wall_ms(), node_id=self._node_id, topic=topic, partition=partition))
+
     # --- requests --------------------------------------------------------------------------------
 
-    def active_shard(self, partition: int) -> S:
-        """The shard of a partition, for requests that only read.
+    def readable_shard(self, partition: int) -> S:
+        """The shard of a partition, for requests that only read, and that may miss the latest writes.
 
         :raises ApiError: NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, or COORDINATOR_NOT_AVAILABLE after the end.
         """
@@ -141,20 +170,29 @@ class CoordinatorRuntime(Generic[S]):
         shard = self._shards.get(partition)
         if shard is None:
             raise ApiError(Errors.NOT_COORDINATOR)
-        if not shard.context.is_active:
+        if not shard.context.is_active and not self._is_stalled(shard.context):
             raise ApiError(Errors.COORDINATOR_LOAD_IN_PROGRESS)
         return shard
 
-    def active_shards(self) -> list[S]:
+    def readable_shards(self) -> list[S]:
         """All shards, for requests that read every one.
 
         :raises ApiError: COORDINATOR_LOAD_IN_PROGRESS while one is being loaded; COORDINATOR_NOT_AVAILABLE after the end.
         """
         if self._is_closed:
             raise ApiError(Errors.COORDINATOR_NOT_AVAILABLE)
-        if not all(shard.context.is_active for shard in self._shards.values()):
-            raise ApiError(Errors.COORDINATOR_LOAD_IN_PROGRESS)
-        return list(self._shards.values())
+        return [self.readable_shard(partition) for partition in self._shards]
+
+    def active_shard(self, partition: int) -> S:
+        """The shard of a partition, with all that its log has.
+
+        :raises ApiError: as :meth:`readable_shard` does; COORDINATOR_NOT_AVAILABLE while the shard can only be read, as for any
+            write below the minimum ISR.
+        """
+        shard = self.readable_shard(partition)
+        if not shard.context.is_active:
+            raise ApiError(Errors.COORDINATOR_NOT_AVAILABLE)
+        return shard
 
     def run(self, partition: int, command: Callable[[S], Result | None]) -> None:
         """Run a command, and write what it returns.

@@ -20,6 +20,8 @@ class ShardContext:
         """Also the epoch of the coordinator."""
         self.is_active = False
         """Whether the log is loaded and requests are accepted."""
+        self.awaits_commit = False
+        """Whether the log is loaded up to the high watermark, and the rest waits for other replicas."""
         self.writes: Final = PendingWrites(tp, log, clock, timeout_ms=write_timeout_ms)
         self.timers: Final = TimerTable(clock, self.writes.write)
 

@@ -161,8 +161,7 @@ class ReplicaAppender:
     def read_committed_log(self, tp: TopicPartition) -> Iterator[bytes]:
         """A led partition's log, in chunks of complete batches.
 
-        It includes what is above the high watermark, which is not lost while this broker leads. To replay the log, read it all
-        and wait for that part with :meth:`when_committed`.
+        At the high watermark, a chunk is empty if more follows. Wait for that with :meth:`when_committed`, and go on reading.
 
         :raises ApiError: if this broker does not, or no longer, lead the partition.
         """
@@ -175,11 +174,17 @@ class ReplicaAppender:
                 raise ApiError(Errors.NOT_LEADER_OR_FOLLOWER)
             if offset >= partition.log.log_end_offset:
                 return
-            chunk = partition.log.read(offset, INTERNAL_READ_BYTES)
-            if not chunk:
+            chunk = partition.log.read(offset, INTERNAL_READ_BYTES, max_offset=partition.high_watermark)
+            if chunk:
+                offset = _end_of(chunk)
+            elif partition.high_watermark >= partition.log.log_end_offset:
                 return
-            offset = _end_of(chunk)
             yield chunk
+
+    def is_below_min_isr(self, tp: TopicPartition) -> bool:
+        """Whether a led partition has too few in-sync replicas for its high watermark to move."""
+        partition = self._partitions.get(tp)
+        return partition is not None and partition.is_leader and len(partition.isr.committed) < partition.isr.min_size
 
     def when_committed(self, tp: TopicPartition, on_done: Callable[[Errors | None], None]) -> None:
         """Call ``on_done``, possibly at once, when everything that is now in a led partition's log is committed.

@@ -304,6 +304,14 @@ class CoordinatorLoaded(Event):
     took_ms: float
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CoordinatorStalled(Event):
+    """A new coordinator cannot commit the end of its partition's log, because that is below the minimum ISR. It only answers reads."""
+
+    topic: str
+    partition: int
+
+
 # --- clients -----------------------------------------------------------------------------------
 
 

@@ -74,6 +74,8 @@ class GroupCoordinator:
             OFFSETS_TOPIC,
             replica_manager,
             clock,
+            node_id=node_id,
+            sink=sink,
             decode=decode_record,
             make_shard=make_shard,
             write_timeout_ms=lambda: config.get_int("offsets.commit.timeout.ms"),
@@ -152,15 +154,13 @@ class GroupCoordinator:
 
         :raises ApiError: when the member does not belong to this generation.
         """
-        try:
-            shard = self.runtime.active_shard(self._partition_of_members(request.group_id))
-        except ApiError as error:
-            if error.error is not Errors.COORDINATOR_LOAD_IN_PROGRESS:
-                raise
+        partition = self._partition_of_members(request.group_id)
+        shard = self.runtime.shards.get(partition)
+        if shard is not None and not shard.context.is_active:
             # The members are not known yet, so the heartbeat is accepted.
             respond({"error_code": Errors.NONE})
-            return
-        respond({"error_code": shard.heartbeat(request)})
+        else:
+            respond({"error_code": self.runtime.active_shard(partition).heartbeat(request)})
 
     def leave_group(self, group_id: str, members: Sequence[tuple[str, str | None, str | None]], respond: Respond) -> None:
         """Handle a LeaveGroup of (member id, instance id, reason).
@@ -226,7 +226,10 @@ class GroupCoordinator:
 
         :raises ApiError: when this broker is not the group's coordinator, or the member's epoch is not current.
         """
-        shard = self.runtime.active_shard(self._partition_or_raise(group_id))
+        partition = self._partition_or_raise(group_id)
+        # A consumer must not start from an offset that an acknowledged commit has replaced, nor be fenced for an old epoch.
+        needs_all = require_stable or member_epoch >= 0
+        shard = self.runtime.active_shard(partition) if needs_all else self.runtime.readable_shard(partition)
         shard.all_groups.validate_fetch(group_id, member_id, member_epoch)
         shard.offsets.fetch(group_id, partitions, require_stable=require_stable, answer=answer)
 
@@ -244,7 +247,7 @@ class GroupCoordinator:
 
         :raises ApiError: while a partition is being loaded.
         """
-        shards = self.runtime.active_shards()
+        shards = self.runtime.readable_shards()
         wanted_states = {state.strip().lower() for state in states}
         wanted_types = {kind.strip().lower() for kind in types}
         groups = [
@@ -266,7 +269,7 @@ class GroupCoordinator:
 
     def _describe(self, group_id: str, version: int) -> dict[str, Any]:
         try:
-            shard = self.runtime.active_shard(self._partition_or_raise(group_id))
+            shard = self.runtime.readable_shard(self._partition_or_raise(group_id))
         except ApiError as error:
             return {"group_id": group_id, "error_code": error.error}
         group = shard.groups.by_id.get(group_id)
@@ -284,7 +287,7 @@ class GroupCoordinator:
 
     def _describe_consumer_group(self, group_id: str) -> dict[str, Any]:
         try:
-            shard = self.runtime.active_shard(self._partition_of_members(group_id))
+            shard = self.runtime.readable_shard(self._partition_of_members(group_id))
         except ApiError as error:
             return {"group_id": group_id, "error_code": error.error}
         group = shard.consumers.by_id.get(group_id)

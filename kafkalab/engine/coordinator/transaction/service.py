@@ -72,6 +72,8 @@ class TransactionCoordinator:
             TRANSACTIONS_TOPIC,
             log,
             clock,
+            node_id=node_id,
+            sink=sink,
             decode=decoder_of(TRANSACTIONS_TOPIC_RECORDS),
             make_shard=self._make_shard,
             write_timeout_ms=lambda: config.get_int("request.timeout.ms"),
@@ -218,7 +220,7 @@ class TransactionCoordinator:
         marker are returned."""
         try:
             _check_id(transactional_id)
-            value = self.runtime.active_shard(self.partition_for(transactional_id)).by_id.get(transactional_id)
+            value = self.runtime.readable_shard(self.partition_for(transactional_id)).by_id.get(transactional_id)
             if value is None:
                 raise ApiError(Errors.TRANSACTIONAL_ID_NOT_FOUND)
         except ApiError as refusal:
@@ -245,7 +247,7 @@ class TransactionCoordinator:
 
         :raises ApiError: while a partition is being loaded, or when the pattern is invalid.
         """
-        shards = self.runtime.active_shards()
+        shards = self.runtime.readable_shards()
         wanted = {_STATES[name] for name in states if name in _STATES}
         matches = pattern(name_pattern) if name_pattern else None
         now_ms = self._clock.wall_ms()

@@ -40,6 +40,12 @@ def _coordinator_loaded(event: ev.CoordinatorLoaded, say: Voice) -> Words:
     return Words(text.format(name=say.node(event.node_id), partition=event.partition), contents)
 
 
+def _coordinator_stalled(event: ev.CoordinatorStalled, say: Voice) -> Words:
+    headline = say.tr("{name} only answers reads as the coordinator for {topic}-{partition}")
+    detail = say.tr("the partition is below min.insync.replicas: its last records cannot be committed")
+    return Words(headline.format(name=say.node(event.node_id), topic=event.topic, partition=event.partition), detail)
+
+
 def _transaction_timed_out(event: ev.TransactionTimedOut, say: Voice) -> Words:
     return Words(
         say.tr("transaction of {transactional_id} timed out: aborted").format(transactional_id=event.transactional_id),
@@ -52,5 +58,6 @@ WORDINGS: Final[Wordings] = {
     ev.GroupStateChanged: Wording(_state_changed),
     RebalanceStepped: Wording(_stepped, lambda event: logging.INFO if event.removal else logging.DEBUG),
     ev.CoordinatorLoaded: Wording(_coordinator_loaded, lambda event: logging.INFO if event.groups else logging.DEBUG),
+    ev.CoordinatorStalled: Wording(_coordinator_stalled),
     ev.TransactionTimedOut: Wording(_transaction_timed_out),
 }

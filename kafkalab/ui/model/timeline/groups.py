@@ -30,6 +30,7 @@ class GroupNarrator:
         self._rebalances: dict[str, JoinedRow] = {}  # under way, by group; the total is the generation they began with
         self.event_writers: Final[EventWriters] = {
             ev.CoordinatorLoaded: self._coordinator_loaded,
+            ev.CoordinatorStalled: self._coordinator_stalled,
         }
 
     def group_state_changed(self, event: ev.GroupStateChanged, took_ms: float) -> None:
@@ -87,6 +88,19 @@ class GroupNarrator:
         joined.total += event.groups
         headline = tr("{name} is the coordinator for {count} partitions of __consumer_offsets").format(name=name, count=len(joined.names))
         self._timeline.rewrite(joined.row, headline, trn("{n} group", "{n} groups", joined.total))
+
+    def _coordinator_stalled(self, event: ev.CoordinatorStalled) -> None:
+        key: tuple[object, ...] = ("stalled", event.node_id, event.topic)
+        joined = self._timeline.joinable(key, event)
+        if joined is None:
+            row = self._timeline.tell(event, "▲", Tone.WARN, Link.of_partition(event.topic, event.partition))
+            self._timeline.keep_joinable(key, row, "")
+            return
+        joined.total += 1
+        headline = tr("{name} only answers reads as the coordinator for {count} partitions of {topic}")
+        self._timeline.rewrite(
+            joined.row, headline.format(name=self._name_of(event.node_id), count=joined.total, topic=event.topic), joined.row.detail
+        )
 
 
 def _short(event: ev.GroupStateChanged) -> ev.GroupStateChanged:

@@ -79,6 +79,9 @@ class FakeLog:
         self.reads = 0
         self.read_error: ApiError | None = None
         self.is_tail_committed = True
+        self.tail_batches = 0
+        """How many batches of each partition are above the high watermark, if the tail is not committed."""
+        self.lacks_replicas = False
         self.awaited: list[Callable[[Errors | None], None]] = []
 
     def append_internal(self, tp: TopicPartition, batch: bytes, on_done: OnDone, transaction_version: int | None = None) -> None:
@@ -125,7 +128,13 @@ class FakeLog:
         self.reads += 1
         if self.read_error is not None:
             raise self.read_error
-        yield from list(self._batches[tp])
+        batches = list(self._batches[tp])
+        if not self.is_tail_committed:
+            batches.insert(max(0, len(batches) - self.tail_batches), b"")
+        yield from batches
+
+    def is_below_min_isr(self, tp: TopicPartition) -> bool:
+        return self.lacks_replicas
 
     def when_committed(self, tp: TopicPartition, on_done: Callable[[Errors | None], None]) -> None:
         if self.is_tail_committed:

@@ -16,6 +16,7 @@ from kafkalab.engine.coordinator.runtime import CoordinatorRuntime
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS, TransactionLogKey
+from kafkalab.engine.telemetry.hub import NullSink
 from tests.unit.engine.coordinator.lab import FakeLog
 
 
@@ -51,6 +52,8 @@ class Broker:
             TRANSACTIONS_TOPIC,
             self.log,
             self.clock,
+            node_id=1,
+            sink=NullSink(),
             decode=decoder_of(TRANSACTIONS_TOPIC_RECORDS),
             make_shard=CountingShard,
             write_timeout_ms=lambda: 1_000,
@@ -96,22 +99,22 @@ def test_writes_of_an_earlier_leadership_do_not_touch_a_later_one() -> None:
 def test_requests_are_refused_before_during_and_after_a_leadership() -> None:
     broker = Broker()
     assert broker.refusal() is Errors.NOT_COORDINATOR
-    assert broker.runtime.active_shards() == []
+    assert broker.runtime.readable_shards() == []
     broker.log.is_tail_committed = False
     broker.runtime.on_leader(0, 1)
     assert broker.refusal() is Errors.COORDINATOR_LOAD_IN_PROGRESS
     with pytest.raises(ApiError):
-        broker.runtime.active_shards()
+        broker.runtime.readable_shards()
     broker.log.awaited.pop()(None)
     broker.add("a")
-    (shard,) = broker.runtime.active_shards()
+    (shard,) = broker.runtime.readable_shards()
     broker.runtime.close()
     assert shard.is_closed
     broker.runtime.on_leader(1, 1)
     assert not broker.runtime.shards
     assert broker.refusal() is Errors.COORDINATOR_NOT_AVAILABLE
     with pytest.raises(ApiError):
-        broker.runtime.active_shards()
+        broker.runtime.readable_shards()
 
 
 def test_the_epoch_of_a_leader_only_grows() -> None:

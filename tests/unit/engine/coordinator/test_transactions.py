@@ -20,6 +20,7 @@ from kafkalab.engine.coordinator.transaction.states import VALID_PREVIOUS, Trans
 from kafkalab.engine.coordinator.transaction.transitions import EPOCH_MAX, Producer, partitions_of, producer_of
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS, TransactionLogKey, TransactionLogValue
+from kafkalab.engine.telemetry.hub import NullSink
 from tests.support.recording_sink import RecordingSink
 from tests.unit.engine.coordinator.lab import FakeLog
 
@@ -76,6 +77,8 @@ class Lab:
             TRANSACTIONS_TOPIC,
             self.log,
             self.clock,
+            node_id=1,
+            sink=NullSink(),
             decode=decoder_of(TRANSACTIONS_TOPIC_RECORDS),
             make_shard=make_shard,
             write_timeout_ms=lambda: 1_000,
