@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from typing import Any
-from urllib.parse import unquote, urlsplit
+from urllib.parse import parse_qs, unquote, urlsplit
 
 import pytest
 
@@ -27,6 +27,10 @@ class FakeRegistry(ThreadingTCPServer):
         self.requests: list[str] = []
         self.credentials = ""
         self.tls: ssl.SSLContext | None = None
+        self.names_subjects = True
+        """Whether the answer for an id has the subject, as that of newer registries has."""
+        self.is_strict = False
+        """Whether an id is refused with a subject that is not its own."""
         self.fixed_answer: tuple[int, bytes] | None = None
 
     def get_request(self) -> tuple[socket.socket, Any]:
@@ -39,16 +43,16 @@ class FakeRegistry(ThreadingTCPServer):
             super().handle_error(request, client_address)
 
     def add(self, subject: str, schema: Any, language: str = "AVRO", references: dict[str, str] | None = None) -> int:
-        """``references`` maps names to subjects. Returns the id."""
+        """``references`` maps names to subjects. Returns the id, which each context counts from 1."""
         entry = {
-            "id": len(self.entries) + 1,
+            "id": 1 + sum(_context(entry["subject"]) == _context(subject) for entry in self.entries),
             "subject": subject,
             "version": 1 + sum(entry["subject"] == subject for entry in self.entries),
             "schema": schema if isinstance(schema, str) else json.dumps(schema),
             "references": [{"name": name, "subject": other, "version": 1} for name, other in (references or {}).items()],
         }
         self.entries.append(entry if language == "AVRO" else entry | {"schemaType": language})
-        return len(self.entries)
+        return entry["id"]
 
     def choice(self, subject: str = "", message: str = "") -> FormatChoice:
         return FormatChoice(Kind.REGISTRY if subject else Kind.AUTO, message=message, registry=RegistryAddress(self.url), subject=subject)
@@ -59,12 +63,27 @@ class FakeRegistry(ThreadingTCPServer):
             case ["subjects"]:
                 return list({entry["subject"] for entry in self.entries})
             case ["schemas", "ids", schema_id]:
-                return next((e for e in newest_first if str(e["id"]) == schema_id), None)
+                found = self._by_id(schema_id, path)
+                return found and {name: value for name, value in found.items() if name != "subject" or self.names_subjects}
+            case ["schemas", "ids", schema_id, "subjects"]:
+                return (found := self._by_id(schema_id, path)) and [found["subject"]]
             case ["subjects", subject]:
                 return next((e for e in newest_first if e["subject"] == subject), None)
             case ["subjects", subject, "versions", version]:
                 return next((e for e in newest_first if e["subject"] == subject and version in ("latest", str(e["version"]))), None)
         return None
+
+    def _by_id(self, schema_id: str, path: str) -> Any:
+        asked = parse_qs(urlsplit(path).query).get("subject", [""])[0]
+        entries = [entry for entry in self.entries if str(entry["id"]) == schema_id]
+        found = [entry for entry in entries if entry["subject"] in (asked, _context(entry["subject"]) + asked)]
+        if not self.is_strict or asked == _context(asked):
+            found += [entry for entry in entries if _context(entry["subject"]) == _context(asked)]
+        return next(iter(found), None)
+
+
+def _context(subject: str) -> str:
+    return subject[: subject.index(":", 1) + 1] if subject.startswith(":.") else ""
 
 
 class _Handler(BaseHTTPRequestHandler):

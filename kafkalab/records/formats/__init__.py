@@ -2,8 +2,19 @@
 
 from __future__ import annotations
 
-from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind, RegistryAddress
+from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind, RegistryAddress, automatic
 from kafkalab.records.formats.opening import decode_or_guess, open_format
 from kafkalab.records.formats.plain import guess
 
-__all__ = ["FormatChoice", "Kind", "RegistryAddress", "open_format", "Format", "Decoded", "FormatError", "decode_or_guess", "guess"]
+__all__ = [
+    "FormatChoice",
+    "Kind",
+    "RegistryAddress",
+    "automatic",
+    "open_format",
+    "Format",
+    "Decoded",
+    "FormatError",
+    "decode_or_guess",
+    "guess",
+]

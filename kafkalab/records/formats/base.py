@@ -26,6 +26,13 @@ class Kind(StrEnum):
     PROTOBUF = "protobuf"
     JSON_SCHEMA = "json-schema"
     REGISTRY = "registry"
+    MESSAGE_PACK = "messagepack"
+    PROTOBUF_FIELDS = "protobuf-fields"
+    AVRO_CONTAINER = "avro-container"
+
+    @property
+    def is_read_only(self) -> bool:
+        return self in (Kind.PROTOBUF_FIELDS, Kind.AVRO_CONTAINER)
 
     @property
     def needs_file(self) -> bool:
@@ -49,9 +56,11 @@ class FormatChoice:
     """The full name of a Protobuf message. Empty: the first one of the schema."""
     registry: RegistryAddress | None = None
     subject: str = ""
-    """Records are written with the latest version of this subject, unless ``schema_id`` is set."""
+    """Records are written with the latest version of this subject, unless ``schema_id`` is set. Ids are looked up in its context."""
     schema_id: int | None = None
     """Records are written in the registry's wire format with this id."""
+    prefix: bytes = b""
+    """Records are written behind this frame of another kind, such as AWS Glue's."""
 
     @property
     def may_block(self) -> bool:
@@ -59,12 +68,17 @@ class FormatChoice:
         return self.kind.needs_file or (self.registry is not None and self.kind in (Kind.AUTO, Kind.REGISTRY))
 
 
+def automatic(registry: RegistryAddress | None, topic: str, part: str) -> FormatChoice:
+    """For a topic's "key" or "value". A registry finds the topic's context by the usual subject, as it does for Confluent's clients."""
+    return FormatChoice(registry=registry, subject=f"{topic}-{part}" if registry and topic else "")
+
+
 class Decoded(NamedTuple):
     data: Any
     """Made of the types of JSON only."""
     text: str
     choice: FormatChoice
-    """The format that encodes ``text`` again. Never automatic."""
+    """The format that encodes ``text`` again. Never automatic. Hex also stands for none: the bytes are then edited as such."""
     label: str
     """Like "JSON" or "Avro #7"."""
     problem: str = ""

@@ -10,7 +10,7 @@ from typing import Final, Protocol, cast
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.base import FormatError, Kind
 from kafkalab.records.formats.plain import parse_json
-from kafkalab.records.formats.schema import Schema, file_text
+from kafkalab.records.formats.schema import Schema, file_text, without_comments
 
 _AVRO_TYPES: Final = ("record", "enum", "fixed", "map", "int", "long", "float", "double", "bytes")
 _JSON_SCHEMA_KEYWORDS: Final = {"$schema", "$ref", "type", "properties", "required", "enum", "oneOf", "anyOf", "allOf"}
@@ -32,9 +32,12 @@ def kind_of_file(path: Path) -> Kind:
     suffix = path.suffix.lower()
     if suffix == ".avsc":
         return Kind.AVRO
+    if suffix == ".proto":
+        return Kind.PROTOBUF
     text = file_text(path, "replace")
+    is_binary, text = "\x12" in text, without_comments(text)
     # A descriptor set begins with the byte of a line break and then a length, which can be the byte of a brace.
-    is_json = text.lstrip().startswith(("{", "[", '"')) and "\x12" not in text
+    is_json = text.lstrip().startswith(("{", "[", '"')) and not is_binary
     if suffix != ".json" and not is_json:
         return Kind.PROTOBUF
     document = parse_json(text)

@@ -7,18 +7,19 @@ from abc import abstractmethod
 from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, cast
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind
+from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of, framed, named_message
 from kafkalab.records.formats.languages import language_of
-from kafkalab.records.formats.plain import PLAIN_FORMATS, TEXT, guess
-from kafkalab.records.formats.schema import FRAME_BYTES, Schema, frame, schema_id_of
+from kafkalab.records.formats.plain import PLAIN_FORMATS, TEXT
+from kafkalab.records.formats.recognising import CONTAINER, SCHEMALESS_FORMATS, needs_schema_file, recognise
+from kafkalab.records.formats.schema import Schema, frame
 
 if TYPE_CHECKING:
+    from kafkalab.records.formats.avro import AvroSchema
     from kafkalab.records.formats.registry import SchemaRegistry
-
-_LIKELY_ID_MAX: Final = 2**24
 
 
 class SchemaFormat(Format):
@@ -29,25 +30,30 @@ class SchemaFormat(Format):
     def encode(self, text: str) -> bytes:
         schema, schema_id = self.writing_schema()
         payload = schema.write(text, self.choice.message, is_framed=schema_id is not None)
-        return payload if schema_id is None else frame(schema_id) + payload
+        return framed(self.choice.prefix if schema_id is None else frame(schema_id), payload)
 
     def example(self) -> str:
         return self.writing_schema()[0].example_text(self.choice.message)
 
-    def _decode(self, schema: Schema, content: bytes, schema_id: int | None) -> Decoded:
-        is_framed = schema_id is not None
-        read = schema.read(content[FRAME_BYTES:] if is_framed else content, self.choice.message, is_framed=is_framed)
-        label = f"{schema.title} #{schema_id}" if is_framed else schema.title
-        return Decoded(read.data, read.text, _pinned(self.choice, read.message, schema_id), label, read.problem)
+    def _decode_framed(self, schema: Schema, content: bytes, found: Frame) -> Decoded:
+        payload = found.payload(content)
+        message, size_bytes = named_message(found.framing, payload, schema.messages)
+        if found.framing is Framing.CONFLUENT and not message:
+            read = schema.read(payload, self.choice.message, is_framed=True)
+            choice = _pinned(self.choice, read.message, int(found.schema), b"")
+        else:
+            read = schema.read(payload[size_bytes:], message or self.choice.message, is_framed=False)
+            choice = _pinned(self.choice, read.message, None, found.header + payload[:size_bytes])
+        return Decoded(read.data, read.text, choice, found.label(schema.title), read.problem)
 
 
 @lru_cache(maxsize=256)
-def _pinned(choice: FormatChoice, message: str, schema_id: int | None) -> FormatChoice:
-    return replace(choice, message=message, schema_id=schema_id)
+def _pinned(choice: FormatChoice, message: str, schema_id: int | None, prefix: bytes) -> FormatChoice:
+    return replace(choice, message=message, schema_id=schema_id, prefix=prefix)
 
 
 class FileFormat(SchemaFormat):
-    """Reads records with and without the registry's frame. The file is read once."""
+    """Reads records with and without a registry's frame. The file is read once."""
 
     def __init__(self, choice: FormatChoice) -> None:
         super().__init__(choice)
@@ -68,12 +74,19 @@ class FileFormat(SchemaFormat):
     def decode(self, content: bytes) -> Decoded:
         schema, _ = self.writing_schema()
         try:
-            return self._decode(schema, content, None)
+            read = schema.read(content, self.choice.message, is_framed=False)
         except FormatError:
-            schema_id = schema_id_of(content)
-            if schema_id is None:
+            is_avro, found = self.choice.kind is Kind.AVRO, frame_of(content)
+            if is_avro and content.startswith(CONTAINER_MAGIC):
+                return CONTAINER.decode(content)
+            if found is None or (found.framing is Framing.SINGLE_OBJECT and not is_avro):
                 raise
-            return self._decode(schema, content, schema_id)
+            decoded = self._decode_framed(schema, content, found)
+            if found.framing is Framing.SINGLE_OBJECT and cast("AvroSchema", schema).fingerprint().hex() != found.schema:
+                text = translatable("The record was written with another schema (fingerprint {id}), so what is shown may be wrong.")
+                return decoded._replace(problem=text.format(id=found.schema))
+            return decoded
+        return Decoded(read.data, read.text, _pinned(self.choice, read.message, None, b""), schema.title, read.problem)
 
 
 class RegistryFormat(SchemaFormat):
@@ -84,17 +97,22 @@ class RegistryFormat(SchemaFormat):
         self._schema_id = choice.schema_id
 
     def writing_schema(self) -> tuple[Schema, int | None]:
+        if (found := frame_of(self.choice.prefix)) is not None:
+            return self._registry().schema(int(found.schema), self.choice.subject), None
         if self._schema_id is None:
             if not self.choice.subject:
                 raise FormatError(translatable("Choose the subject to write with under Schema registry."))
             self._schema_id = self._registry().latest_id(self.choice.subject)
-        return self._registry().schema(self._schema_id), self._schema_id
+        return self._registry().schema(self._schema_id, self.choice.subject), self._schema_id
 
     def decode(self, content: bytes) -> Decoded:
-        schema_id = schema_id_of(content)
-        if schema_id is None:
-            raise FormatError(translatable("The bytes do not begin with a zero and a schema id, as a registry's serializers write them."))
-        return self._decode(self._registry().schema(schema_id), content, schema_id)
+        found = frame_of(content)
+        if found is not None and found.framing is Framing.CONFLUENT:
+            return self._decode_framed(self._registry().schema(int(found.schema), self.choice.subject), content, found)
+        # Apicurio's long ids count apart from those of its Confluent API, so looking one up there could give another schema.
+        if found is not None and found.is_likely:
+            raise FormatError(needs_schema_file(found))
+        raise FormatError(translatable("The bytes do not begin with a zero and a schema id, as a registry's serializers write them."))
 
     def _registry(self) -> SchemaRegistry:
         if self.choice.registry is None:
@@ -115,9 +133,9 @@ class AutoFormat(Format):
         self._framed = RegistryFormat(replace(choice, kind=Kind.REGISTRY))
 
     def decode(self, content: bytes) -> Decoded:
-        schema_id = schema_id_of(content)
-        if schema_id is None or schema_id >= _LIKELY_ID_MAX:
-            return guess(content)
+        found = frame_of(content)
+        if found is None or found.framing is not Framing.CONFLUENT or not found.is_likely:
+            return recognise(content)
         decoded = decode_or_guess(self._framed, content)
         # Most 64-bit integers begin with a zero byte too.
         return decoded._replace(problem="") if decoded.choice.kind is Kind.INT64 else decoded
@@ -132,7 +150,7 @@ def open_format(choice: FormatChoice) -> Format:
         return FileFormat(choice)
     if choice.kind is Kind.REGISTRY:
         return RegistryFormat(choice)
-    return PLAIN_FORMATS.get(choice.kind) or AutoFormat(choice)
+    return PLAIN_FORMATS.get(choice.kind) or SCHEMALESS_FORMATS.get(choice.kind) or AutoFormat(choice)
 
 
 def decode_or_guess(chosen: Format, content: bytes) -> Decoded:
@@ -140,4 +158,4 @@ def decode_or_guess(chosen: Format, content: bytes) -> Decoded:
     try:
         return chosen.decode(content)
     except FormatError as error:
-        return guess(content)._replace(problem=str(error))
+        return recognise(content)._replace(problem=str(error))

@@ -18,6 +18,7 @@ from typing import Final
 
 from google.protobuf.descriptor_pb2 import DescriptorProto, FileDescriptorProto, FileDescriptorSet
 
+from kafkalab.engine.cluster.child_process import python_environment
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.proto_source import MAP_ENTRY_STAND_IN, Source
@@ -179,6 +180,7 @@ def _compiled(sources: tuple[str, ...]) -> bytes | str:
             ended = subprocess.run(
                 [*_PROTOC, "--proto_path=.", "--include_imports", "--descriptor_set_out=compiled", "source-0.proto"],
                 cwd=folder,
+                env=python_environment(),
                 stdin=subprocess.DEVNULL,
                 capture_output=True,
                 timeout=COMPILE_TIMEOUT_S,

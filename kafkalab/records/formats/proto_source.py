@@ -48,7 +48,8 @@ class Source:
                 listed.add(files[name])
                 changes[first] = f'import {"public" if is_bare else modifier} "{files[name]}";'
         changes |= {at + 1: MAP_ENTRY_STAND_IN for at in self._statements("option") if self._token(at + 1) == "map_entry"}
-        pieces, done = [], 0
+        pieces: list[str] = []
+        done = 0
         for at in sorted(changes):
             pieces += self._text[done : self._spans[at][0]], changes[at]
             done = self._spans[at][1]

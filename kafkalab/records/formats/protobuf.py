@@ -26,7 +26,7 @@ from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.plain import parse_json
 from kafkalab.records.formats.proto_compiler import IMPORT_DEPTH_MAX, compile_schema, messages_in, missing_type, too_many_imports
 from kafkalab.records.formats.proto_json import DEPTH_MAX, Filler, Shower, too_large
-from kafkalab.records.formats.schema import Reading, Schema, brief, file_bytes, file_text, invalid_schema
+from kafkalab.records.formats.schema import Reading, Schema, brief, file_bytes, file_text, invalid_schema, no_example
 
 NEIGHBOURS_MAX: Final = 500
 """Files in which the type of an Any is looked for."""
@@ -297,7 +297,6 @@ def _fill(root: Any) -> None:
             ):
                 count += 1 + len(field.message_type.fields)
                 if depth > DEPTH_MAX // 2 or count > 10 * EXAMPLE_FIELDS_MAX:
-                    text = translatable("No example of moderate size was found that passes this schema. Write the record by hand.")
-                    raise FormatError(text)
+                    raise no_example()
                 getattr(message, field.name).SetInParent()
                 waiting.append((getattr(message, field.name), depth + 1))

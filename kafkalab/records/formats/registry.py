@@ -6,9 +6,11 @@ import base64
 import http.client
 import json
 import os
+import re
 import ssl
 import threading
 import time
+from collections import deque
 from contextlib import closing
 from functools import lru_cache
 from http import HTTPStatus
@@ -25,12 +27,19 @@ RETRY_AFTER_S: Final = 15.0
 """A failure is remembered for so long, or a page of records would wait for the time-out once for each record."""
 MISSES_MAX: Final = 50
 """Unknown ids that are asked for within that time. Binary data that begins with a zero byte looks like ever new ids."""
-_REFERENCES_MAX: Final = 500
+REFERENCES_MAX: Final = 500
+REFERENCES_TIMEOUT_S: Final = 60.0
+_CONTEXT: Final = re.compile(r":\.[^:]*:")
+"""Begins a subject that is in a context, like ``:.staging:orders-value``. Each context counts its own ids."""
 _KINDS: Final = {"AVRO": Kind.AVRO, "PROTOBUF": Kind.PROTOBUF, "JSON": Kind.JSON_SCHEMA}
 
 
 class RegistryUnavailable(FormatError):
     """The failure concerns the whole registry, not one schema."""
+
+
+class _NotFound(FormatError):
+    pass
 
 
 def parse_address(url: str, user: str = "", password: str = "") -> RegistryAddress:
@@ -54,9 +63,10 @@ class SchemaRegistry:
         self._address = parse_address(address.url, address.user, address.password)
         self._timeout_s = timeout_s
         self._lock = threading.Lock()
-        self._schemas: dict[int, Schema] = {}
-        self._failures: dict[int | None, str] = {}
-        """By schema id; None stands for all that are not loaded yet."""
+        self._schemas: dict[tuple[int, str], Schema] = {}
+        """By id and subject."""
+        self._failures: dict[tuple[int, str] | None, str] = {}
+        """Likewise; None stands for all that are not loaded yet."""
         self._retry_at_s = 0.0
 
     def subjects(self) -> list[str]:
@@ -73,42 +83,82 @@ class SchemaRegistry:
         self._retry_at_s = 0.0
         return schema_id
 
-    def schema(self, schema_id: int) -> Schema:
-        if schema_id not in self._schemas:
+    def schema(self, schema_id: int, subject: str = "") -> Schema:
+        """The registry looks for the id in the subject's context, or for a bare subject in a context that has both."""
+        key = schema_id, subject
+        if key not in self._schemas:
             with self._lock:
-                if schema_id not in self._schemas:
-                    self._schemas[schema_id] = self._load_unless_failed(schema_id)
-        return self._schemas[schema_id]
+                if key not in self._schemas:
+                    self._schemas[key] = self._load_unless_failed(key)
+        return self._schemas[key]
 
-    def _load_unless_failed(self, schema_id: int) -> Schema:
+    def _load_unless_failed(self, key: tuple[int, str]) -> Schema:
         if time.monotonic() >= self._retry_at_s:
             self._failures.clear()
-        if failure := self._failures.get(schema_id) or self._failures.get(None):
+        if failure := self._failures.get(key) or self._failures.get(None):
             raise FormatError(failure)
         try:
-            return self._load(schema_id)
+            return self._load(*key)
         except FormatError as error:
             self._retry_at_s = time.monotonic() + RETRY_AFTER_S
-            self._failures[None if isinstance(error, RegistryUnavailable) else schema_id] = str(error)
+            self._failures[None if isinstance(error, RegistryUnavailable) else key] = str(error)
             if len(self._failures) >= MISSES_MAX:
                 self._failures[None] = translatable("The registry knows none of many schema ids. Choose another format for these records.")
             raise
 
-    def _load(self, schema_id: int) -> Schema:
-        entry = self._entry(f"/schemas/ids/{schema_id}", translatable("The registry has no schema with id {id}.").format(id=schema_id))
-        references: dict[str, str] = {}
+    def _load(self, schema_id: int, subject: str) -> Schema:
+        entry = self._by_id(schema_id, subject)
         try:
             kind = _KINDS[entry.get("schemaType") or "AVRO"]
-            waiting = list(entry.get("references") or ())
-            while waiting and len(references) < _REFERENCES_MAX:
-                reference = waiting.pop(0)
-                if reference["name"] not in references:
-                    found = self._version(reference["subject"], str(reference["version"]))
-                    references[reference["name"]] = found["schema"]
-                    waiting += found.get("references") or ()
+            references = self._references(entry, self._context_of(entry, schema_id, subject))
         except (KeyError, TypeError):
             raise self._no_registry() from None
         return language_of(kind).from_registry(entry["schema"], references)
+
+    def _by_id(self, schema_id: int, subject: str) -> dict[str, Any]:
+        def ask(scope: str) -> dict[str, Any]:
+            return self._entry(f"/schemas/ids/{schema_id}" + (f"?subject={quote(scope, safe='')}" if scope else ""), missing)
+
+        missing = translatable("The registry has no schema with id {id}.").format(id=schema_id)
+        try:
+            return ask(subject)
+        except _NotFound:
+            # Some registries answer only for the subject's own ids, but a topic can hold records of other subjects.
+            if subject == _context(subject):
+                raise
+            return ask(_context(subject))
+
+    def _context_of(self, entry: dict[str, Any], schema_id: int, subject: str) -> str:
+        """The context in which the registry has found a schema. It matters only for references."""
+        if context := _context(subject) or _context(entry.get("subject") or ""):
+            return context
+        if not subject or entry.get("subject") or not entry.get("references"):
+            return ""
+        # An older registry does not say where it has found a bare subject. The subjects of the id have their context.
+        try:
+            subjects = self._get(f"/schemas/ids/{schema_id}/subjects?subject={quote(subject, safe='')}", "")
+        except FormatError:
+            return ""
+        return next(map(_context, subjects), "")
+
+    def _references(self, entry: dict[str, Any], context: str) -> dict[str, str]:
+        """The source of each by its name. A reference without a context is in that of the schema that makes it."""
+        references: dict[str, str] = {}
+        waiting = deque((reference, context) for reference in entry.get("references") or ())
+        deadline_s, characters = time.monotonic() + REFERENCES_TIMEOUT_S, 0
+        while waiting:
+            reference, context = waiting.popleft()
+            if reference["name"] in references:
+                continue
+            if len(references) >= REFERENCES_MAX or characters > SCHEMA_BYTES_MAX or time.monotonic() > deadline_s:
+                text = translatable("The schema's references are more than {count}, larger than {megabytes} MB, or take over {seconds} s.")
+                raise FormatError(text.format(count=REFERENCES_MAX, megabytes=SCHEMA_BYTES_MAX // 10**6, seconds=int(REFERENCES_TIMEOUT_S)))
+            subject = reference["subject"] if _context(reference["subject"]) else context + reference["subject"]
+            found = self._version(subject, str(reference["version"]))
+            references[reference["name"]] = found["schema"]
+            characters += len(found["schema"])
+            waiting += ((inner, _context(subject)) for inner in found.get("references") or ())
+        return references
 
     def _version(self, subject: str, version: str) -> dict[str, Any]:
         missing = translatable("The registry has no subject {subject} (version {version}).").format(subject=subject, version=version)
@@ -137,7 +187,7 @@ class SchemaRegistry:
         except http.client.HTTPException:
             raise self._no_registry() from None
         if status == HTTPStatus.NOT_FOUND:
-            raise FormatError(missing)
+            raise _NotFound(missing)
         if status in (HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN):
             message = translatable("The registry at {url} refuses access. Enter user and password under Schema registry.")
             raise (RegistryUnavailable if status == HTTPStatus.UNAUTHORIZED else FormatError)(message.format(url=url))
@@ -177,6 +227,11 @@ class SchemaRegistry:
         return RegistryUnavailable(
             translatable("{url} does not answer like a schema registry. Check the address.").format(url=self._address.url)
         )
+
+
+def _context(subject: str) -> str:
+    found = _CONTEXT.match(subject)
+    return found[0] if found else ""
 
 
 def _tls_context() -> ssl.SSLContext:

@@ -7,8 +7,9 @@ from typing import Final
 
 from PySide6.QtCore import Qt, Signal
 
-from kafkalab.records.formats import FormatChoice, Kind
+from kafkalab.records.formats import FormatChoice, Kind, automatic
 from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import Chooser
 from kafkalab.ui.widgets.format_store import FormatStore
 
@@ -20,6 +21,9 @@ _PLAIN: Final = {
     Kind.INT32: "int32",
     Kind.INT64: "int64",
     Kind.HEX: translatable("Hex"),
+    Kind.MESSAGE_PACK: "MessagePack",
+    Kind.PROTOBUF_FIELDS: translatable("Protobuf without schema"),
+    Kind.AVRO_CONTAINER: translatable("Avro container"),
 }
 ASK_FILE: Final = "ask-file"
 ASK_REGISTRY: Final = "ask-registry"
@@ -42,7 +46,7 @@ class FormatChooser(Chooser):
         self._for_writing = for_writing
         self._topic = ""
         self.setSizeAdjustPolicy(Chooser.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
-        self.setMaxVisibleItems(16)
+        self.setMaxVisibleItems(20)
         self.set_choice(FormatChoice())
         self.activated.connect(self._activate)
         store.changed.connect(self._follow_store)
@@ -58,10 +62,12 @@ class FormatChooser(Chooser):
 
     def set_choice(self, choice: FormatChoice) -> None:
         """Show a choice without remembering it. Emits no signal."""
-        self._choice = choice = FormatChoice(Kind.TEXT) if self._for_writing and choice.kind is Kind.AUTO else choice
+        if not self._offers(choice.kind):
+            choice = FormatChoice(Kind.TEXT if choice.kind is Kind.AUTO else Kind.HEX)
+        self._choice = choice
         self.clear()
         for kind, title in _PLAIN.items():
-            if kind is not Kind.AUTO or not self._for_writing:
+            if self._offers(kind):
                 self.addItem(tr(title), kind.value)
         if choice.kind not in _PLAIN:
             self.addItem(self._schema_title(choice), choice.kind.value)
@@ -70,7 +76,7 @@ class FormatChooser(Chooser):
         self.addItem(tr("Schema registry…"), ASK_REGISTRY)
         self.setCurrentIndex(self.findData(choice.kind.value))
         source = choice.registry.url if choice.registry else choice.schema_file
-        self.setToolTip("\n".join(filter(None, (self.accessibleName(), source, choice.subject, choice.message))))
+        self.setToolTip(visible_lines("\n".join(filter(None, (self.accessibleName(), source, choice.subject, choice.message)))))
 
     def choose(self, choice: FormatChoice) -> None:
         """Take a choice as the user's."""
@@ -82,6 +88,9 @@ class FormatChooser(Chooser):
     def showPopup(self) -> None:
         self.view().setMinimumWidth(self.view().sizeHintForColumn(0) + 24)
         super().showPopup()
+
+    def _offers(self, kind: Kind) -> bool:
+        return not self._for_writing or not (kind is Kind.AUTO or kind.is_read_only)
 
     def _schema_title(self, choice: FormatChoice) -> str:
         if choice.kind.needs_file:
@@ -110,4 +119,4 @@ class FormatChooser(Chooser):
             dialog.chosen.connect(self.choose)
             dialog.open()
         elif entry != self._choice.kind:
-            self.choose(FormatChoice(Kind(entry), registry=self._store.registry if entry == Kind.AUTO else None))
+            self.choose(automatic(self._store.registry, self._topic, self._part) if entry == Kind.AUTO else FormatChoice(Kind(entry)))

@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QCompleter, QLineEdit, QPlainTextEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QWidget
 
 from kafkalab.records.formats import FormatChoice, FormatError, Kind, RegistryAddress
 from kafkalab.records.formats.languages import kind_of_file
@@ -14,7 +14,7 @@ from kafkalab.records.formats.opening import FileFormat, RegistryFormat
 from kafkalab.records.formats.registry import parse_address, registry_at
 from kafkalab.records.formats.schema import Schema
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.basic import Chooser, completer
 from kafkalab.ui.widgets.file_field import FileField
 from kafkalab.ui.widgets.format_store import FormatStore
 from kafkalab.ui.widgets.work_dialog import LatestCheck, WorkDialog
@@ -111,7 +111,8 @@ class RegistryDialog(_SchemaDialog):
         self.url = QLineEdit(known.url, placeholderText="http://host:8081")
         self.user = QLineEdit(known.user, placeholderText=tr("For basic authentication"))
         self.password = QLineEdit(known.password, placeholderText=tr("Kept until the window closes"), echoMode=QLineEdit.EchoMode.Password)
-        self.subject = QLineEdit(choice.subject, placeholderText=tr("For writing; its latest version is used"))
+        subject = "" if choice.kind is Kind.AUTO else choice.subject
+        self.subject = QLineEdit(subject, placeholderText=tr("For writing; its latest version is used"))
         rows = (
             (tr("Address"), self.url),
             (tr("User"), self.user),
@@ -163,9 +164,13 @@ class RegistryDialog(_SchemaDialog):
     def _list(self, address: RegistryAddress, subjects: list[str]) -> None:
         self._connected = address
         self._subject_count = len(subjects)
-        self.subject.setCompleter(QCompleter(subjects, self, filterMode=Qt.MatchFlag.MatchContains))
-        if not self.subject.text() and self._usual_subject in subjects:
-            self.subject.setText(self._usual_subject)
+        offered = completer(subjects, self)
+        offered.setFilterMode(Qt.MatchFlag.MatchContains)
+        self.subject.setCompleter(offered)
+        in_contexts = [subject for subject in subjects if subject.startswith(":.") and subject.endswith(f":{self._usual_subject}")]
+        usual = [self._usual_subject] if self._usual_subject in subjects else in_contexts
+        if not self.subject.text() and len(usual) == 1:
+            self.subject.setText(usual[0])
         self.submit_button.setDefault(True)
         self._load()
 

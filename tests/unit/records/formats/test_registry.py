@@ -1,5 +1,6 @@
 """Schemas from a registry. Confluent's serializers judge the bytes."""
 
+import base64
 import json
 import socket
 import ssl
@@ -14,7 +15,7 @@ from confluent_kafka.schema_registry.protobuf import ProtobufSerializer
 from confluent_kafka.serialization import MessageField, SerializationContext
 from google.type.phone_number_pb2 import PhoneNumber
 
-from kafkalab.records.formats import FormatChoice, FormatError, Kind, RegistryAddress, open_format
+from kafkalab.records.formats import FormatChoice, FormatError, Kind, RegistryAddress, automatic, open_format
 from kafkalab.records.formats.registry import MISSES_MAX, SchemaRegistry, parse_address
 from tests.support.schema_registry import registry as registry
 
@@ -74,6 +75,68 @@ def test_references_are_followed(registry, language, sources):
         chosen.encode('{"x": {"x": {"x": "three"}}}')
 
 
+def test_a_schema_of_plain_bytes_has_no_length_in_the_wire_format(registry):
+    registry.add("blobs-value", '"bytes"')
+    settings = {"auto.register.schemas": False, "subject.name.strategy": topic_subject_name_strategy}
+    with SchemaRegistryClient({"url": registry.url}) as client:
+        content = AvroSerializer(client, '"bytes"', conf=settings)(b"blob", SerializationContext("blobs", MessageField.VALUE))
+    chosen = open_format(registry.choice("blobs-value"))
+    assert chosen.decode(content).data == "blob" and chosen.encode('"blob"') == content
+
+
+@pytest.mark.parametrize("names_subjects", [True, False])
+def test_each_context_has_its_own_ids_and_references(registry, names_subjects):
+    registry.names_subjects = names_subjects
+    for context, kind in (("", "int"), (":.test:", "string")):
+        assert registry.add(f"{context}inner", avro_with("C", kind)) == 1
+        registry.add(f"{context}middle", avro_with("B", "C"), references={"C": "inner"})
+    registry.add("counts-value", avro_with("A", "B"), references={"B": "middle"})
+    registry.add(":.test:notes-value", avro_with("A", "B"), references={"B": "middle"})
+    registry.add("copies-value", avro_with("A", "B"), references={"B": ":.test:middle"})
+    note, content = {"x": {"x": {"x": "hi"}}}, b"\0\0\0\0\3\4hi"
+    assert open_format(registry.choice("counts-value")).decode(b"\0\0\0\0\3\4").data == {"x": {"x": {"x": 2}}}
+    assert open_format(registry.choice(":.test:notes-value")).encode(json.dumps(note)) == content
+    assert open_format(registry.choice("copies-value")).encode(json.dumps(note)) == b"\0\0\0\0\4\4hi"
+    decoded = open_format(automatic(RegistryAddress(registry.url), "notes", "value")).decode(content)
+    assert (decoded.data, decoded.problem) == (note, "")
+    assert open_format(decoded.choice).encode(decoded.text) == content
+
+
+@pytest.mark.parametrize("context", ["", ":.test:"])
+def test_a_topic_may_hold_records_of_other_subjects(registry, context):
+    registry.is_strict = True
+    registry.add(f"{context}shop.Order", AVRO)
+    assert open_format(registry.choice(f"{context}events-value")).decode(b"\0\0\0\0\1\2\6").data == {"id": 3}
+
+
+def test_too_many_references_are_refused_as_such(registry, monkeypatch):
+    monkeypatch.setattr("kafkalab.records.formats.registry.REFERENCES_MAX", 3)
+    registry.add("part", '"int"')
+    registry.add("whole", AVRO, references={f"name{number}": "part" for number in range(4)})
+    with pytest.raises(FormatError, match="references are more than"):
+        open_format(registry.choice("whole")).example()
+
+
+def test_a_protobuf_descriptor_in_base64_is_a_schema(registry):
+    registry.add("phones", base64.b64encode(PhoneNumber.DESCRIPTOR.file.serialized_pb).decode(), "PROTOBUF")
+    content = b"\0\0\0\0\1\0" + PhoneNumber(extension="1").SerializeToString()
+    assert open_format(registry.choice()).decode(content).data == {"extension": "1"}
+
+
+def test_apicurio_names_the_protobuf_message_behind_a_short_id(registry):
+    registry.add("phones", PHONE, "PROTOBUF")
+    content = b"\0\0\0\0\1" + b"\x07\x0a\x05Short" + b"\x12\x012"
+    decoded = open_format(registry.choice()).decode(content)
+    assert (decoded.data, decoded.problem) == ({"number": "2"}, "")
+    assert open_format(decoded.choice).encode(decoded.text) == content
+
+
+def test_a_long_id_is_not_looked_up_as_a_short_one(registry):
+    registry.add("orders-value", AVRO)
+    assert "Apicurio, with the schema 1." in open_format(registry.choice()).decode(b"\0" + (1).to_bytes(8) + b"\2\6").problem
+    assert not registry.requests
+
+
 def test_a_remote_reference_is_not_fetched_and_a_registrys_schema_reads_no_file(registry, tmp_path):
     path, local = tmp_path / "a.json", tmp_path / "local.json"
     path.write_text(json.dumps({"$ref": f"{registry.url}/remote.json"}))
@@ -111,14 +174,14 @@ def test_a_bad_address_is_refused(url):
 )
 def test_a_failing_registry_is_asked_once_for_many_records(registry, answer, reason):
     registry.fixed_answer = answer
-    automatic = open_format(registry.choice())
-    assert all(reason in automatic.decode(schema_id.to_bytes(5)).problem for schema_id in range(1, 20))
+    chosen = open_format(registry.choice())
+    assert all(reason in chosen.decode(schema_id.to_bytes(5)).problem for schema_id in range(1, 20))
     assert len(registry.requests) == 1
 
 
 def test_binary_data_does_not_flood_the_registry(registry):
-    automatic = open_format(registry.choice())
-    problems = [automatic.decode(schema_id.to_bytes(5)).problem for schema_id in range(1, 500)]
+    chosen = open_format(registry.choice())
+    problems = [chosen.decode(schema_id.to_bytes(5)).problem for schema_id in range(1, 500)]
     assert problems[0] == "The registry has no schema with id 1."
     assert len(registry.requests) == MISSES_MAX
 

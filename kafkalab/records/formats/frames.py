@@ -1,0 +1,129 @@
+"""The headers that serializers put before a payload to name its schema."""
+
+from __future__ import annotations
+
+import zlib
+from enum import StrEnum
+from typing import Final, NamedTuple
+from uuid import UUID
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.protobuf_wire import MalformedMessage, read_unsigned
+from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.schema import FRAME_BYTES, schema_id_of
+
+CONTAINER_MAGIC: Final = b"Obj\1"
+"""Begins an Avro container, which has the schema itself in its header."""
+UNPACKED_BYTES_MAX: Final = 16_000_000
+"""Of what is compressed inside one key or value."""
+
+_LIKELY_ID_MAX: Final = 2**24
+_APICURIO_BYTES: Final = 9
+_GLUE_BYTES: Final = 18
+_GLUE_PLAIN, _GLUE_ZLIB = b"\3\0", b"\3\5"
+_SINGLE_OBJECT: Final = b"\xc3\1"
+_SINGLE_OBJECT_BYTES: Final = 10
+
+
+class Framing(StrEnum):
+    CONFLUENT = "Confluent"
+    """A zero and an id of four bytes."""
+    APICURIO = "Apicurio"
+    """A zero and an id of eight bytes."""
+    GLUE = "AWS Glue"
+    """A three, a byte for the compression, and the UUID of the schema's version."""
+    SINGLE_OBJECT = "Avro single object"
+    """C3 01 and the schema's fingerprint."""
+
+
+class Frame(NamedTuple):
+    framing: Framing
+    header: bytes
+
+    @property
+    def schema(self) -> str:
+        """The id as its registry shows it."""
+        if self.framing is Framing.GLUE:
+            return str(UUID(bytes=self.header[2:]))
+        return self.header[2:].hex() if self.framing is Framing.SINGLE_OBJECT else str(int.from_bytes(self.header))
+
+    @property
+    def is_likely(self) -> bool:
+        """Whether the header alone is evidence enough, without a schema that the payload fits."""
+        if self.framing is Framing.GLUE:
+            return UUID(bytes=self.header[2:]).version == 4
+        return self.framing is Framing.SINGLE_OBJECT or int.from_bytes(self.header) < _LIKELY_ID_MAX
+
+    def label(self, language: str) -> str:
+        if self.framing is Framing.CONFLUENT:
+            return f"{language} #{self.schema}"
+        if self.framing is Framing.SINGLE_OBJECT:
+            return self.framing.value
+        return f"{language}, {self.framing} #{self.schema[:8] if self.framing is Framing.GLUE else self.schema}"
+
+    def payload(self, content: bytes) -> bytes:
+        rest = content[len(self.header) :]
+        return inflated(rest, zlib.MAX_WBITS, UNPACKED_BYTES_MAX) if self.header.startswith(_GLUE_ZLIB) else rest
+
+
+def frame_of(content: bytes) -> Frame | None:
+    """The frame that the bytes can begin with. No bytes fit two of them."""
+    if schema_id_of(content) is not None:
+        return Frame(Framing.CONFLUENT, content[:FRAME_BYTES])
+    if len(content) >= _APICURIO_BYTES and not any(content[:FRAME_BYTES]) and any(content[FRAME_BYTES:_APICURIO_BYTES]):
+        return Frame(Framing.APICURIO, content[:_APICURIO_BYTES])
+    if len(content) >= _GLUE_BYTES and content.startswith((_GLUE_PLAIN, _GLUE_ZLIB)):
+        return Frame(Framing.GLUE, content[:_GLUE_BYTES])
+    if len(content) >= _SINGLE_OBJECT_BYTES and content.startswith(_SINGLE_OBJECT):
+        return Frame(Framing.SINGLE_OBJECT, content[:_SINGLE_OBJECT_BYTES])
+    return None
+
+
+def framed(prefix: bytes, payload: bytes) -> bytes:
+    """``prefix`` is a header, and what follows it to name a Protobuf message."""
+    if prefix.startswith(_GLUE_ZLIB):
+        return prefix[:_GLUE_BYTES] + zlib.compress(prefix[_GLUE_BYTES:] + payload)
+    return prefix + payload
+
+
+def named_message(framing: Framing, payload: bytes, messages: tuple[str, ...]) -> tuple[str, int]:
+    """The Protobuf message that Glue's or Apicurio's serializer names before the data, and the bytes that this takes.
+
+    ("", 0) if none is named.
+    """
+    if not messages:
+        return "", 0
+    try:
+        number, at = read_unsigned(payload, 0)
+    except MalformedMessage:
+        return "", 0
+    if framing is Framing.GLUE:
+        return (sorted(messages)[number], at) if number < len(messages) else ("", 0)
+    # Apicurio writes a message of its own, with its length; the first field is the short name.
+    reference = payload[at : at + number]
+    if len(reference) == number > 2 and reference[0] == 0x0A and reference[1] <= number - 2:
+        name = reference[2 : 2 + reference[1]].decode(errors="replace")
+        return next(((full, at + number) for full in messages if name in (full, full.rpartition(".")[2])), ("", 0))
+    return "", 0
+
+
+def inflated(packed: bytes, window_bits: int, bytes_max: int) -> bytes:
+    inflater = zlib.decompressobj(window_bits)
+    try:
+        unpacked = inflater.decompress(packed, bytes_max + 1)
+    except zlib.error:
+        raise damaged() from None
+    if len(unpacked) > bytes_max:
+        raise unpacks_too_large()
+    if not inflater.eof:
+        raise damaged()
+    return unpacked
+
+
+def damaged() -> FormatError:
+    return FormatError(translatable("The compressed data in this record is damaged."))
+
+
+def unpacks_too_large() -> FormatError:
+    text = translatable("The compressed data in this record is not shown, because it has more than {megabytes} MB.")
+    return FormatError(text.format(megabytes=UNPACKED_BYTES_MAX // 1_000_000))

@@ -1,0 +1,132 @@
+"""MessagePack, shown and typed as JSON."""
+
+from __future__ import annotations
+
+import base64
+import math
+from datetime import UTC, datetime, timedelta
+from decimal import Decimal
+from typing import Any, Final
+
+import msgpack
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.exact_json import write_json
+from kafkalab.records.formats.base import Decoded, FormatChoice, FormatError, Kind
+from kafkalab.records.formats.plain import HEX, PARSED_BYTES_MAX, parse_json
+from kafkalab.records.formats.schema import brief
+
+DEPTH_MAX: Final = 100
+_CHOICE: Final = FormatChoice(Kind.MESSAGE_PACK)
+_EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
+_TELLING_TEXT_LENGTH: Final = 4
+
+
+class _Pairs(list[tuple[Any, Any]]):
+    """A map. Its keys can be of any type, and can repeat."""
+
+
+def decode(content: bytes) -> Decoded:
+    return _decoded(_unpacked(content))
+
+
+def recognise(content: bytes) -> Decoded | None:
+    """Nearly any few bytes are MessagePack, so only a map with names counts, or an array that has one or a word."""
+    try:
+        unpacked = _unpacked(content)
+        is_array = type(unpacked) is list
+        if _has_names(unpacked) or (is_array and any(_has_names(one) or _is_text(one, _TELLING_TEXT_LENGTH) for one in unpacked)):
+            return _decoded(unpacked)
+    except FormatError:
+        pass
+    return None
+
+
+def encode(text: str) -> bytes:
+    def double(number: object) -> float:
+        if isinstance(number, Decimal) and Decimal(repr(float(number))) == number:
+            return float(number)
+        reason = translatable("MessagePack cannot hold {number} without changing it. Put it in quotes.")
+        raise FormatError(reason.format(number=brief(number, 40)))
+
+    data = parse_json(text)
+    try:
+        return bytes(msgpack.packb(data, default=double))
+    except FormatError:
+        raise
+    except ValueError:
+        raise FormatError(translatable("The JSON is nested too deeply, or has half of a surrogate pair.")) from None
+
+
+def _unpacked(content: bytes) -> Any:
+    if len(content) > PARSED_BYTES_MAX:
+        raise FormatError(translatable("Only up to {megabytes} MB are read in this format.").format(megabytes=PARSED_BYTES_MAX // 10**6))
+    try:
+        # Skipping takes no memory, and proves that each array has as many items as it claims.
+        checker = msgpack.Unpacker(max_buffer_size=PARSED_BYTES_MAX, read_size=max(1, len(content)))
+        checker.feed(content)
+        checker.skip()
+        return msgpack.unpackb(content, strict_map_key=False, object_pairs_hook=_Pairs, unicode_errors="surrogateescape")
+    except (ValueError, msgpack.UnpackException):
+        raise FormatError(translatable("The bytes are not MessagePack.")) from None
+
+
+def _is_text(value: Any, length_min: int) -> bool:
+    return isinstance(value, str) and len(value) >= length_min and value.isprintable()
+
+
+def _has_names(value: Any) -> bool:
+    return isinstance(value, _Pairs) and bool(value) and all(_is_text(key, 1) for key, _ in value)
+
+
+def _decoded(unpacked: Any) -> Decoded:
+    shower = _Shower()
+    data = shower.shown(unpacked, 0)
+    return Decoded(data, write_json(data), _CHOICE if shower.is_json else HEX.choice, "MessagePack", shower.problem)
+
+
+class _Shower:
+    def __init__(self) -> None:
+        self.is_json = True
+        """Whether the JSON says all that the bytes say, so that it can be edited."""
+        self.problem = ""
+
+    def shown(self, value: Any, depth: int) -> Any:
+        if depth > DEPTH_MAX:
+            raise FormatError(translatable("The record is nested more than {depth} levels deep.").format(depth=DEPTH_MAX))
+        if isinstance(value, _Pairs):
+            return self._map([(self.shown(key, depth + 1), self.shown(one, depth + 1)) for key, one in value])
+        if isinstance(value, list):
+            return [self.shown(one, depth + 1) for one in value]
+        if isinstance(value, str):
+            text = value.encode(errors="surrogateescape").decode(errors="replace")
+            if text != value:
+                self.is_json, self.problem = False, translatable("A string of this record is not UTF-8. Its wrong bytes are shown as �.")
+            return text
+        if value is None or isinstance(value, int) or (isinstance(value, float) and math.isfinite(value)):
+            return value
+        self.is_json = False
+        return _beyond_json(value)
+
+    def _map(self, pairs: list[tuple[Any, Any]]) -> Any:
+        if all(isinstance(key, str | int) for key, _ in pairs):
+            members = {key if isinstance(key, str) else write_json(key): one for key, one in pairs}
+            if len(members) == len(pairs):
+                self.is_json &= all(isinstance(key, str) for key, _ in pairs)
+                return members
+        self.is_json = False
+        return [{"key": key, "value": one} for key, one in pairs]
+
+
+def _beyond_json(value: Any) -> Any:
+    if isinstance(value, float):
+        return write_json(value)
+    if isinstance(value, bytes):
+        return base64.b64encode(value).decode()
+    if not isinstance(value, msgpack.Timestamp):
+        return {"extension": value.code, "bytes": base64.b64encode(value.data).decode()}
+    try:
+        whole = (_EPOCH + timedelta(seconds=value.seconds)).isoformat().removesuffix("+00:00")
+    except OverflowError:
+        return {"seconds": value.seconds, "nanos": value.nanoseconds}
+    return whole + f".{value.nanoseconds:09}".rstrip("0").rstrip(".") + "Z"

@@ -1,0 +1,101 @@
+"""Binary formats that can be shown without a schema, and the guess among them. Their libraries are imported when first used."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.formats import proto_fields
+from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind
+from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of
+from kafkalab.records.formats.plain import HEX, guess
+
+_MAP_OR_ARRAY: Final = frozenset((*range(0x81, 0xA0), *range(0xDC, 0xE0)))
+"""The first bytes of these in MessagePack."""
+
+
+class MessagePackFormat(Format):
+    def decode(self, content: bytes) -> Decoded:
+        from kafkalab.records.formats import message_pack
+
+        return message_pack.decode(content)
+
+    def encode(self, text: str) -> bytes:
+        from kafkalab.records.formats import message_pack
+
+        return message_pack.encode(text)
+
+
+class _ReadOnlyFormat(Format):
+    def encode(self, text: str) -> bytes:
+        raise FormatError(translatable("This format only shows records. To write one, choose a schema file or Hex."))
+
+
+class ProtobufFieldsFormat(_ReadOnlyFormat):
+    def decode(self, content: bytes) -> Decoded:
+        frame = frame_of(content)
+        if frame is None:
+            return proto_fields.decode(content)
+        return _labelled(proto_fields.decode(_after_position(frame, frame.payload(content))), frame)
+
+
+class ContainerFormat(_ReadOnlyFormat):
+    def decode(self, content: bytes) -> Decoded:
+        from kafkalab.records.formats import container
+
+        return container.decode(content)
+
+
+CONTAINER: Final = ContainerFormat(FormatChoice(Kind.AVRO_CONTAINER))
+SCHEMALESS_FORMATS: Final = {
+    one.choice.kind: one
+    for one in (MessagePackFormat(FormatChoice(Kind.MESSAGE_PACK)), ProtobufFieldsFormat(FormatChoice(Kind.PROTOBUF_FIELDS)), CONTAINER)
+}
+
+
+def recognise(content: bytes) -> Decoded:
+    """Never fails. Only bytes that :func:`guess` shows as hex are looked at more closely."""
+    guessed = guess(content)
+    if guessed.choice.kind is not Kind.HEX:
+        return guessed
+    try:
+        if content.startswith(CONTAINER_MAGIC):
+            return CONTAINER.decode(content)
+        if (frame := frame_of(content)) and frame.is_likely:
+            return _behind(frame, frame.payload(content)) or guessed._replace(problem=needs_schema_file(frame))
+    except FormatError as error:
+        return guessed._replace(problem=str(error))
+    if content[0] in _MAP_OR_ARRAY:
+        from kafkalab.records.formats import message_pack
+
+        return message_pack.recognise(content) or guessed
+    return proto_fields.recognise(content) or guessed
+
+
+def needs_schema_file(frame: Frame) -> str:
+    if frame.framing is Framing.CONFLUENT:
+        return translatable("This looks like data of a schema registry. Choose Schema registry or a schema file as the format.")
+    text = translatable("This looks like the format {framing}, with the schema {id}. Choose that schema's file as the format.")
+    return text.format(framing=frame.framing.value, id=frame.schema)
+
+
+def _behind(frame: Frame, payload: bytes) -> Decoded | None:
+    """JSON and Protobuf can be shown without the schema that their frame names."""
+    if frame.framing is Framing.SINGLE_OBJECT:
+        return None
+    guessed = guess(payload)
+    found = guessed if guessed.choice.kind is Kind.JSON else proto_fields.recognise(_after_position(frame, payload))
+    return found and _labelled(found, frame)
+
+
+def _after_position(frame: Frame, payload: bytes) -> bytes:
+    """Without the position of the Protobuf message, where that has a byte for each number."""
+    if frame.framing is Framing.GLUE:
+        return payload[1:]
+    if payload[1:2] == b"\n" and payload[0] == 2 + sum(payload[2:3]):
+        return payload[1 + payload[0] :]  # Apicurio has the message's name in this place.
+    return payload[1 + payload[0] // 2 :] if payload and frame.framing is Framing.CONFLUENT else payload
+
+
+def _labelled(decoded: Decoded, frame: Frame) -> Decoded:
+    return decoded._replace(choice=HEX.choice, label=frame.label(decoded.label))
