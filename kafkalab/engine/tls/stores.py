@@ -40,6 +40,8 @@ _KEY_PASSWORD: Final = "ssl.key.password"
 _TRUSTED: Final = "ssl.truststore.certificates"
 # An atomic group, because Python before 3.11.5, which Debian 12 has, mismatches possessive repeats of groups.
 _PEM_BLOCK: Final = re.compile(r"-----BEGIN ([A-Z0-9 ]{1,40})-----((?>(?:[^-]++|-(?!-))*))-----END \1-----")
+_DSA_KEY: Final = bytes.fromhex("06072a8648ce380401")
+"""The identifier of the algorithm that old versions of keytool chose by default."""
 _PKCS12_HEAD: Final = re.compile(rb"\x30.{1,5}\x02\x01\x03\x30", re.DOTALL)
 """A sequence that begins with the version, 3."""
 
@@ -157,8 +159,12 @@ class _Store:
     @contextmanager
     def parsing(self) -> Iterator[None]:
         try:
-            yield
+            # The library warns of what Java writes and accepts: files in BER, DSA keys, negative serial numbers.
+            with warnings.catch_warnings(action="ignore", category=UserWarning):
+                yield
         except (ValueError, x509.InvalidVersion):
+            if _DSA_KEY in self._data:
+                raise self.error("it has a DSA key, which Java takes and KafkaLab does not. Make one with keytool -keyalg RSA") from None
             raise self.error(f"the {self._type} content is damaged or cut short. Export it again") from None
         except UnsupportedAlgorithm:
             raise self.error("it uses an algorithm that is not supported. Use an RSA or EC key") from None
@@ -253,7 +259,7 @@ class _Store:
         return store.key, others if store.cert is None else chain_of(store.cert.certificate, others)
 
     def _pkcs12_trust(self) -> tuple[list[x509.Certificate], list[x509.Certificate]]:
-        """The certificates that Java trusts, which are the marked ones and that of a key, and the others."""
+        """The certificates that Java trusts, which are the marked ones and those of keys, and the others."""
         store = self._pkcs12()
         marked = marked_certificates(self._data, self._password or "")
         trusted = [] if store.cert is None else [store.cert.certificate]
@@ -266,16 +272,18 @@ class _Store:
         if self._data[1] == 0x82 and len(self._data) < 4 + int.from_bytes(self._data[2:4]):
             raise ValueError("cut short")
         try:
-            # The library warns of files in BER, which some Java versions write.
-            with warnings.catch_warnings(action="ignore", category=UserWarning):
-                return pkcs12.load_pkcs12(self._data, self._password.encode() if self._password else None)
+            return pkcs12.load_pkcs12(self._data, self._password.encode() if self._password else None)
         except ValueError:
+            # Certificates that only this password decrypts prove it right.
+            if marked_certificates(self._data, self._password or "") and marked_certificates(self._data, f"not {self._password}") is None:
+                why = "its key has a password of its own, or is a DSA key. Unlike Java, KafkaLab needs RSA or EC, and one password"
+                raise self.error(why) from None
             raise self._password_error(self._password_setting, self._password) from None
 
 
 def _has_alias(bag: pkcs12.PKCS12Certificate) -> bool:
     """Where the marks cannot be read: keytool gives a trusted certificate an alias, and one in a key's chain its subject as a name."""
-    return bag.friendly_name not in (None, bag.certificate.subject.rfc4514_string().encode())
+    return bag.friendly_name is not None and b"=" not in bag.friendly_name
 
 
 def _not_trusted(certificates: list[x509.Certificate]) -> str:

@@ -1,4 +1,4 @@
-"""Which certificates of a PKCS #12 file have the attribute without which Java does not trust them.
+"""Which certificates of a PKCS #12 file Java trusts: those with its own mark, and those that are marked as a key's.
 
 ``cryptography`` reads keys and certificates, but not the attributes of their bags (RFC 7292, section 4.2). It has checked the
 file and the password before this module sees them.
@@ -18,6 +18,8 @@ _DATA: Final = bytes.fromhex("2a864886f70d010701")
 _CERTIFICATE_BAG: Final = bytes.fromhex("2a864886f70d010c0a0103")
 _TRUSTED_KEY_USAGE: Final = bytes.fromhex("6086480186f966adca7b0101")
 """Oracle's 2.16.840.1.113894.746875.1.1, which ``keytool -importcert`` and ``openssl pkcs12 -jdktrust`` write."""
+_LOCAL_KEY_ID: Final = bytes.fromhex("2a864886f70d010915")
+_MARKS: Final = (_TRUSTED_KEY_USAGE, _LOCAL_KEY_ID)
 _PBES2: Final = bytes.fromhex("2a864886f70d01050d")
 _HASHES: Final = {
     bytes.fromhex(f"2a864886f70d02{last:02x}"): name for last, name in enumerate(("sha1", "sha224", "sha256", "sha384", "sha512"), 7)
@@ -34,7 +36,7 @@ def marked_certificates(data: bytes, password: str) -> set[bytes] | None:
         return {
             content(elements(content(value))[1])
             for kind, value, *attributes in bags
-            if kind == _CERTIFICATE_BAG and any(elements(one)[0] == _TRUSTED_KEY_USAGE for some in attributes for one in elements(some))
+            if kind == _CERTIFICATE_BAG and any(elements(one)[0] in _MARKS for some in attributes for one in elements(some))
         }
     except (ValueError, LookupError):
         return None

@@ -16,12 +16,14 @@ from kafkalab.engine.cluster.attached.poller import CLIENT_ID, Poller, fetch_met
 from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER, ClientCommands
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.event_log import EventLog
 from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
 from kafkalab.engine.common.endpoints import Address, address_text
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.wording.voice import Voice
 
 LOOK_S: Final = 0.1
 _CHANGE_NOTHING: Final = frozenset({"propose_plan"})
@@ -61,6 +63,8 @@ class AttachedCluster(ClientCommands):
         self._is_read_only = is_read_only
         self._closing = threading.Event()
         self._admin = AdminClient(self._brokers, self._closing, security)
+        self._event_log = EventLog(Voice(cluster=address))
+        hub.on_event = self._event_log.write
         self._poller = Poller(address, hub, security)
         self._poller.start()
 
@@ -99,6 +103,7 @@ class AttachedCluster(ClientCommands):
         """Close all connections. The cluster goes on."""
         self._closing.set()
         self._poller.close()
+        self._event_log.close()
 
     def _brokers(self) -> list[Address]:
         metadata = self._poller.metadata

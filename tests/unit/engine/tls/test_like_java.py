@@ -152,3 +152,13 @@ def test_an_expired_authority_is_named_as_a_difference() -> None:
     expired = issue("expired", days=-1)
     with one_node({**LISTENER, **issue("localhost", expired).settings()}) as lab, pytest.raises(TlsFailed, match="Unlike Java"):
         connect(lab, trusting(expired))
+
+
+def test_a_store_whose_key_cannot_be_read_does_not_blame_the_right_password(tmp_path: Path) -> None:
+    content = pkcs12.serialize_key_and_certificates(b"a", BROKER.key, BROKER.chain[0], None, AES)
+    # The key comes last, before the digest of the file. To a reader, a changed key is like one with another password.
+    settings = p12(tmp_path, "keystore", content[:-200] + bytes(16) + content[-184:])
+    with pytest.raises(ConfigError, match="its key has a password of its own"):
+        read_key(settings)
+    with pytest.raises(ConfigError, match=r"ssl\.keystore\.password is wrong"):
+        read_key({**settings, "ssl.keystore.password": "other"})
