@@ -11,15 +11,13 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
+from kafkalab.engine.log.partition_files import PARTITION_FILE
+
 _LOG_DIRECTORY: Final = re.compile(r"dir-\d+")
 _PARTITION_DIRECTORY: Final = re.compile(r"[\w.-]+-\d+(\.[0-9a-f]+-(delete|future|stray))?")
 _OF_LOG_DIRECTORY: Final = re.compile(
     r"(meta\.properties|bootstrap\.checkpoint|\.lock|\.kafka_cleanshutdown|(recovery-point|log-start|cleaner|replication)-offset-checkpoint)"
     r"(\.tmp|\.part)?"
-)
-_OF_PARTITION: Final = re.compile(
-    r"(\d{20}\.(log|index|timeindex|txnindex|snapshot)|\d{20}-\d{10}\.checkpoint|partition\.metadata|leader-epoch-checkpoint|quorum-state)"
-    r"(\.(tmp|part|cleaned|swap|deleted|corrupt))*"
 )
 
 
@@ -34,7 +32,7 @@ def paths_of_node(folder: Path) -> Iterator[Path]:
         if _is_file(path, _OF_LOG_DIRECTORY):
             yield path
         elif _PARTITION_DIRECTORY.fullmatch(path.name) and _is_real_directory(path):
-            yield from (file for file in sorted(path.iterdir()) if _is_file(file, _OF_PARTITION))
+            yield from (file for file in sorted(path.iterdir()) if _is_file(file, PARTITION_FILE))
             # "dir-1" is a log directory, or partition 1 of a topic "dir".
             yield from paths_of_node(path) if _LOG_DIRECTORY.fullmatch(path.name) else (path,)
     yield folder

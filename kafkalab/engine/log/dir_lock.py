@@ -7,6 +7,7 @@ Apache Kafka locks the same file, so the lock also works between its nodes and o
 from __future__ import annotations
 
 import os
+import re
 import struct
 import sys
 from pathlib import Path
@@ -16,6 +17,9 @@ LOCK_FILE: Final = ".lock"
 HOLDER_BYTES_MAX: Final = 64
 WINDOW: Final = "window"
 """The note of a cluster that runs in a window."""
+
+_HOLDER: Final = re.compile(rb"(\d+( [ -~]+)?\r?\n)?")
+"""What KafkaLab and Apache Kafka leave in the file."""
 
 # Windows locks ranges of bytes, and other processes cannot read them. So the lock is far behind the process id.
 _WINDOWS_LOCK_POSITION: Final = 1 << 20
@@ -102,9 +106,13 @@ class DirLock:
             os.close(self._fd)
             self._fd = -1
             raise DirLocked(directory, int(holder) if holder.isdecimal() else 0, holder_note)
-        os.ftruncate(self._fd, 0)
         os.lseek(self._fd, 0, os.SEEK_SET)
-        os.write(self._fd, f"{os.getpid()} {note}".strip().encode() + b"\n")
+        # Other programs use this name too. Their file serves as the lock, and keeps its content.
+        self._is_own = _HOLDER.fullmatch(os.read(self._fd, HOLDER_BYTES_MAX)) is not None and not self.path.is_symlink()
+        if self._is_own:
+            os.ftruncate(self._fd, 0)
+            os.lseek(self._fd, 0, os.SEEK_SET)
+            os.write(self._fd, f"{os.getpid()} {note}".strip().encode() + b"\n")
 
     @classmethod
     def holder(cls, directory: Path) -> DirLocked | None:
@@ -120,7 +128,8 @@ class DirLock:
     def release(self) -> None:
         """Release the lock. A second call does nothing."""
         if self._fd >= 0:
-            os.ftruncate(self._fd, 0)
+            if self._is_own:
+                os.ftruncate(self._fd, 0)
             _unlock(self._fd)
             os.close(self._fd)
             self._fd = -1

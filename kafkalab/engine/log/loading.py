@@ -23,6 +23,7 @@ from kafkalab.engine.log.log_checkpoints import LogCheckpoints
 from kafkalab.engine.log.log_events import LogEvents
 from kafkalab.engine.log.log_failures import LogFailures
 from kafkalab.engine.log.offline_logs import ClosedLog
+from kafkalab.engine.log.partition_files import is_foreign_directory, remove_partition
 from kafkalab.engine.log.progress import LogProgress
 from kafkalab.engine.log.storage import Storage, StorageError
 from kafkalab.engine.telemetry.levels import LogWork
@@ -119,7 +120,7 @@ class LogLoader:
         for name in sorted(self._storage.list_dir(directory)):
             path = directory / name
             if is_deleted_name(name) and self._storage.is_dir(path):
-                self._storage.remove_tree(path)
+                remove_partition(self._storage, path)
             elif (tp := parse_future_name(name)) is not None and self._storage.is_dir(path):
                 self._check_single(tp, path, self._logs.futures.get(tp))
                 # No checkpoint has the recovery point of a future replica.
@@ -129,8 +130,11 @@ class LogLoader:
                 except StorageError as error:
                     self._leave_out(tp, directory, error)
             elif (tp := parse_replica_name(name)) is not None and self._storage.is_dir(path):
-                self._check_single(tp, path, self._logs.replicas.get(tp) or self._logs.offline.get(tp))
                 try:
+                    if is_foreign_directory(self._storage, path):
+                        _log.warning("%s is no partition, and is left alone. Apache Kafka would take it for one.", path)
+                        continue
+                    self._check_single(tp, path, self._logs.replicas.get(tp) or self._logs.offline.get(tp))
                     self._load_replica(tp, directory, checkpoints)
                 finally:
                     progress.advance()

@@ -19,6 +19,7 @@ from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.directory_names import DELETE_SUFFIX, STRAY_SUFFIX, retired_name
 from kafkalab.engine.log.epoch_file import LeaderEpochFile
 from kafkalab.engine.log.flusher import LogFlusher
+from kafkalab.engine.log.partition_files import remove_partition
 from kafkalab.engine.log.partition_metadata import TopicIdFile
 from kafkalab.engine.log.recovery import LoadedLog, load_log
 from kafkalab.engine.log.segments import LogSegments
@@ -268,10 +269,10 @@ class LogFiles:
         self._segments.abandon()
 
     def delete(self) -> None:
-        """Remove the directory and everything in it."""
+        """Remove the files, and the directory unless it has a user's."""
         self.abandon()
         with self._disk_errors("deleting"), contextlib.suppress(FileNotFoundError):
-            self._storage.remove_tree(self.directory)
+            remove_partition(self._storage, self.directory)
 
     # --- errors ---------------------------------------------------------------------------------------
 

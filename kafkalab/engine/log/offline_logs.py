@@ -12,6 +12,7 @@ from pathlib import Path
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.log import Log
+from kafkalab.engine.log.partition_files import remove_partition
 from kafkalab.engine.log.partition_metadata import PARTITION_METADATA_FILE, read_topic_id
 from kafkalab.engine.log.storage import Storage
 
@@ -84,4 +85,4 @@ class OfflineLogs:
             return
         # On a file system that ignores case this may be the directory of another topic.
         if read_topic_id(self._storage, log.directory / PARTITION_METADATA_FILE) == log.topic_id:
-            self._storage.remove_tree(log.directory)
+            remove_partition(self._storage, log.directory)

@@ -80,6 +80,8 @@ class Storage(Protocol):
 
     def is_dir(self, path: Path) -> bool: ...
 
+    def is_link(self, path: Path) -> bool: ...
+
     def list_dir(self, path: Path) -> list[str]: ...
 
     def make_dirs(self, path: Path) -> None: ...
@@ -317,6 +319,9 @@ class FileStorage:
 
     def is_dir(self, path: Path) -> bool:
         return os.path.isdir(path)
+
+    def is_link(self, path: Path) -> bool:
+        return os.path.islink(path)
 
     def list_dir(self, path: Path) -> list[str]:
         return self.retry(os.listdir, path)

@@ -14,6 +14,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Final
 
+from kafkalab.engine.log.partition_files import PARTITION_FILE
 from kafkalab.engine.log.segment import CLEANED_SUFFIX, DELETED_SUFFIX, LOG_SUFFIX, SEGMENT_SUFFIXES, SWAP_SUFFIX, Segment
 from kafkalab.engine.log.storage import Storage
 
@@ -33,7 +34,7 @@ def clean_up_files(storage: Storage, directory: Path) -> list[str]:
     swaps = []
     least_cleaned: int | None = None
     for name in names:
-        if name.endswith(_UNFINISHED_SUFFIXES) and storage.is_dir(directory / name):
+        if name.endswith(_UNFINISHED_SUFFIXES) and (not PARTITION_FILE.fullmatch(name) or storage.is_dir(directory / name)):
             # Not made by a broker.
             continue
         if name.endswith(CLEANED_SUFFIX):

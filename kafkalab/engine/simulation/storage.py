@@ -180,6 +180,9 @@ class MemoryStorage:
         self._check_read(path)
         return str(path) in self._directories
 
+    def is_link(self, path: Path) -> bool:
+        return False
+
     def list_dir(self, path: Path) -> list[str]:
         self._check_read(path)
         name = str(path)

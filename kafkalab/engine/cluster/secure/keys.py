@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import itertools
 import logging
+import os
 import re
 import secrets
 from collections.abc import Collection, Mapping
@@ -24,6 +26,7 @@ _log = logging.getLogger(__name__)
 
 TRUSTSTORE_PASSWORD: Final = "changeit"
 """Java's own default. It protects no secret: a trust store has only a public certificate."""
+_AUTHORITY_NAME: Final = "KafkaLab authority"
 _PASSWORD: Final = re.compile(r"""[^\x00-\x20\x7f-\U0010ffff"'\\]{1,200}""")
 """What all clients send in the same way, and needs no escaping in their settings."""
 
@@ -38,8 +41,9 @@ class Keys:
         if entry is None or not isinstance(entry.key, EllipticCurvePrivateKey) or not Authority(entry).is_current(entry):
             if (folder / AUTHORITY_FILE).exists():
                 _log.warning("%s is missing, damaged or about to expire. Clients must trust the new %s.", path, AUTHORITY_FILE)
+            _keep_foreign(path, entry)
             # With a name of its own, a client that trusts another cluster reports an unknown authority, not a bad signature.
-            entry = Authority.create(f"KafkaLab authority {secrets.token_hex(4)}").entry
+            entry = Authority.create(f"{_AUTHORITY_NAME} {secrets.token_hex(4)}").entry
         self._authority = Authority(entry)
         write_file(path, entry.pem().encode())
         write_file(folder / AUTHORITY_FILE, to_pem(entry.chain).encode())
@@ -51,7 +55,8 @@ class Keys:
         entry = _stored(login.key_file)
         try:
             if entry is None or not self._authority.is_current(entry, hosts):
-                entry = self._authority.issue(login.user, hosts)
+                stored, entry = entry, self._authority.issue(login.user, hosts)
+                _keep_foreign(login.key_file, stored)
         except UnicodeError as e:
             raise HostError(f"No certificate can be made for {', '.join(sorted(hosts))}: one of them is not a host name.") from e
         write_file(login.key_file, entry.pem().encode())
@@ -64,6 +69,14 @@ def _stored(path: Path) -> KeyEntry | None:
         if isinstance(e.__cause__, OSError):
             raise HostError(f"{path} cannot be read: {e.__cause__.strerror}. Change its owner or its permissions.") from e
         return None
+
+
+def _keep_foreign(path: Path, entry: KeyEntry | None) -> None:
+    """Rename a file that is about to be replaced, unless KafkaLab has issued it: it may be the only copy of a user's key."""
+    if os.path.lexists(path) and (entry is None or not entry.chain[0].issuer.rfc4514_string().startswith(f"CN={_AUTHORITY_NAME}")):
+        kept = next(one for number in itertools.count(1) if not os.path.lexists(one := Path(f"{path}.kept-{number}")))
+        path.rename(kept)
+        _log.warning("%s cannot be used, and KafkaLab has not made it. It is kept as %s.", path, kept.name)
 
 
 def password_of(login: Login) -> str:
