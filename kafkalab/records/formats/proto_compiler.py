@@ -26,12 +26,15 @@ from kafkalab.records.formats.schema import brief
 
 COMPILE_TIMEOUT_S: Final = 30.0
 FILES_MAX: Final = 1000
-SOURCE_CHARACTERS_MAX: Final = 8_000_000
+SOURCE_CHARACTERS_MAX: Final = 4_000_000
 """Of a schema with all its imports."""
 IMPORT_DEPTH_MAX: Final = 100
 
 _PROTOC: Final = (sys.executable, "-P", "-m", "grpc_tools.protoc")
-_OF_PROTOC: Final = re.compile(r"google/protobuf/(compiler/)?[a-z_]+\.proto")
+_OF_PROTOC: Final = re.compile(
+    r"google/protobuf/(any|api|descriptor|duration|empty|field_mask|source_context|struct|timestamp|type|wrappers"
+    r"|(cpp|go|java)_features|compiler/plugin)\.proto"
+)
 _GOOGLE_TYPE: Final = re.compile(r"google/type/([a-z_]+\.proto)")
 _OF_A_REGISTRY: Final = {
     f"confluent/type/{name.lower()}.proto": f'syntax = "proto3"; package confluent.type; message {name} {{ {fields} }}'
@@ -107,7 +110,7 @@ class _Files:
             source = Source(text)
             self._copy_by_text[text] = f"source-{len(self._sources)}.proto"
             self._sources.append((name, source))
-            for imported in source.imports:
+            for imported in dict.fromkeys(source.imports):
                 self._add_import(imported, (*importers, (name, text)))
         return self._copy_by_text[text]
 

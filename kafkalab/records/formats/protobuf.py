@@ -7,6 +7,7 @@ import importlib
 import os
 import re
 import threading
+import time
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
@@ -30,12 +31,13 @@ from kafkalab.records.formats.schema import Reading, Schema, brief, file_bytes, 
 
 NEIGHBOURS_MAX: Final = 500
 """Files in which the type of an Any is looked for."""
-NEIGHBOURS_COMPILED_MAX: Final = 50
+NEIGHBOURS_COMPILING_S: Final = 30.0
+"""No further one is compiled once those of a schema have taken so long together."""
 EXAMPLE_FIELDS_MAX: Final = 2000
 """Beyond so many, an example has only the messages that are required."""
 _EXAMPLE_DEPTH_MAX: Final = 3
 _FOLDER_ENTRIES_MAX: Final = 20_000
-_NEIGHBOUR_BYTES_MAX: Final = 200_000
+_NEIGHBOUR_BYTES_MAX: Final = 500_000
 _GOOGLE_FILE: Final = re.compile(r"google/(protobuf|type)/([a-z_]+)\.proto")
 _WELL_KNOWN: Final = ("any", "duration", "empty", "field_mask", "struct", "timestamp", "wrappers")
 _TYPE_NAME: Final = re.compile(r"[A-Za-z_][A-Za-z0-9_.]{0,500}")
@@ -175,6 +177,7 @@ class _Neighbours:
         self._declaring: dict[tuple[str, str], list[Path]] | None = None
         """By package and by the short name of a message."""
         self._pools: dict[Path, _Pool | None] = {}
+        self._compiling_s = 0.0
 
     def new(self, name: str) -> Message | None:
         with self._lock:
@@ -182,11 +185,13 @@ class _Neighbours:
                 self._declaring = self._declarations()
             parts = name.split(".")
             for path in (path for depth in range(len(parts)) for path in self._declaring.get((".".join(parts[:depth]), parts[-1]), ())):
-                if path not in self._pools and len(self._pools) < NEIGHBOURS_COMPILED_MAX:
+                if path not in self._pools and self._compiling_s < NEIGHBOURS_COMPILING_S:
+                    start_s = time.monotonic()
                     try:
                         self._pools[path] = _Pool(_compiled_file(path))
                     except FormatError:
                         self._pools[path] = None  # A broken neighbour need not concern this schema.
+                    self._compiling_s += time.monotonic() - start_s
                 if (pool := self._pools.get(path)) and (found := pool.new(name)) is not None:
                     return found
         return None
@@ -196,8 +201,8 @@ class _Neighbours:
         sources = (path for path in islice(self._entries(), _FOLDER_ENTRIES_MAX) if path.suffix == ".proto")
         for path in islice(sources, NEIGHBOURS_MAX):
             try:
-                text = file_text(path, "replace")[:_NEIGHBOUR_BYTES_MAX]
-            except FormatError:
+                text = file_text(path, "replace") if path.stat().st_size <= _NEIGHBOUR_BYTES_MAX else ""
+            except (FormatError, OSError):
                 continue
             package = _PACKAGE.search(text)
             for short_name in set(re.findall(r"\bmessage\s+(\w+)", text)):

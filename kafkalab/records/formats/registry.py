@@ -108,16 +108,19 @@ class SchemaRegistry:
 
     def _load(self, schema_id: int, subject: str) -> Schema:
         entry = self._by_id(schema_id, subject)
+        language = str(entry.get("schemaType") or "AVRO")
+        if language not in _KINDS:
+            text = translatable("The schema with id {id} is of the type {type}, which is not supported.")
+            raise FormatError(text.format(id=schema_id, type=brief(language, 40)))
         try:
-            kind = _KINDS[entry.get("schemaType") or "AVRO"]
             references = self._references(entry, self._context_of(entry, schema_id, subject))
         except (KeyError, TypeError):
             raise self._no_registry() from None
-        return language_of(kind).from_registry(entry["schema"], references)
+        return language_of(_KINDS[language]).from_registry(entry["schema"], references)
 
     def _by_id(self, schema_id: int, subject: str) -> dict[str, Any]:
         def ask(scope: str) -> dict[str, Any]:
-            return self._entry(f"/schemas/ids/{schema_id}" + (f"?subject={quote(scope, safe='')}" if scope else ""), missing)
+            return self._entry(f"/schemas/ids/{schema_id}" + (f"?subject={_quoted(scope)}" if scope else ""), missing)
 
         missing = translatable("The registry has no schema with id {id}.").format(id=schema_id)
         try:
@@ -136,7 +139,7 @@ class SchemaRegistry:
             return ""
         # An older registry does not say where it has found a bare subject. The subjects of the id have their context.
         try:
-            subjects = self._get(f"/schemas/ids/{schema_id}/subjects?subject={quote(subject, safe='')}", "")
+            subjects = self._get(f"/schemas/ids/{schema_id}/subjects?subject={_quoted(subject)}", "")
         except FormatError:
             return ""
         return next(map(_context, subjects), "")
@@ -164,7 +167,7 @@ class SchemaRegistry:
         missing = translatable("The registry has no subject {subject} (version {version}).").format(subject=subject, version=version)
         # Old records may refer to a version that has been soft-deleted since.
         query = "" if version in ("latest", "-1") else "?deleted=true"
-        return self._entry(f"/subjects/{quote(subject, safe='')}/versions/{quote(version, safe='')}{query}", missing)
+        return self._entry(f"/subjects/{_quoted(subject)}/versions/{_quoted(version)}{query}", missing)
 
     def _entry(self, path: str, missing: str) -> dict[str, Any]:
         entry = self._get(path, missing)
@@ -181,9 +184,15 @@ class SchemaRegistry:
                 "The certificate of {url} is not trusted ({reason}). Check the address, or add its authority to the system's certificates."
             )
             raise RegistryUnavailable(message.format(url=url, reason=brief(getattr(error, "verify_message", error)))) from None
-        except (OSError, UnicodeError) as error:
+        except ssl.SSLError as error:
+            message = translatable("No TLS connection to {url} could be made ({reason}). Check whether the address begins with http://.")
+            raise RegistryUnavailable(message.format(url=url, reason=getattr(error, "reason", None) or "TLS")) from None
+        except UnicodeError:
+            raise RegistryUnavailable(translatable("Write the registry's address like http://host:8081.")) from None
+        except OSError as error:
+            reason = translatable("timed out") if isinstance(error, TimeoutError) else error.strerror or translatable("connection closed")
             message = translatable("The registry at {url} does not answer ({reason}). Check its address, and that it runs.")
-            raise RegistryUnavailable(message.format(url=url, reason=brief(getattr(error, "strerror", None) or error))) from None
+            raise RegistryUnavailable(message.format(url=url, reason=brief(reason))) from None
         except http.client.HTTPException:
             raise self._no_registry() from None
         if status == HTTPStatus.NOT_FOUND:
@@ -227,6 +236,10 @@ class SchemaRegistry:
         return RegistryUnavailable(
             translatable("{url} does not answer like a schema registry. Check the address.").format(url=self._address.url)
         )
+
+
+def _quoted(part: str) -> str:
+    return quote(part, safe="", errors="replace")
 
 
 def _context(subject: str) -> str:

@@ -186,6 +186,19 @@ def test_binary_data_does_not_flood_the_registry(registry):
     assert len(registry.requests) == MISSES_MAX
 
 
+def test_a_schema_of_another_language_hides_no_other(registry):
+    registry.add("old", "<schema/>", "XSD")
+    registry.add("orders-value", AVRO)
+    chosen = open_format(registry.choice())
+    assert "type XSD, which is not supported" in chosen.decode(b"\0\0\0\0\1x").problem
+    assert chosen.decode(b"\0\0\0\0\2\0").data == {"id": None}
+
+
+def test_a_path_that_cannot_be_sent_is_explained(registry):
+    with pytest.raises(FormatError, match="address like"):
+        SchemaRegistry(RegistryAddress(registry.url + "/스키마")).subjects()
+
+
 def test_a_silent_registry_times_out():
     with socket.create_server(("127.0.0.1", 0)) as silent, pytest.raises(FormatError, match="does not answer"):
         SchemaRegistry(parse_address(f"127.0.0.1:{silent.getsockname()[1]}"), timeout_s=0.05).schema(1)
