@@ -14,11 +14,10 @@ from kafkalab.tools.frame.command import Command, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import Option
 
-LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
-
 
 def _start(call: Call) -> int:
     from kafkalab.engine.cluster.errors import HostError
+    from kafkalab.engine.cluster.log_format import log_to_stderr
     from kafkalab.engine.cluster.settings import read_settings
     from kafkalab.engine.cluster.single_node import NotFormatted, single_node_spec
     from kafkalab.tools.servers import daemon, foreground
@@ -28,7 +27,7 @@ def _start(call: Call) -> int:
     file, *others = call.words
     if others:
         raise UsageError(f"Found non argument parameters: {len(others)}", hint="Each setting needs an --override of its own before it.")
-    logging.basicConfig(stream=sys.stderr, format=LOG_FORMAT, level=logging.WARNING)
+    log_to_stderr()
     logging.getLogger("kafkalab").setLevel(logging.INFO)
     try:
         spec = single_node_spec(read_settings(call.texts("override"), Path(file), owned_keys=()))

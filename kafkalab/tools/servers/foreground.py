@@ -14,6 +14,7 @@ from typing import Final
 
 from kafkalab.engine.cluster.collector import collect_rarely
 from kafkalab.engine.cluster.command import STOP_TIMEOUT_S
+from kafkalab.engine.cluster.event_log import EventLog
 from kafkalab.engine.cluster.layout import ClusterPlan, NodePlan
 from kafkalab.engine.cluster.node_supervisor import QUICK_STOP_TIMEOUT_S
 from kafkalab.engine.cluster.ports import accepts_connections
@@ -25,6 +26,7 @@ from kafkalab.engine.security.protocols import protocol_in
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.wording.voice import Voice
 from kafkalab.tools.servers.registry import Registration, Stop
 
 _log = logging.getLogger(__name__)
@@ -37,10 +39,13 @@ LEADER_QUESTION_S: Final = 1.0
 def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
     """Run the node to its end, and return the exit status. ``say`` gets a line ``NODE`` when it listens, and ``READY`` when it serves."""
     collect_rarely()
-    runner = NodeRunner(spec, TelemetryHub())
+    hub, event_log = TelemetryHub(), EventLog(Voice())
+    hub.on_event = event_log.write
+    runner = NodeRunner(spec, hub)
     signals: queue.SimpleQueue[int] = queue.SimpleQueue()
     with (
         _registered(spec) as request,
+        closing(event_log),
         heard_signals(end_signals(), signals.put),
         session_end_heard(partial(signals.put, 0)),
     ):
@@ -56,9 +61,11 @@ def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
                 return 1
             if asked is not None and stopping is None:
                 _log.info("stopping")
+                event_log.is_cluster_stopping = asked is Stop.WITH_QUORUM
                 stopping = threading.Thread(target=_stop, args=(runner, asked), name="kafkalab-stop", daemon=True)
                 stopping.start()
     if runner.failure is not None:
+        _log.error("node %d has ended: %s", spec.node_id, runner.failure)
         return 1
     _log.info("node %d was stopped", spec.node_id)
     return 0
@@ -101,7 +108,7 @@ def _announce(runner: NodeRunner, say: Callable[[str], None]) -> None:
     try:
         runner.wait_ready(threading.TIMEOUT_MAX)
     except NodeFailed:
-        return  # The runner has logged the reason.
+        return  # The main thread logs the reason.
     say(f"{node_line_start(spec)}{address} pid={os.getpid()}")
     # A broker accepts connections once the controller has unfenced it.
     while not accepts_connections(*spec.endpoints[0].local_address):

@@ -18,7 +18,9 @@ import platformdirs
 
 from kafkalab.engine.log.dir_lock import LOCK_FILE, DirLock
 
-_LISTED: Final = "listed"
+REGISTRY_VARIABLE: Final = "KAFKALAB_SERVERS"
+"""Names another folder for the entries, so that jobs of one user stop only their own nodes."""
+_LISTED: Final = "kafkalab-server"
 """Made once the node holds the lock. Until then no other process may try the lock."""
 
 
@@ -32,7 +34,7 @@ class Stop(StrEnum):
 
 
 def _registry() -> Path:
-    return Path(platformdirs.user_state_dir("kafkalab", appauthor=False)) / "servers"
+    return Path(os.environ.get(REGISTRY_VARIABLE) or Path(platformdirs.user_state_dir("kafkalab", appauthor=False), "servers"))
 
 
 class Registration:
