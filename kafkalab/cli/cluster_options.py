@@ -24,6 +24,8 @@ _IN_ENVIRONMENT: Final[Mapping[str, Callable[[str], Any]]] = {
     "brokers": int,
     "controllers": int,
 }
+_OF_SETTINGS: Final = ("config", "config_file", "env_file", "topic")
+"""The options that are not fields of ``ClusterOptions`` as they are."""
 
 
 def _declared(
@@ -42,6 +44,14 @@ def _declared(
     config_file: Annotated[
         Path | None, typer.Option("--config-file", metavar="FILE", help="A server.properties; --config wins over it.")
     ] = None,
+    env_file: Annotated[
+        list[Path] | None, typer.Option("--env-file", metavar="FILE", help="The KAFKA_* variables of a compose file; may be repeated.")
+    ] = None,
+    topic: Annotated[
+        list[str] | None,
+        typer.Option("--topic", metavar="TOPIC", help="NAME[:PARTITIONS[:REPLICAS]][:KEY=VALUE,…] to create; may be repeated."),
+    ] = None,
+    cluster_id: Annotated[str | None, typer.Option("--cluster-id", metavar="ID", help="The id of a new cluster (a random one).")] = None,
     isolation: Annotated[str, typer.Option("--isolation", help="thread: all nodes in one process; process: each in its own.")] = "thread",
     racks: Annotated[
         str | None, typer.Option("--racks", metavar="A,B,…", help="Where brokers stand, in their order; it begins anew after the last.")
@@ -89,18 +99,21 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
     :param environment: values for options that are not given: ``KAFKALAB_DATA_DIR``, ``_PORT``, ``_HOST``,
         ``_ADVERTISED_HOST``, ``_BROKERS`` and ``_CONTROLLERS``.
     """
+    from kafkalab.cli.given_settings import with_settings
     from kafkalab.engine.cluster.errors import HostError
     from kafkalab.engine.cluster.listeners import default_port
     from kafkalab.engine.cluster.options import ClusterOptions
-    from kafkalab.engine.cluster.settings import node_settings, read_settings
+    from kafkalab.engine.cluster.settings import node_settings
     from kafkalab.engine.common.config import ConfigError
 
     try:
         said = _said_by(environment)
-        said |= {name: value for name, value in given.items() if value is not None and name not in ("config", "config_file")}
+        said |= {name: value for name, value in given.items() if value is not None and name not in _OF_SETTINGS}
         if "racks" in said:
             said["racks"] = tuple(rack.strip() for rack in said["racks"].split(","))
-        options = ClusterOptions(**said, config=read_settings(tuple(given["config"] or ()), given["config_file"]))
+        options = with_settings(
+            ClusterOptions(**said), given["config"] or (), given["config_file"], given["env_file"] or (), given["topic"] or ()
+        )
         if options.port is None:
             options = replace(options, port=default_port(options.config))
         options.check()

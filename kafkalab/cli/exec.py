@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import os
 import shutil
 from dataclasses import replace
@@ -25,9 +24,6 @@ def execute(
     env: Annotated[
         list[str] | None, typer.Option("--env", "-e", metavar="NAME[=TEMPLATE]", help="A variable for the addresses; may be repeated.")
     ] = None,
-    topic: Annotated[
-        list[str] | None, typer.Option("--topic", metavar="NAME[:PARTITIONS[:REPLICAS]]", help="A topic to create; may be repeated.")
-    ] = None,
 ) -> None:
     """Run a command with a cluster of its own in KAFKA_BOOTSTRAP_SERVERS, and end with its exit status.
 
@@ -36,14 +32,16 @@ def execute(
     from kafkalab.engine.cluster.collector import collect_rarely
     from kafkalab.engine.cluster.errors import HostError
     from kafkalab.engine.cluster.listeners import LISTENERS
-    from kafkalab.testing.defaults import TEST_SETTINGS, parse_topic
+    from kafkalab.engine.cluster.log_format import log_to_stderr
+    from kafkalab.testing.defaults import TEST_SETTINGS
     from kafkalab.testing.environment import parse_variables
 
+    log_to_stderr("kafkalab exec: %(message)s")
     options = read_options("exec", {**given, **{name: 1 for name in ("brokers", "controllers") if given[name] is None}})
     if given["port"] is None and LISTENERS not in options.config:
         options = replace(options, port=0)
     try:
-        topics, templates = [parse_topic(text) for text in topic or ()], parse_variables(env or ())
+        templates = parse_variables(env or ())
     except ValueError as e:
         _fail(str(e), EXIT_USAGE)
     if shutil.which(command[0]) is None and not os.path.exists(command[0]):
@@ -51,10 +49,9 @@ def execute(
         _fail(f"There is no command {command[0]!r}.{hint}", EXIT_NOT_FOUND)
     from kafkalab.testing.execution import Execution
 
-    logging.basicConfig(format="kafkalab exec: %(message)s", level=logging.WARNING)
     collect_rarely()
     try:
-        status = Execution(replace(options, config={**TEST_SETTINGS, **options.config})).run(command, topics, templates)
+        status = Execution(replace(options, config={**TEST_SETTINGS, **options.config})).run(command, templates)
     except HostError as e:
         _fail(str(e), EXIT_NO_CLUSTER)
     except OSError as e:

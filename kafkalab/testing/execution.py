@@ -4,17 +4,14 @@ from __future__ import annotations
 
 import os
 import threading
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import closing
 from typing import Final
 
 from kafkalab.engine.cluster.child_process import ChildProcess
-from kafkalab.engine.cluster.errors import RequestRefused
 from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.signals import end_signals, heard_signals
-from kafkalab.engine.common.errors import Errors
-from kafkalab.testing.defaults import NewTopic
 from kafkalab.testing.environment import BOOTSTRAP, variables_of
 from kafkalab.testing.process_tree import ProcessTree
 
@@ -31,7 +28,7 @@ class Execution:
         self._signals: list[int] = []
         self._tree: ProcessTree | None = None
 
-    def run(self, command: Sequence[str], topics: Iterable[NewTopic], templates: Mapping[str, str]) -> int:
+    def run(self, command: Sequence[str], templates: Mapping[str, str]) -> int:
         """Return the command's exit status.
 
         :raises HostError: when the cluster does not start.
@@ -43,8 +40,6 @@ class Execution:
             if host.options.data_dir is None:
                 reaper.call("watch", folder=host.data_dir)
             host.wait_until_ready()
-            for topic in topics:
-                self._ensure(topic)
             words = [word.replace(BOOTSTRAP, host.bootstrap_servers) for word in command]
             with self._lock:
                 if self._signals:
@@ -55,14 +50,6 @@ class Execution:
                 return tree.wait()
             finally:
                 tree.kill()
-
-    def _ensure(self, topic: NewTopic) -> None:
-        try:
-            self._host.create_topic(*topic)
-        except RequestRefused as e:
-            # A folder that is kept has it from the last run.
-            if e.error is not Errors.TOPIC_ALREADY_EXISTS:
-                raise
 
     def _heard(self, number: int) -> None:
         with self._lock:

@@ -7,7 +7,8 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from kafkalab.engine.cluster.lab import Lab
-from kafkalab.testing.defaults import TEST_SETTINGS, parse_topic
+from kafkalab.engine.cluster.new_topics import parse_topic
+from kafkalab.testing.defaults import TEST_SETTINGS
 from kafkalab.testing.reusable_lab import ReusableLab
 
 Options = Mapping[str, Any]

@@ -11,11 +11,11 @@ from kafkalab.engine.client.client import GROUP_KEY, TRANSACTION_KEY
 from kafkalab.engine.cluster.child_process import ChildEnded
 from kafkalab.engine.cluster.host import READY_TIMEOUT_S
 from kafkalab.engine.cluster.lab import Lab
+from kafkalab.engine.cluster.new_topics import NewTopic
 from kafkalab.engine.cluster.node_supervisor import RunState
 from kafkalab.engine.server.node import Node
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, TransactionKey
 from kafkalab.testing.baseline import Baseline, has_applied, idle_offset, read_baseline, read_usage, restore
-from kafkalab.testing.defaults import NewTopic
 
 T = TypeVar("T")
 

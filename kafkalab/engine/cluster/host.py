@@ -44,6 +44,7 @@ from kafkalab.engine.cluster.layout import (
     without_node,
 )
 from kafkalab.engine.cluster.link_faults import LinkControl
+from kafkalab.engine.cluster.new_topics import create_missing
 from kafkalab.engine.cluster.node_supervisor import NodeSupervisor, RunState, seconds_left, wall_ms
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.own_files import delete_node_files
@@ -127,6 +128,7 @@ class ClusterHost(ClusterCommands):
         self._security: SecuritySetup | None = None
         self._temporary_keys: Path | None = None
         self._users_to_make: Mapping[str, str] = {}
+        self._topics_to_make = options.topics
         self._closing = threading.Event()
         self._closed = False
         self._admin = AdminClient(self._reachable_brokers, self._closing)
@@ -217,6 +219,8 @@ class ClusterHost(ClusterCommands):
         if self._users_to_make:
             set_passwords(self._admin, self._users_to_make, seconds_left(deadline))
             self._users_to_make = {}
+        create_missing(self, self._topics_to_make)
+        self._topics_to_make = ()
         brokers = sum(1 for node in self._supervisor.facts() if BROKER in node.roles and node.state == RunState.RUNNING)
         try:
             self._admin.create_topic(READY_TOPIC, 1, min(3, brokers), {}, timeout_s=seconds_left(deadline))
@@ -499,6 +503,7 @@ class ClusterHost(ClusterCommands):
             log_dirs=options.log_dirs,
             racks=self._racks,
             left_by_kafka=left_by_kafka,
+            cluster_id=options.cluster_id,
         )
         self._prepare_security(data_dir, cluster)
         for node_plan in cluster.nodes:

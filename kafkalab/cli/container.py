@@ -1,0 +1,154 @@
+"""What the variables of a Kafka container mean for a cluster on this machine.
+
+The images of Apache and Confluent take a setting as ``KAFKA_NUM_PARTITIONS``, Bitnami's as ``KAFKA_CFG_NUM_PARTITIONS``, and
+wurstmeister's has ``KAFKA_CREATE_TOPICS``. Hosts and paths in them are those of a container, not of this machine.
+"""
+
+from __future__ import annotations
+
+import logging
+import os
+import re
+from collections.abc import Collection, Mapping, Sequence
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from kafkalab.cli.env_file import read_variables
+from kafkalab.engine.cluster.listeners import (
+    ADVERTISED,
+    AUTHORIZER,
+    DEFAULT_PORT,
+    LISTENERS,
+    PLAINTEXT,
+    controller_names,
+    listener_prefix,
+    protocol_map,
+)
+from kafkalab.engine.cluster.new_topics import NewTopic, parse_topic
+from kafkalab.engine.cluster.settings import OWNED_KEYS, settings_in
+from kafkalab.engine.common.config import ConfigError, Property
+from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
+from kafkalab.engine.common.config.providers import has_variable
+from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of
+
+_log = logging.getLogger(__name__)
+
+_CLUSTER_ID: Final = ("CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
+_TOPICS: Final = "KAFKA_CREATE_TOPICS"
+_USERS: Final = "KAFKA_CLIENT_USERS"
+_PASSWORDS: Final = "KAFKA_CLIENT_PASSWORDS"
+_OLD_HOSTS: Final = ("KAFKA_ADVERTISED_HOST_NAME", "KAFKA_ADVERTISED_HOST")
+_OLD_PORTS: Final = ("KAFKA_ADVERTISED_PORT", "KAFKA_PORT")
+_READ_HERE: Final = frozenset({*_CLUSTER_ID, _TOPICS, f"{_TOPICS}_SEPARATOR", _USERS, _PASSWORDS, *_OLD_HOSTS, *_OLD_PORTS})
+_OF_THE_CONTAINER: Final = re.compile(
+    r"KAFKA_(CFG_)?(\w*OPTS|(TOOLS_)?LOG4J\w*|JMX\w*|ZOOKEEPER\w*|CONFLUENT\w*|VERSION|HOME|DEBUG|ENABLE_KRAFT|KRAFT_MODE"
+    r"|(INTER_BROKER|CONTROLLER)_(USER|PASSWORD)|CLIENT_LISTENER_NAME|INITIAL_CONTROLLERS)"
+)
+"""Variables for the JVM, for ZooKeeper, for Confluent's own server and for an image's scripts."""
+_ZOOKEEPER_AUTHORIZERS: Final = ("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer")
+_STORE_FILE: Final = re.compile(r"KAFKA_SSL_(KEYSTORE|TRUSTSTORE)_FILENAME")
+_SECRETS: Final = "/etc/kafka/secrets"
+"""Where the images of Apache and Confluent look for those files."""
+
+
+class Container(NamedTuple):
+    """What the variables ask for. The listeners in ``settings`` are still those of the container."""
+
+    settings: dict[str, str]
+    cluster_id: str | None
+    topics: tuple[NewTopic, ...]
+
+
+def setting_name(variable: str) -> str:
+    """The setting of a variable: one underscore is a dot, two are an underscore, and three are a hyphen."""
+    name = variable.removeprefix("KAFKA_").removeprefix("CFG_").lower()
+    return re.sub("_{1,3}", lambda run: "._-"[len(run[0]) - 1], name)
+
+
+def read_container(paths: Sequence[Path], replaced: Collection[str], environment: Mapping[str, str]) -> Container:
+    """Read the files; a later one wins over an earlier one.
+
+    :param replaced: settings that the command line gives, whose values in the files do not matter.
+    :raises ConfigError: when a file cannot be read, or a value is not allowed.
+    """
+    settings: dict[str, str] = {}
+    variables: dict[str, str] = {}
+    for path in paths:
+        found = read_variables(path, environment)
+        if not any(one.key.startswith("KAFKA_") or one.key in _READ_HERE for one in found):
+            _log.warning("%s has no variable that begins with KAFKA_", path)
+        variables |= {one.key: one.value.strip() for one in found}
+        settings |= settings_in(path, _settings_of(path, found), replaced, OWNED_KEYS)
+    if settings.get(AUTHORIZER) in _ZOOKEEPER_AUTHORIZERS:
+        _log.info("%s needs ZooKeeper: its successor %s is used", settings[AUTHORIZER], STANDARD_AUTHORIZER)
+        settings[AUTHORIZER] = STANDARD_AUTHORIZER
+    _check_files({key: value for key, value in settings.items() if key not in replaced and not has_variable(value)})
+    if "java.security.auth.login.config" in variables.get("KAFKA_OPTS", "") and "KAFKA_OPTS" not in environment:
+        _log.warning("the JAAS file in KAFKA_OPTS is not read: set KAFKA_OPTS in your shell, with the file's path on this machine")
+    settings = {**_old_listener(variables, settings), **_users(variables, settings), **settings}
+    return Container(settings, _first(variables, _CLUSTER_ID), _topics(variables))
+
+
+def _settings_of(path: Path, variables: Sequence[Property]) -> list[Property]:
+    settings, unused = [], set()
+    for variable, value, line_number in variables:
+        if store := _STORE_FILE.fullmatch(variable):
+            settings.append(Property(f"ssl.{store[1].lower()}.location", f"{_SECRETS}/{value}", line_number))
+        elif _OF_THE_CONTAINER.fullmatch(variable):
+            unused.add(variable)
+        elif variable.startswith("KAFKA_") and variable not in _READ_HERE:
+            settings.append(Property(setting_name(variable), value.strip(), line_number))
+    if unused:
+        _log.info("%s: passed over %s, which only a container needs", path, ", ".join(sorted(unused)))
+    return settings
+
+
+def _check_files(settings: Mapping[str, str]) -> None:
+    absent = {key: value for key, value in settings.items() if key.endswith("store.location") and value and not os.path.exists(value)}
+    if absent:
+        paths = ", ".join(dict.fromkeys(absent.values()))
+        options = " ".join(f"--config {key}=FILE" for key in absent)
+        raise ConfigError(
+            "", None, f"This machine lacks the container's {paths}. Name your own with {options}, and their passwords likewise."
+        )
+
+
+def _first(variables: Mapping[str, str], names: Sequence[str]) -> str | None:
+    return next((variables[name] for name in names if variables.get(name)), None)
+
+
+def _old_listener(variables: Mapping[str, str], settings: Mapping[str, str]) -> dict[str, str]:
+    """The host and port from before Kafka had ``listeners``."""
+    host, port = _first(variables, _OLD_HOSTS), _first(variables, _OLD_PORTS)
+    if (host is None and port is None) or LISTENERS in settings:
+        return {}
+    return {ADVERTISED: f"{PLAINTEXT}://{host or ''}:{port or DEFAULT_PORT}"}
+
+
+def _users(variables: Mapping[str, str], settings: Mapping[str, str]) -> dict[str, str]:
+    """Bitnami's users on each listener with SASL: all for PLAIN, and the first, as the listener's own login, for SCRAM."""
+    if not variables.get(_USERS):
+        return {}
+    users, passwords = (re.split("[,;]", variables.get(name, "")) for name in (_USERS, _PASSWORDS))
+    if len(users) != len(passwords) or not all(passwords):
+        raise ConfigError(_USERS, None, f"{_PASSWORDS} must have one password for each user in {_USERS}.")
+    names = [name for name, protocol in protocol_map(settings).items() if "SASL" in protocol and name not in controller_names(settings)]
+    in_use = [name for name in names if f"{name}://" in (settings.get(LISTENERS, "") + settings.get(ADVERTISED, "")).upper()]
+    options = {
+        "PLAIN": {f"user_{user.strip()}": password for user, password in zip(users, passwords, strict=True)},
+        **{f"SCRAM-SHA-{bits}": {"username": users[0].strip(), "password": passwords[0]} for bits in (256, 512)},
+    }
+    logins = {
+        f"{listener_prefix(name)}{mechanism.lower()}.{JAAS_CONFIG}": LoginModule(module_of(mechanism), own).text()
+        for name in in_use
+        for mechanism, own in options.items()
+    }
+    return {"sasl.enabled.mechanisms": ",".join(options), **logins} if logins else {}
+
+
+def _topics(variables: Mapping[str, str]) -> tuple[NewTopic, ...]:
+    texts = variables.get(_TOPICS, "").split(variables.get(f"{_TOPICS}_SEPARATOR") or ",")
+    try:
+        return tuple(parse_topic(text) for part in texts for text in part.split())
+    except ValueError as e:
+        raise ConfigError(_TOPICS, None, f"{_TOPICS}: {e}") from None

@@ -1,0 +1,68 @@
+"""Merges the settings and topics of a command line: ``--config`` over ``--env-file`` over ``--config-file``."""
+
+from __future__ import annotations
+
+import logging
+import os
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from kafkalab.cli.derived_listeners import has_listeners, lacks_listeners, with_derived_listeners
+from kafkalab.engine.cluster.listeners import LISTENER_KEYS, LISTENERS
+from kafkalab.engine.cluster.new_topics import parse_topic
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.settings import read_settings
+from kafkalab.engine.common.config import parse_key_value, read_properties
+from kafkalab.engine.common.config.providers import fill_variables
+from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE
+
+_log = logging.getLogger(__name__)
+
+
+def with_settings(
+    options: ClusterOptions, pairs: Sequence[str], config_file: Path | None, env_files: Sequence[Path], topic_texts: Sequence[str]
+) -> ClusterOptions:
+    """The options with their settings and topics, and with the cluster id of the variables if they have none.
+
+    :raises ConfigError: when a file cannot be read, or a setting in it is not allowed.
+    :raises HostError: when a host is not allowed.
+    :raises ValueError: when a topic has another form.
+    """
+    config = read_settings(pairs, config_file)
+    topics = [parse_topic(text) for text in topic_texts]
+    if config_file is not None and options.data_dir is None:
+        _warn_of_unused_folder(config_file)
+    is_of_container = False
+    if env_files:
+        from kafkalab.cli.container import read_container
+
+        given = {parse_key_value(pair)[0] for pair in pairs}
+        container = read_container(env_files, given, os.environ)
+        config |= {key: value for key, value in container.settings.items() if key not in given}
+        topics += [one for one in container.topics if all(one.name != other.name for other in topics)]
+        options = replace(options, cluster_id=container.cluster_id if options.cluster_id is None else options.cluster_id)
+        is_of_container = has_listeners(container.settings) and LISTENERS not in given
+    # The other settings keep their variables, because the window saves them.
+    listeners = {key: value for key, value in fill_variables(config).items() if key in LISTENER_KEYS}
+    if is_of_container or lacks_listeners(listeners):
+        config = with_derived_listeners(config | listeners, host=options.host, advertised_host=options.advertised_host)
+        if LISTENERS in config:
+            options = replace(options, host=None, advertised_host=None)
+    return replace(options, config=config, topics=tuple(topics))
+
+
+def _warn_of_unused_folder(config_file: Path) -> None:
+    """The file's node is not started: this command line has always made a cluster of its own, also beside a running Kafka."""
+    # A pipe cannot be read a second time.
+    found = {key: value for key, value, _ in read_properties(config_file)} if config_file.is_file() else {}
+    folders = [text.strip() for text in found.get("log.dirs", found.get("log.dir", "")).split(",")]
+    if formatted := [text for text in folders if text and os.path.exists(Path(text, META_PROPERTIES_FILE))]:
+        alone = f", or add --data-dir {formatted[0]}" if len(folders) == 1 else ""
+        _log.warning(
+            "%s is formatted, but is NOT used: this starts another cluster, without its id, users and records. "
+            "To start that node and keep its records, run kafka-server-start.sh %s%s",
+            ", ".join(formatted),
+            config_file,
+            alone,
+        )
