@@ -27,10 +27,13 @@ UNLISTED_FILES: Final = (
     "KafkaLab.exe",
     "uninstall.exe",
     "bin/kafkalab.exe",
+    "licenses/cpython/LICENSE.txt",
     "licenses/kafkalab/LICENSE",
     f"{PACKAGES}.lock",
     f"{PACKAGES}PySide6/QtOpenGL.py",
     f"{PACKAGES}PySide6/__pycache__/QtOpenGL.cpython-313.pyc",
+    # The setup reads a line of a RECORD up to its first comma.
+    f"{PACKAGES}pyqtgraph/colors/maps/CC0 legal code - applies to virids, magma, plasma, inferno and cividis.txt",
 )
 
 

@@ -38,6 +38,8 @@ RECORDS: Final = 2_000
 LARGE_RECORD: Final = bytes(10_000)
 CLOSING_TIMEOUT_S: Final = 180.0
 """Wine syncs files slowly."""
+UPDATE_TIMEOUT_S: Final = 600.0
+"""Thousands of files are removed one by one."""
 BROKERS: Final = 3
 RUNS: Final = 3
 """The setup's exit status while the program runs."""
@@ -100,7 +102,7 @@ def update(setup: Path, program: Path) -> None:
     kept, before = files_of_user(), set(program.rglob("*"))
     module = program / "python" / "Lib" / "site-packages" / "kafkalab" / "version.py"
     module.write_text("of an older version")
-    status = Program(setup, "/S").end()
+    status = Program(setup, "/S").end(UPDATE_TIMEOUT_S)
     require(status == 0 and "__version__" in module.read_text(), f"the update ended with {status}")
     require(set(program.rglob("*")) == before, "the update added or lost files")
     require(len(kept) > 10 and files_of_user() == kept, "the update changed clusters or settings")
@@ -345,8 +347,8 @@ class Window:
         (entry,) = wine.PREFIX.rglob("KafkaLab.lnk")
         Program("start", "/unix", entry, display=screen.display, variables={"LANGUAGE": language})
         until(screen.is_painted, "no window is painted")
-        self._said_before = self._log().rfind("was stopped")
-        until(lambda: self.said("unfenced and serves", BROKERS), "the window's cluster does not come up")
+        self._said_before = self._log().rfind("[NodeStopped")
+        until(lambda: self.said("[BrokerUnfenced", BROKERS), "the window's cluster does not come up")
 
     def _log(self) -> str:
         return "".join(
@@ -367,7 +369,7 @@ class Window:
         """Choose the first item of the broker's context menu. False where the menu came too late."""
         self.use("key", "Escape", "mousemove", *BROKER_2, "click", 3, "sleep", 2)
         self.use("mousemove_relative", *FIRST_ITEM, "click", 1, "sleep", 2)
-        return self.said("node 2 was killed")
+        return self.said("broker 2 killed")
 
     def start_again(self, program: Path) -> None:
         """Start the program a second time, and have it show this window."""
@@ -391,7 +393,7 @@ def try_window(program: Path, picture: Path) -> None:
     with Screen() as screen:
         window = Window(screen, "en")
         until(window.kill_broker_2, "broker 2 was not killed by mouse", interval_s=0)
-        until(lambda: window.said("broker 2 is fenced"), "broker 2 is not fenced")
+        until(lambda: window.said("broker 2 fenced"), "broker 2 is not fenced")
         screen.picture().save(picture)
         done(f"the window stood, and a broker was killed by mouse: {picture}")
         wine.end_session(screen.display)
@@ -406,7 +408,7 @@ def try_window(program: Path, picture: Path) -> None:
         screen.picture().save(picture.with_stem("records-ko"))
         done("a second start showed the first window")
         window.use("key", "alt+F4")
-        until(lambda: window.said("node 101 was stopped"), "the window does not close")
+        until(lambda: window.said("controller 101 stopped"), "the window does not close")
         until(lambda: not screen.is_painted(), "the window does not go")
         require_clean(cluster)
         require((cluster / "cluster.json").read_bytes() == identity, "the second start made another cluster")
