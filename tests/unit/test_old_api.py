@@ -1,0 +1,36 @@
+"""Programs written against version 0.1.0 find every name that it documented, and can call it as they did."""
+
+from __future__ import annotations
+
+import inspect
+import pkgutil
+from pathlib import Path
+
+import pytest
+
+from kafkalab import Lab
+from kafkalab.engine.log import reader
+
+NAMES = [line for line in (Path(__file__).parent / "api-0.1.0.txt").read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
+
+
+@pytest.mark.parametrize("line", NAMES, ids=lambda line: line.partition(":")[2].partition("(")[0])
+def test_an_old_name_takes_its_old_arguments(line: str) -> None:
+    name, has_parameters, rest = line.removesuffix(")").partition("(")
+    owner, _, attribute = name.partition(":")[2].partition(".")
+    # An object has attributes that its class lacks.
+    found = getattr(Lab(), attribute) if owner == "Lab" and attribute == "hub" else pkgutil.resolve_name(name)
+    if not has_parameters:
+        return
+    signature = inspect.signature(found)
+    old = ["self"] * ("self" in signature.parameters) + [one for one in rest.split(", ") if one]
+    positional = [one.rstrip("=") for one in (old[: old.index("*")] if "*" in old else old)]
+    assert list(signature.bind_partial(*positional).arguments) == positional
+    signature.bind(**{one.rstrip("="): None for one in old if one != "*"})
+    signature.bind(**{one: None for one in old if one != "*" and not one.endswith("=")})
+
+
+def test_the_transaction_index_has_aborted_transactions(tmp_path: Path) -> None:
+    index = tmp_path / "00000000000000000000.txnindex"
+    index.write_bytes(bytes(34))
+    assert [type(entry) for entry in reader.read_transaction_index(index)] == [reader.AbortedTransaction]
