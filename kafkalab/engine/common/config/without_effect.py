@@ -163,8 +163,11 @@ def refuse_promises_of_safety(settings: Mapping[str, str], *, names_listeners: b
     """
     promised: dict[str, str] = {}
     for name, value in settings.items():
-        why = _PROMISES_OF_SAFETY.get(definition_of(name).name)
-        if why is not None and value.strip() not in ("", _CLASSES_THERE.get(name)) and not (names_listeners and why in (_NO_TLS, _NO_SASL)):
+        definition = definition_of(name)
+        why = _PROMISES_OF_SAFETY.get(definition.name)
+        # Kafka's default promises nothing. Where there is none, its documentation says null, and a script says None.
+        harmless = ("", *(("null", "None") if definition.default is None else (definition.default,)), _CLASSES_THERE.get(name))
+        if why is not None and value.strip() not in harmless and not (names_listeners and why in (_NO_TLS, _NO_SASL)):
             promised[name] = why
     if promised:
         first = min(promised)

@@ -115,3 +115,10 @@ def test_key_stores_are_accepted_if_all_listeners_are_plaintext() -> None:
     refuse_promises_of_safety(keys, names_listeners=True)
     with pytest.raises(ConfigError, match=r"nothing: authorizer\.class\.name \(every client may do everything\)\. "):
         refuse_promises_of_safety({**keys, "authorizer.class.name": "org.acme.Authorizer"}, names_listeners=True)
+
+
+def test_no_default_of_kafka_is_rejected() -> None:
+    refuse_promises_of_safety({name: one.default or "" for name, one in BROKER_CONFIGS.items()})
+    refuse_promises_of_safety({"sasl.enabled.mechanisms": " GSSAPI", "sasl.jaas.config": "null", "ssl.keystore.location": "None"})
+    with pytest.raises(ConfigError, match=r"sasl\.enabled\.mechanisms"):
+        refuse_promises_of_safety({"sasl.enabled.mechanisms": "GSSAPI,PLAIN"})
