@@ -73,3 +73,16 @@ def unmet_dependency(feature: str, level: int, levels: Mapping[str, int]) -> str
     if needed is not None and (present is None or present < needed):
         return f"{feature} could not be set to {level} because it depends on {METADATA_VERSION_FEATURE} level {needed}"
     return None
+
+
+def levels_to_raise(levels: Mapping[str, int]) -> dict[str, int]:
+    """The features that a new cluster with this metadata.version has at a higher level, with that level."""
+    present = levels.get(METADATA_VERSION_FEATURE, 0)
+    usual = {name: default_level(name, present) for name in FINALIZED_AT_FIRST if name != METADATA_VERSION_FEATURE}
+    return {name: level for name, level in usual.items() if levels.get(name, 0) < level}
+
+
+def upgrade_command(levels: Mapping[str, int], address: str | None = None) -> str:
+    """The command line that raises features to these levels."""
+    features = " ".join(f"--feature {name}={level}" for name, level in levels.items())
+    return f"kafka-features.sh --bootstrap-server {address or 'HOST:PORT'} upgrade {features}"

@@ -8,6 +8,7 @@ from collections import OrderedDict
 from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.features import levels_to_raise, upgrade_command
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.controller.elections import MIN_ISR
@@ -64,6 +65,9 @@ class ControllerTelemetry:
 
     def take_over(self, image: MetadataImage) -> None:
         """On a newly active controller: report every level again."""
+        if higher := levels_to_raise(image.features):
+            present = ", ".join(f"{name}={image.features.get(name, 0)}" for name in higher)
+            log.info("This cluster's folder has %s. For the levels of a new cluster, run: %s", present, upgrade_command(higher))
         for key in self._gone:
             self._sink.level(key, None)
         self._gone.clear()

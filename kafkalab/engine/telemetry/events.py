@@ -346,6 +346,15 @@ class RequestFailed(Event):
     detail: str
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConsumerProtocolRefused(Event):
+    """A consumer has ``group.protocol=consumer`` (KIP-848), which is not enabled."""
+
+    group_id: str
+    client_id: str
+    cause: str  # with the remedy
+
+
 # --- injected faults (emitted by the cluster host) ----------------------------------------
 
 

@@ -9,11 +9,11 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from kafkalab.engine.broker.access import Access
-from kafkalab.engine.broker.apis.consumer_group_heartbeat import refuse_unless_enabled
+from kafkalab.engine.broker.apis.consumer_group_heartbeat import why_disabled
 from kafkalab.engine.broker.authorized_operations import NOT_ASKED, authorized_operations
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.acls import AclOperation, ResourceType
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.errors import ApiError, Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
@@ -36,7 +36,9 @@ def authorize(access: Access, request: Any) -> None:
 
 def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     """Describe each group in the request."""
-    refuse_unless_enabled(services)
+    if why_disabled(services, ctx):
+        # No cause is given: admin clients ask this first for any group, and then go on with DescribeGroups.
+        raise ApiError(Errors.UNSUPPORTED_VERSION)
 
     def respond(body: Mapping[str, Any]) -> None:
         for group in body["groups"]:

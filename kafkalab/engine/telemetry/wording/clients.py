@@ -54,9 +54,15 @@ def _request_failed(event: ev.RequestFailed, say: Voice) -> Words:
     return Words(text.format(name=say.node(event.node_id), api=event.api), event.detail)
 
 
+def _consumer_protocol_refused(event: ev.ConsumerProtocolRefused, say: Voice) -> Words:
+    text = say.tr("{client} cannot join {group_id} with group.protocol=consumer")
+    return Words(text.format(client=event.client_id or say.tr("a client"), group_id=event.group_id), say.message(event.cause))
+
+
 WORDINGS: Final[Wordings] = {
     ev.HandshakeFailed: Wording(_handshake_failed),
     ev.BadInput: Wording(_bad_input),
+    ev.ConsumerProtocolRefused: Wording(_consumer_protocol_refused, logging.WARNING),
     # The router logs the error, because only it has the traceback.
     ev.RequestFailed: Wording(_request_failed, logging.DEBUG),
 }

@@ -31,6 +31,7 @@ class GroupNarrator:
         self.event_writers: Final[EventWriters] = {
             ev.CoordinatorLoaded: self._coordinator_loaded,
             ev.CoordinatorStalled: self._coordinator_stalled,
+            ev.ConsumerProtocolRefused: self._protocol_refused,
         }
 
     def group_state_changed(self, event: ev.GroupStateChanged, took_ms: float) -> None:
@@ -88,6 +89,11 @@ class GroupNarrator:
         joined.total += event.groups
         headline = tr("{name} is the coordinator for {count} partitions of __consumer_offsets").format(name=name, count=len(joined.names))
         self._timeline.rewrite(joined.row, headline, trn("{n} group", "{n} groups", joined.total))
+
+    def _protocol_refused(self, event: ev.ConsumerProtocolRefused) -> None:
+        key: tuple[object, ...] = ("protocol refused", event.client_id, event.group_id)
+        if self._timeline.joinable(key, event) is None:
+            self._timeline.keep_joinable(key, self._timeline.tell(event, "✕", Tone.ERROR, Link.node(event.node_id)), "")
 
     def _coordinator_stalled(self, event: ev.CoordinatorStalled) -> None:
         key: tuple[object, ...] = ("stalled", event.node_id, event.topic)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import logging
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -11,8 +13,10 @@ from confluent_kafka.admin import AdminClient, ConfigResource
 from kafkalab import Lab
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
 from tests.support.archives import unpack
 from tests.support.consuming import take
+from tests.support.our_tools import run_tool
 from tests.support.raw_client import RawClient
 from tests.support.waiting import wait_for
 
@@ -74,6 +78,23 @@ def test_a_folder_of_each_format_opens_whole_again_and_again(archive: Path, tmp_
             assert settings(lab, "orders", "max.message.bytes", "retention.ms") == ["2000000", "-1"]
             if archive.name == "format-1.tar.xz":
                 assert consumer_protocol(lab) is Errors.UNSUPPORTED_VERSION, "its cluster has not enabled the feature group.version"
+
+
+@pytest.mark.expects_warnings
+def test_the_refusal_of_the_consumer_protocol_names_a_remedy_that_works(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    caplog.set_level(logging.INFO, "kafkalab")
+    unpack(FOLDERS[0], tmp_path)
+    (folder,) = tmp_path.iterdir()
+    with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, closing(lab.hub.open_reader()) as reader:
+        assert "has group.version=0, transaction.version=0" in caplog.text
+        assert consumer_protocol(lab) is Errors.UNSUPPORTED_VERSION
+        (warning,) = [line for line in caplog.messages if "cannot join new" in line]
+        command = f"kafka-features.sh --bootstrap-server {lab.bootstrap_servers.partition(',')[0]} upgrade --feature group.version=1"
+        assert "group.version=0" in warning and warning.endswith(command)
+        (event,) = [event for event in reader.drain(100_000)[0] if isinstance(event, ConsumerProtocolRefused)]
+        assert event.cause.endswith(command)
+        run_tool("features", *command.split()[1:])
+        wait_for(lambda: consumer_protocol(lab) is not Errors.UNSUPPORTED_VERSION, "the broker knows of the upgrade")
 
 
 def test_there_is_a_folder_of_the_first_format() -> None:

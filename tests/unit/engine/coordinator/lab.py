@@ -210,6 +210,9 @@ class Lab:
             image=self.image,
             topic_creation=creation,
             config=self.config,
+            node_id=1,
+            clock=self.clock,
+            sink=self.sink,
             verifier=SimpleNamespace(verify=self._verify),
         )
         if lead:
