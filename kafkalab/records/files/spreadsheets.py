@@ -20,7 +20,8 @@ _TRANSLATED_BOOLEANS: Final = frozenset({"WAHR", "FALSCH", "VRAI", "FAUX", "VERD
 
 def would_convert(text: str) -> bool:
     """Whether a spreadsheet may save the text in another spelling: 007, 10.50, 1-2, true."""
-    return len(text) <= _CONVERTED_LENGTH_MAX and bool(_CONVERTED.fullmatch(text)) and not _SAFE_NUMBER.fullmatch(text)
+    is_convertible = len(text) <= _CONVERTED_LENGTH_MAX and (bool(_CONVERTED.fullmatch(text)) or looks_converted(text))
+    return is_convertible and not _SAFE_NUMBER.fullmatch(text)
 
 
 def looks_converted(cell: str) -> bool:
