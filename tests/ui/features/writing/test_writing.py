@@ -215,6 +215,34 @@ def test_an_export_is_dropped_on_the_window_and_imported(live, tmp_path, name):
     assert consume(live, f"copy-{name}", 3) == consume(live, name, 3)
 
 
+def import_dialog(live, path, content):
+    path.write_text(content)
+    dialog = opened(live, "records.import", ImportDialog)
+    dialog.file.edit.setText(str(path))
+    return dialog
+
+
+def test_the_import_says_how_it_reads_a_table_and_lets_the_user_choose(live, tmp_path):
+    select_new_topic(live, "towns")
+    dialog = import_dialog(live, tmp_path / "towns.csv", "Ida;Rome\nJo;Bern\n")
+    live.wait(lambda: "Line 1 is taken as the header, but could be data" in dialog.status.text())
+    assert dialog.reading.text().startswith("The delimiter is a semicolon. The header is in line 1.")
+    dialog.header.setCurrentText("No header")
+    dialog.layout_chooser.setCurrentText("Records with key and value")
+    live.wait(lambda: dialog.status.text() == "2 records are ready to import.")
+    assert submit(live, dialog) == "Wrote 2 records to towns."
+    assert [record[:2] for record in consume(live, "towns", 2)] == [(b"Ida", b"Rome"), (b"Jo", b"Bern")]
+
+
+def test_a_record_that_is_too_large_stops_the_import_before_it_begins(live, tmp_path):
+    select_new_topic(live, "small", configs={"max.message.bytes": "1000"})
+    dialog = import_dialog(live, tmp_path / "lines.txt", f"a\n{'x' * 5000}\nb\n")
+    live.wait(lambda: dialog.status.text().startswith("Line 2: The record takes 5,070 bytes"))
+    assert not dialog.submit_button.isEnabled()
+    dialog.codec.setCurrentText("gzip")
+    assert submit(live, dialog) == "Wrote 3 records to small."
+
+
 def test_generating_is_stopped_and_continued(live):
     select_new_topic(live, "generated")
     dialog = opened(live, "records.generate", GenerateDialog)

@@ -1,0 +1,138 @@
+"""``kafkalab import`` and ``kafkalab export`` against a real cluster. librdkafka reads what was written."""
+
+import json
+import re
+import shlex
+import signal
+import subprocess
+import sys
+from string import Template
+
+import pytest
+from typer.testing import CliRunner
+
+from kafkalab.cli import commands
+from kafkalab.records import sources
+from tests.support.consuming import read_to_end
+from tests.support.schema_registry import registry as registry
+from tests.support.tool_cluster import tool_cluster
+
+LATIN_1_HEADER = {"key": "Y2Fm6Q==", "key_encoding": "base64", "value": "x"}
+RECORDS = [
+    {"partition": 0, "timestamp": 1772366400000, "key": "007", "value": '{"n": 10.50}', "headers": [{"key": "h", "value": None}]},
+    {"partition": 0, "timestamp": 1772366400001, "key": "007", "value": None, "headers": []},
+    {"partition": 1, "timestamp": 1772366400002, "key": None, "value": "/wA=", "value_encoding": "base64", "headers": [LATIN_1_HEADER]},
+]
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    with tool_cluster(tmp_path_factory.mktemp("files")) as running:
+        yield running
+
+
+@pytest.fixture(autouse=True)
+def in_a_folder_of_its_own(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("KAFKA_BOOTSTRAP_SERVERS", raising=False)
+
+
+def run(line, cluster=None):
+    words = shlex.split(Template(line).substitute(cluster.words if cluster else {}))
+    return CliRunner().invoke(commands, words, catch_exceptions=False)
+
+
+def printed(result):
+    return [json.loads(line) for line in result.stdout.splitlines() if line.startswith("{")]
+
+
+@pytest.mark.parametrize(("suffix", "login"), [("jsonl", "$B"), ("csv", "$ALICE")])
+def test_a_topic_is_seeded_and_exported(cluster, tmp_path, suffix, login):
+    cluster.change(f"topics $B --create --topic {suffix} --partitions 2 --config retention.ms=-1")
+    (tmp_path / "in.jsonl").write_text("\n".join(map(json.dumps, RECORDS)))
+    assert printed(run(f"import in.jsonl --topic {suffix} {login} --dry-run", cluster)) == RECORDS
+    assert f"Wrote 3 records to {suffix}." in run(f"import in.jsonl --topic {suffix} {login}", cluster).output
+    assert read_to_end(cluster.lab.bootstrap_servers, suffix) == [b'{"n": 10.50}', None]
+    assert run(f"export out.{suffix} --topic {suffix} {login}", cluster).exit_code == 0
+    assert sorted(printed(run(f"import out.{suffix} --dry-run")), key=lambda row: row["timestamp"]) == RECORDS
+    assert [row["offset"] for row in printed(run(f"export - --topic {suffix} {login} --partition 0 --filter 10.50", cluster))] == [0]
+
+
+@pytest.mark.parametrize(
+    ("setting", "second", "reason"),
+    [
+        ("max.message.bytes=200", {"key": "k", "value": "x" * 500}, "max.message.bytes is 200"),
+        ("cleanup.policy=compact", {"key": None, "value": "v"}, "no key"),
+        ("message.timestamp.after.max.ms=1000", {"key": "k", "value": "v", "timestamp": "2999-01-01T00:00Z"}, "--no-keep-timestamps"),
+        ("segment.ms=100000", {"key": "k", "value": "v", "partition": 1}, "--no-keep-partitions"),
+    ],
+    ids=["size", "key", "time", "partition"],
+)
+def test_what_the_topic_would_refuse_is_found_before_anything_is_written(cluster, tmp_path, setting, second, reason):
+    topic = setting.partition("=")[0]
+    cluster.change(f"topics $B --create --topic {topic} --partitions 1 --config {setting}")
+    (tmp_path / "in.jsonl").write_text('{"key": "k", "value": "v"}\n' + json.dumps(second))
+    result = run(f"import in.jsonl --topic {topic} $B", cluster)
+    assert (result.exit_code, "Line 2" in result.output, reason in result.output) == (1, True, True)
+    assert cluster.run(f"get-offsets $B --topic {topic}").everything.strip() == f"{topic}:0:0"
+
+
+def test_values_are_encoded_with_the_subject_of_the_topic(cluster, tmp_path, registry):
+    registry.add("framed-value", {"type": "record", "name": "A", "fields": [{"name": "n", "type": "int"}]})
+    cluster.change("topics $B --create --topic framed --partitions 1")
+    (tmp_path / "in.csv").write_text("n\n7\n")
+    assert run(f"import in.csv --topic framed $B --value-format registry --schema-registry {registry.url}", cluster).exit_code == 0
+    assert read_to_end(cluster.lab.bootstrap_servers, "framed") == [b"\0\0\0\0\1\x0e"]
+    assert printed(run(f"export - --topic framed $B --schema-registry {registry.url}", cluster))[0]["value_decoded"] == {"n": 7}
+
+
+@pytest.mark.parametrize("content", ["7,a\n8,b\n", "Ida,Rome\nJo,Bern\n", "id;a,b\n1;c,d\n", "Sales\nid,n\n1,2\n3,n/a\nTotal,2\n"])
+def test_a_doubt_is_a_refusal_that_ends_with_the_flags_that_it_names(tmp_path, content):
+    (tmp_path / "in.csv").write_text(content)
+    refused = run("import in.csv --dry-run")
+    assert (refused.exit_code, printed(refused)) == (1, [])
+    flags = re.findall(r"If that is right, give (.*?)\. If not", refused.output)
+    assert printed(run(f"import in.csv --dry-run {' '.join(flags)}"))
+
+
+def test_an_export_replaces_a_file_only_when_told_and_only_when_complete(cluster, tmp_path):
+    path = tmp_path / "out.csv"
+    path.write_text("mine")
+    assert "--overwrite" in run("export out.csv --topic orders $B", cluster).output
+    assert "No file was written" in run("export out.csv --topic orders $B --overwrite --partition 9", cluster).output
+    assert (list(tmp_path.iterdir()), path.read_text()) == ([path], "mine")
+    assert run("export out.csv --topic orders $B --overwrite", cluster).exit_code == 0
+    assert "topic,partition" in path.read_text()
+
+
+def test_a_terminated_export_leaves_no_file(cluster, tmp_path, monkeypatch):
+    def read_query(*arguments):
+        signal.raise_signal(signal.SIGTERM)
+        yield from real(*arguments)
+
+    real = sources.read_query
+    monkeypatch.setattr(sources, "read_query", read_query)
+    assert (run("export out.csv --topic orders $B", cluster).exit_code, list(tmp_path.iterdir())) == (130, [])
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "import a.csv",
+        "import a.csv --dry-run --delimiter ab",
+        "import a.csv --dry-run --encoding base64",
+        "import a.csv --dry-run --accept header",
+        "import a.csv --dry-run --value-format missing.avsc",
+        "import a.csv --dry-run --value-format registry",
+        "export a.xlsx --topic t --bootstrap-server localhost:1",
+    ],
+)
+def test_wrong_options(line):
+    assert run(line).exit_code == 2
+
+
+def test_standard_input_is_read_without_qt():
+    program = "import atexit, sys; atexit.register(lambda: print('PySide6' in sys.modules)); from kafkalab.cli import main; main()"
+    words = [sys.executable, "-c", program, "import", "-", "--dry-run"]
+    done = subprocess.run(words, input='{"key": "k", "value": "한"}'.encode(), capture_output=True, check=True, timeout=60)
+    assert done.stdout.decode().splitlines() == ['{"key": "k", "value": "한", "headers": []}', "False"]
