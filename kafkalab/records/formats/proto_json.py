@@ -331,7 +331,7 @@ class Filler:
 
 
 def _expected(path: str, what: str) -> FormatError:
-    return FormatError(translatable("{field} must be {reason}.").format(field=brief(path), reason=what))
+    return FormatError(translatable("The field {field} takes {reason}.").format(field=brief(path), reason=what))
 
 
 def _field_named(descriptor: Any, name: str) -> Any:

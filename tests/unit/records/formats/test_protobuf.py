@@ -156,7 +156,7 @@ def test_typed_numbers_keep_their_digits(opened, typed, shown):
 @pytest.mark.parametrize(
     ("typed", "reason"),
     [
-        ('"big": 9007199254740992.5', r"\$\.big must be a whole number from -9223372036854775808"),
+        ('"big": 9007199254740992.5', r"\$\.big takes a whole number from -9223372036854775808"),
         ('"small": 1e999999999', "whole number"),
         ('"small": 1e-999999999', "whole number"),
         ('"small": true', "whole number"),
@@ -168,7 +168,7 @@ def test_typed_numbers_keep_their_digits(opened, typed, shown):
         ('"color": "BLUE"', "one of RED, GREEN"),
         ('"at": "yesterday"', "2026-03-01T13:50:07Z"),
         ('"at": "2026-03-01T13:50:07.1234567891Z"', "2026-03-01T13:50:07Z"),
-        ('"children": [{"tags": []}]', r"\$\.children\[0\]\.tags must be a JSON object"),
+        ('"children": [{"tags": []}]', r"\$\.children\[0\]\.tags takes a JSON object"),
         ('"list": 1', "JSON array"),
         ('"left": "", "right": 1', "only one of left and right"),
         ('"two_words": 1, "twoWords": 2', "only one of"),
