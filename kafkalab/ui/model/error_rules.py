@@ -10,7 +10,7 @@ from typing import Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, GivenError, Number
-from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.theme.formats import format_count
 
 
@@ -155,7 +155,7 @@ def reason_of(given: GivenError) -> str:
     for reason in _rule_of(given).reasons:
         with suppress(KeyError):
             return tr(reason).format_map(numbers)
-    return given.message
+    return tr_message(given.message)
 
 
 def error_words(given: GivenError) -> str:
