@@ -203,7 +203,7 @@ def _check_writable(path: Path) -> None:
 
     :raises OSError: when it cannot.
     """
-    is_new = not path.exists()
+    is_new = not path.exists() and not path.is_symlink()
     with path.open("ab"):
         pass
     if is_new:

@@ -23,6 +23,8 @@ T = TypeVar("T")
 CLIENT_ID: Final = "kafkalab-window-records"
 TIMEOUT_S: Final = 20.0
 """Long enough for a failover with Kafka's default session timeout of 9 s."""
+THROTTLED_FETCHES_MAX: Final = 6
+"""A fetch over the quota is answered without records. Two or three throttle times free a whole quota, unless others share it."""
 NO_LEADER: Final = translatable("It has no leader. Start one of its brokers.")
 OVER_QUOTA: Final = translatable("The next batch does not fit into this client's quota (consumer_byte_rate).")
 
@@ -109,10 +111,13 @@ class BrokerLogs:
         wanted = {"partition": partition, "fetch_offset": offset, "partition_max_bytes": size_bytes}
         body = {"replica_id": -1, "max_wait": 0, "min_bytes": 0, "max_bytes": size_bytes, "isolation_level": int(read_committed)}
         leader = self._client.leader(TopicPartition(self.topic, partition))
-        response = self._client.send(leader, ApiKey.FETCH, {**body, "topics": [{"topic": self.topic, "partitions": [wanted]}]})
-        check(response.error_code)
-        if not response.responses:
-            raise BrokerError(Errors.THROTTLING_QUOTA_EXCEEDED, OVER_QUOTA)
+        for _ in range(THROTTLED_FETCHES_MAX):
+            response = self._client.send(leader, ApiKey.FETCH, {**body, "topics": [{"topic": self.topic, "partitions": [wanted]}]})
+            check(response.error_code)
+            if response.responses:
+                break
+        else:
+            raise PartitionUnavailable(OVER_QUOTA)
         result = response.responses[0].partitions[0]
         if result.error_code == Errors.OFFSET_OUT_OF_RANGE:
             self._client.forget_routes()
