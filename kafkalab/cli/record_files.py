@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 _READING: Final = "How the file is read"
 _FORMATS: Final = "Formats and schemas"
-_FORMAT_HELP: Final = "text, json, int16, int32, int64, hex, a schema file, or registry[:SUBJECT]."
+_FORMAT_HELP: Final = "text, json, int16, int32, int64, hex, messagepack, a schema file, or registry[:SUBJECT]."
 
 Topic = Annotated[str, typer.Option("--topic", "-t", help="The topic, which must exist.")]
 Bootstrap = Annotated[
@@ -171,7 +171,7 @@ def _encoding(given: str) -> str:
 
 def _format(part: str, given: str, message: str, registry: str, topic: str) -> FormatChoice:
     """A schema file is loaded here, because an export would pass over a broken one and leave out the readable copy."""
-    from kafkalab.records.formats import FormatChoice, FormatError, Kind
+    from kafkalab.records.formats import FormatChoice, FormatError, Kind, automatic
     from kafkalab.records.formats.languages import kind_of_file, language_of
     from kafkalab.records.formats.registry import parse_address
 
@@ -182,8 +182,10 @@ def _format(part: str, given: str, message: str, registry: str, topic: str) -> F
             if address is None:
                 raise typer.BadParameter("registry needs --schema-registry", param_hint=flag)
             return FormatChoice(Kind.REGISTRY, message=message, registry=address, subject=subject or (topic and f"{topic}-{part}"))
+        if given == Kind.AUTO:
+            return automatic(address, topic, part)
         if given in [kind for kind in Kind if not kind.needs_file]:
-            return FormatChoice(Kind(given), registry=address)
+            return FormatChoice(Kind(given))
         if not (path := Path(given)).is_file():
             raise typer.BadParameter(f"{given!r} is no format and no file. Give {_FORMAT_HELP}", param_hint=flag)
         kind = kind_of_file(path)

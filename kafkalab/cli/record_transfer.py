@@ -8,6 +8,7 @@ import signal
 import sys
 import tempfile
 import threading
+import time
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import replace
@@ -42,11 +43,12 @@ ACCEPTABLE: Final = (
     *(Matter.EMPTY_VALUES, Matter.TOTAL_ROW, Matter.REWRITTEN_JSON),
 )
 """Doubts about the content. Those about layout, delimiter and header end only when the user chooses one."""
+_NOTICE_EVERY_S: Final = 10.0
 _FLAGS: Final = {
     Matter.LAYOUT: ["--layout records", "--layout values", "--layout lines"],
     Matter.DELIMITER: ["--delimiter SIGN"],
     Matter.HEADER: ["--header-row LINE", "--no-header", "--no-header --columns NAME,NAME"],
-    Matter.ENCODING: ["--encoding NAME, like cp1252"],
+    Matter.ENCODING: ["--encoding NAME (cp1252, cp949, …)"],
     Matter.PARTITIONS: ["--no-keep-partitions"],
     Matter.TIMESTAMPS: ["--no-keep-timestamps"],
     Matter.LOCAL_TIMES: ["--no-keep-timestamps"],
@@ -73,6 +75,18 @@ class Place(NamedTuple):
             ) from None
 
 
+class _WaitNotice:
+    """Says why the work waits, as for a quota or a new leader, without filling the terminal."""
+
+    def __init__(self) -> None:
+        self._next_s = 0.0
+
+    def __call__(self, reason: object) -> None:
+        if str(reason) and time.monotonic() >= self._next_s:
+            self._next_s = time.monotonic() + _NOTICE_EVERY_S
+            _tell(f"Waiting: {reason}")
+
+
 def run_import(
     options: ImportOptions, place: Place | None, accepted: Collection[str], *, codec: int, per_second: float, is_dry: bool
 ) -> int:
@@ -86,7 +100,7 @@ def run_import(
             survey = file.survey
             _tell(" ".join(survey.description()), *survey.notes)
             if doubts := [(matter, text) for matter, text in survey.doubts if matter not in accepted]:
-                _tell(*(f"kafkalab import: {text}\n  {_confirmation(matter, survey)}" for matter, text in doubts), "Nothing was written.")
+                _tell(_outcome(None), *(f"kafkalab import: {text} {_confirmation(matter, survey)}" for matter, text in doubts))
                 return EXIT_FAILED
             with closing(file.records()) as records:
                 if is_dry or client is None:
@@ -95,10 +109,11 @@ def run_import(
                     _tell(f"{_records(survey.count)} would be written.{unchecked}")
                     return 0
                 sending = Sending(limits.topic, records, survey.count, codec=codec, per_second=per_second)
+                sending.producer.on_retry = _WaitNotice()
                 sending.run(client)
     except (ValueError, ClientError) as error:
-        remedy = f"\n  Flags that bear on this: {', '.join(_FLAGS[error.matter])}" if isinstance(error, Refusal) else ""
-        _tell(f"kafkalab import: {error}{remedy}", _outcome(sending))
+        remedy = f" See {' or '.join(_FLAGS[error.matter])}." if isinstance(error, Refusal) else ""
+        _tell(_outcome(sending), f"kafkalab import: {error}{remedy}")
         return EXIT_STOPPED if isinstance(error, Cancelled) else EXIT_FAILED
     _tell(f"Wrote {_records(sending.producer.acknowledged)} to {limits.topic}.")
     return 0
@@ -115,14 +130,14 @@ def run_export(query: Query, path: Path, *, replaces: bool) -> int:
         return EXIT_FAILED
     choices = {"key": query.key_format, "value": query.value_format}
     try:
-        with _stopped_by_signals() as cancel, closing(read_query(query, cancel, lambda done, total: None)) as records:
+        with _stopped_by_signals() as cancel, closing(read_query(query, cancel, lambda done, total: None, _WaitNotice())) as records:
             if is_printed:
                 formats = {part: open_format(choice) for part, choice in choices.items()}
                 count = _print((row_of(record, formats) for record in records), cancel)
             else:
                 count = export_records(records, path, choices, cancel, replaces=replaces)
     except (ValueError, ClientError) as error:
-        _tell(f"kafkalab export: {error}", "The output is incomplete." if is_printed else "No file was written.")
+        _tell("The output is incomplete." if is_printed else "No file was written.", f"kafkalab export: {error}")
         return EXIT_STOPPED if isinstance(error, Cancelled) else EXIT_FAILED
     _tell(f"Exported {_records(count)}." if is_printed else f"Exported {_records(count)} to {path}.")
     return 0

@@ -6,7 +6,7 @@ import threading
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from enum import IntEnum
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from kafkalab.engine.record.batch import BatchHeader
 
@@ -65,6 +65,14 @@ Progress = Callable[[int, int], None]
 """Receives the work done and the whole work, in one unit."""
 
 
+OnWait = Callable[[str], None]
+"""Receives the reason for a wait, such as a quota, and "" when the wait is over."""
+
+
+class Read(Protocol):
+    def __call__(self, cancel: threading.Event, progress: Progress, on_wait: OnWait = ...) -> Iterator[TopicRecord]: ...
+
+
 @dataclass(frozen=True, slots=True)
 class RecordSource:
     """Records to be exported: the selected rows, a search's result, or a range of a topic."""
@@ -73,5 +81,5 @@ class RecordSource:
     topic: str
     count_max: int
     """An upper bound: compaction, transaction markers and a filter leave fewer records. 0 if it is not known."""
-    read: Callable[[threading.Event, Progress], Iterator[TopicRecord]]
+    read: Read
     """Blocks, and yields each partition in the order of its offsets. Ends early when the event is set."""

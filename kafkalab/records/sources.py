@@ -16,16 +16,16 @@ from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.logs import NO_LEADER, covered, open_logs
 from kafkalab.records.reading.query import Query
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import Progress, RecordSource, Standing, TopicRecord
+from kafkalab.records.record import OnWait, Progress, RecordSource, Standing, TopicRecord
 from kafkalab.records.search.filters import compile_filter
 
 INCOMPLETE: Final = translatable("Partition {partition} was not read to its end: {reason}")
 
 
-def read_query(query: Query, cancel: threading.Event, progress: Progress) -> Iterator[TopicRecord]:
+def read_query(query: Query, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None) -> Iterator[TopicRecord]:
     """All matches, oldest first, without control records and aborted ones. Reading fails rather than leave a partition out."""
     wanted = compile_filter(query.filter, Decoder(query.topic, query.key_format, query.value_format), int(time.time() * 1000))
-    with suppress(Cancelled), open_logs(query, cancel) as logs:
+    with suppress(Cancelled), open_logs(query, cancel, on_wait) as logs:
         ranges = logs.ranges(query.partition)
         _refuse({partition: NO_LEADER for partition, offsets in ranges.items() if offsets is None})
         scan = Scan(logs, covered(query, logs, ranges), wanted)

@@ -145,7 +145,9 @@ def _put(row: Row, part: str, content: bytes | None, chosen: Format | None) -> R
         row[part], row[f"{part}_encoding"] = base64.b64encode(content).decode(), "base64"
     if chosen is not None and (text is None or chosen.choice.kind not in (Kind.AUTO, Kind.TEXT, Kind.JSON)):
         decoded = decode_or_guess(chosen, content)
-        if decoded.choice.kind not in (Kind.HEX, Kind.TEXT, Kind.JSON):
+        # Data that cannot be encoded again from its text, such as Protobuf without a schema, has hex as its format.
+        is_read_only = decoded.choice.kind is Kind.HEX and not isinstance(decoded.data, str) and not decoded.problem
+        if is_read_only or decoded.choice.kind not in (Kind.HEX, Kind.TEXT, Kind.JSON):
             try:
                 row[f"{part}_decoded"] = read_json(decoded.text, allow_nan=False)
             except JsonError:

@@ -9,7 +9,7 @@ QUOTED: Final = "quoted"
 """The encoding of a text that stands after an apostrophe, so that a spreadsheet does not take it for a number or a date."""
 
 _MONTH: Final = r"(?:jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])[a-z]{0,6}"
-_CONVERTED: Final = re.compile(rf" *(?:true|false|(?=\D*\d)(?:[\d .,:/%()$€£¥₩e+-]|[ap]m|{_MONTH})+) *", re.IGNORECASE)
+_CONVERTED: Final = re.compile(rf" *+(?:true|false|(?=\D*\d)(?:[\d .,:/%()$€£¥₩e+-]|[ap]m|{_MONTH})++) *", re.IGNORECASE)
 _CONVERTED_LENGTH_MAX: Final = 400
 """A spreadsheet's numbers end at 1e308."""
 _SAFE_NUMBER: Final = re.compile(r"0|[1-9][0-9]{0,10}")

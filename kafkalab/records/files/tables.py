@@ -25,7 +25,7 @@ DELIMITERS: Final = ",;\t|"
 _TITLE_ROWS_MAX: Final = 20
 _SEPARATOR_LINE: Final = re.compile(r'"?sep=(.)"?\s*', re.IGNORECASE)
 """A first line that tells Excel the delimiter."""
-_DATA: Final = re.compile(r"[-+−($€£]?\d[\d\s.,:/TZ+%)-]*(e[-+]?\d+)?|true|false|null|n/a|[\[{].*[\]}]|\S+@\S+\.\w+", re.I | re.S)
+_DATA: Final = re.compile(r"[-+−($€£]?\d[\d\s.,:/TZ+%)-]*(e[-+]?\d+)?|true|false|null|n/a|[\[{].*[\]}]|[^\s@]+@[^\s@]+\.\w+", re.I | re.S)
 """Cells that are unlikely as the name of a column: numbers, dates, JSON and mail addresses."""
 _USUAL_NAMES: Final = frozenset(
     {"id", "name", "type", "status", "title", "description", "date", "time", "email", "city", "country", "code", "message", "text"}
@@ -90,9 +90,9 @@ def find_table(head: Sequence[str], options: ImportOptions) -> Table:
         header = first if options.header_row else None
     table.header_row, first = (NO_HEADER, first) if header is None else (header.line, header)
     table.skipped_lines = first.line - 1
-    spaced = sample if header is None else [header]
-    table.is_spaced = table.delimiter != " " and all(_is_spaced(row) for row in spaced)
-    cells = [cell.strip() for cell in _sample(head, table.delimiter, first.line - 1, is_spaced=table.is_spaced)[0].cells]
+    as_written = _sample(head, table.delimiter, table.skipped_lines, is_spaced=False)
+    table.is_spaced = bool(as_written) and all(map(_is_spaced, as_written if header is None else as_written[:1]))
+    cells = [cell.strip() for cell in (first if table.is_spaced or not as_written else as_written[0]).cells]
     table.header = [] if header is None else cells
     _name_columns(table, len(cells), options.column_names)
     return table
@@ -120,7 +120,7 @@ def rows(lines: Iterator[str], table: Table) -> Iterator[tuple[int, dict[str, st
 
 def _reader(lines: Iterator[str], delimiter: str, *, is_spaced: bool) -> _csv.Reader:
     csv.field_size_limit(LINE_LENGTH_MAX)
-    return csv.reader(lines, delimiter=delimiter, strict=True, skipinitialspace=is_spaced)
+    return csv.reader(lines, delimiter=delimiter, strict=True, skipinitialspace=is_spaced and delimiter != " ")
 
 
 def _is_repeated(cells: list[str], header: list[str]) -> bool:
@@ -133,7 +133,7 @@ def _is_spaced(row: _Row) -> bool:
     return row.filled > 1 and all(cell.startswith(" ") for cell in row.cells[1:] if cell)
 
 
-def _sample(head: Sequence[str], delimiter: str, skipped: int = 0, *, is_spaced: bool = False) -> list[_Row]:
+def _sample(head: Sequence[str], delimiter: str, skipped: int = 0, *, is_spaced: bool = True) -> list[_Row]:
     """The rows that are not empty, up to the first one whose quotes do not fit this delimiter."""
     reader, sample, line = _reader(iter(head[skipped:]), delimiter, is_spaced=is_spaced), [], skipped + 1
     with suppress(csv.Error):
@@ -157,7 +157,7 @@ def _find_delimiter(table: Table, head: Sequence[str], skipped: int, *, prefers_
     """The delimiter under which most rows have the same number of cells."""
     scores: dict[str, tuple[int, int]] = {}
     for delimiter in DELIMITERS:
-        sample = _sample(head, delimiter, skipped, is_spaced=True)
+        sample = _sample(head, delimiter, skipped)
         if _record_header(sample):
             table.delimiter = delimiter
             return

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QVBoxLayout
 
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.records.reading.query import Query, Start
-from kafkalab.records.record import Progress, RecordSource, TopicRecord
+from kafkalab.records.record import OnWait, Progress, RecordSource, TopicRecord
 from kafkalab.records.times import TimeError
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import wording
@@ -149,7 +149,10 @@ class RecordsView(StageView):
             ranges = [one[::-1] for one in reversed(ranges)] if query.start is Start.NEWEST else ranges
             count = sum(map(len, ranges))
             chosen = RecordSource(
-                trn("{n} selected record", "{n} selected records", count), query.topic, count, partial(listing.read, ranges)
+                trn("{n} selected record", "{n} selected records", count),
+                query.topic,
+                count,
+                lambda cancel, progress, on_wait=None: listing.read(ranges, cancel, progress),
             )
             sources.insert(0 if count > 1 else len(sources), chosen)
         return RecordsFocus(query.topic, query.partition, detail and detail.record, tuple(sources), query.key_format, query.value_format)
@@ -244,7 +247,7 @@ class RecordsView(StageView):
             super().keyPressEvent(event)
 
 
-def _read(query: Query, cancel: threading.Event, progress: Progress) -> Iterator[TopicRecord]:
+def _read(query: Query, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None) -> Iterator[TopicRecord]:
     from kafkalab.records.sources import read_query  # Only an export needs the client and the decoders in this process.
 
-    return read_query(query, cancel, progress)
+    return read_query(query, cancel, progress, on_wait)

@@ -17,7 +17,7 @@ from kafkalab.records.record import RecordSource
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.job_dialog import JobDialog
 from kafkalab.ui.features.writing.sending_dialog import explain
-from kafkalab.ui.language import tr, trn
+from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.widgets.basic import Chooser
 from kafkalab.ui.widgets.file_field import FileField
@@ -62,11 +62,18 @@ class ExportDialog(JobDialog):
                 job.report((done, total))
                 self.give_way()
 
-            with closing(self.give_way.between(source.read(job.cancelled, progress))) as records:
+            def on_wait(reason: str) -> None:
+                nonlocal told
+                if reason != told:
+                    job.send(told := reason)
+
+            told = ""
+            with closing(self.give_way.between(source.read(job.cancelled, progress, on_wait))) as records:
                 self._count = export_records(records, path, self._formats, job.cancelled, replaces=path == warned_of)
 
         self.context.settings.put(_FOLDER_KEY, str(path.parent))
-        self.start(tr("Exporting {topic}…").format(topic=source.topic), export)
+        busy = tr("Exporting {topic}…").format(topic=source.topic)
+        self.start(busy, export, lambda reason: self.say(tr_message(reason), "warn") if reason else self.say(busy))
 
     def ended(self, error: Exception | None) -> None:
         if error is None:

@@ -235,7 +235,7 @@ def test_the_import_says_how_it_reads_a_table_and_lets_the_user_choose(live, tmp
 
 
 def test_a_record_that_is_too_large_stops_the_import_before_it_begins(live, tmp_path):
-    select_new_topic(live, "small", configs={"max.message.bytes": "1000"})
+    select_new_topic(live, "small", config={"max.message.bytes": "1000"})
     dialog = import_dialog(live, tmp_path / "lines.txt", f"a\n{'x' * 5000}\nb\n")
     live.wait(lambda: dialog.status.text().startswith("Line 2: The record takes 5,070 bytes"))
     assert not dialog.submit_button.isEnabled()
