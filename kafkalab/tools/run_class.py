@@ -86,5 +86,6 @@ COMMAND: Final = Command(
     shows_progress=False,
     takes_words=True,
     passes_rest=True,
+    words="CLASS [ITS OPTIONS]",
     examples=["kafka.tools.DumpLogSegments --files orders-0/00000000000000000000.log", "kafka.Kafka config/server.properties"],
 )

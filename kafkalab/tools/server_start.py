@@ -61,5 +61,6 @@ COMMAND: Final = Command(
     report=report_message,
     shows_progress=False,
     takes_words=True,
+    words="server.properties",
     examples=["config/server.properties", "-daemon config/server.properties --override num.partitions=3"],
 )

@@ -26,9 +26,10 @@ PAGE_OF = {
     "simulator.md": ("simulate",),
     "testing.md": ("exec",),
     "scenarios.md": ("scenario",),
+    "writing.md": ("import", "export"),
 }
 """The commands whose options each page names."""
-TABLES = {"serve": "serve.md", "simulate": "simulator.md"}
+TABLES = {"serve": "serve.md", "simulate": "simulator.md", "import": "writing.md"}
 """Commands with a table of all their options."""
 
 
@@ -53,7 +54,7 @@ def test_the_example_of_the_lab_runs(page: str, capsys: pytest.CaptureFixture[st
 @pytest.mark.parametrize("page", PAGE_OF)
 def test_options_that_are_named_exist(page: str) -> None:
     known = set[str]().union(*(options_of(command) for command in PAGE_OF[page]))
-    assert set(re.findall(r"(?<![\w-])--[a-z][a-z-]+", PAGES[page])) <= known
+    assert set(re.findall(r"(?<![\w-])(?<!pip install )--[a-z][a-z-]+", PAGES[page])) <= known
 
 
 def test_every_command_has_a_page() -> None:

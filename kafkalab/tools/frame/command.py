@@ -50,11 +50,13 @@ class Command(NamedTuple):
     takes_words: bool = False
     """Words without an option have a meaning."""
     passes_rest: bool = False
-    """The first word without an option and all that follows it are another program's command line."""
-    needs_arguments: bool = True
-    """An empty command line gets the help."""
+    """The first such word and all that follows it are another program's command line."""
+    words: str = ""
+    """The placeholders of those words in the help, such as ``FILE``."""
     examples: Sequence[str] = ()
     """For the help, without the program's name."""
+    needs_arguments: bool = True
+    """An empty command line gets the help."""
 
     @property
     def all_options(self) -> list[Option]:

@@ -16,7 +16,7 @@ _INDENT: Final = 34
 def help_lines(program: str, summary: str, tool: Command, subcommand: str) -> Iterator[str]:
     """The help of a tool or of one of its subcommands. Headings end with a colon."""
     command = tool.subcommands.get(subcommand, tool)
-    yield f"Usage: {program} [OPTIONS]" + (f" {subcommand or 'COMMAND'} [OPTIONS]" if tool.subcommands else "")
+    yield f"Usage: {program} [OPTIONS]" + (f" {subcommand or 'COMMAND'} [OPTIONS]" if tool.subcommands else f" {tool.words}".rstrip())
     yield f"\n{command.summary or summary}"
     if command.subcommands:
         yield "\nCommands:"
