@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from array import array
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
@@ -12,7 +13,9 @@ MAP_ENTRY_STAND_IN: Final = "no_standard_descriptor_accessor"
 _TOKEN: Final = re.compile(r"""//[^\n]*|/\*.*?(?:\*/|\Z)|("(?:[^"\\\n]|\\.)*+"?|'(?:[^'\\\n]|\\.)*+'?|[\w.]+|\S)""", re.DOTALL)
 _DECIDING_OPTION: Final = re.compile(r"packed|allow_alias|map_entry|json_name|default|message_set_wire_format|features(\.\w+)?")
 """These decide the bytes or their JSON."""
-_DEPTH_CHANGES: Final = {"{": 1, "[": 1, "}": -1, "]": -1}
+_NAME_PART: Final = re.compile(r"[\w.]+|[()]")
+_QUOTES: Final = ('"', "'")
+_BEFORE_STATEMENT: Final = ("", ";", "{", "}")
 
 
 class _Import(NamedTuple):
@@ -27,8 +30,12 @@ class Source:
 
     def __init__(self, text: str) -> None:
         self._text = re.sub(r"\r\n?", "\n", text)
-        self._spans = [found.span() for found in _TOKEN.finditer(self._text) if found[1]]
-        self._tokens = [self._text[start:end] for start, end in self._spans]
+        self._starts = array("L")
+        self._tokens: list[str] = []
+        for found in _TOKEN.finditer(self._text):
+            if found[1]:
+                self._starts.append(found.start())
+                self._tokens.append(found[1])
         self._imports = [found for at in self._statements("import") if (found := self._import_at(at))]
 
     @property
@@ -51,33 +58,52 @@ class Source:
         pieces: list[str] = []
         done = 0
         for at in sorted(changes):
-            pieces += self._text[done : self._spans[at][0]], changes[at]
-            done = self._spans[at][1]
+            pieces += self._text[done : self._starts[at]], changes[at]
+            done = self._starts[at] + len(self._tokens[at])
         return "".join(pieces) + self._text[done:]
 
     def _token(self, at: int) -> str:
         return self._tokens[at] if 0 <= at < len(self._tokens) else ""
 
     def _statements(self, keyword: str) -> list[int]:
-        return [at for at, token in enumerate(self._tokens) if token == keyword and self._token(at - 1) in ("", ";", "{", "}")]
+        return [at for at, token in enumerate(self._tokens) if token == keyword and self._token(at - 1) in _BEFORE_STATEMENT]
 
     def _import_at(self, first: int) -> _Import | None:
         modifier = self._token(first + 1) if self._token(first + 1) in ("public", "weak", "option") else ""
         last = start = first + 1 + bool(modifier)
-        while self._token(last).startswith(('"', "'")):
+        while self._token(last).startswith(_QUOTES):
             last += 1
         if last == start or self._token(last) != ";":
             return None
         return _Import("".join(token[1:-1] for token in self._tokens[start:last]), modifier, first, last)
 
-    def _end(self, at: int, *closers: str) -> int:
-        """The place of the first of the closers that is in no brackets opened from here on, or else of the last token."""
+    def _after_braces(self, opening: int) -> int:
+        """The place after the matching brace. Without one it is past all tokens."""
         depth = 0
-        for place in range(at, len(self._tokens)):
-            if depth <= 0 and self._tokens[place] in closers:
-                return place
-            depth += _DEPTH_CHANGES.get(self._tokens[place], 0)
-        return len(self._tokens) - 1
+        for place in range(opening, len(self._tokens)):
+            depth += {"{": 1, "}": -1}.get(self._tokens[place], 0)
+            if depth == 0:
+                return place + 1
+        return len(self._tokens) + 1
+
+    def _after_option(self, at: int) -> int:
+        """The place after ``name = value``, or where it stops being that."""
+        # Each further part of a name is joined by a dot or a parenthesis.
+        while _NAME_PART.fullmatch(self._token(at)):
+            at += 1
+            if self._token(at - 1)[-1] not in "(." and not self._token(at).startswith((")", ".")):
+                break
+        if self._token(at) != "=":
+            return at
+        at += 2 if self._token(at + 1) in ("-", "+") else 1
+        if self._token(at) == "{":
+            return self._after_braces(at)
+        if not self._token(at).startswith(_QUOTES):
+            # The sign of an exponent is a token of its own.
+            return at + (3 if self._token(at + 1) in ("-", "+") else 1)
+        while self._token(at).startswith(_QUOTES):
+            at += 1
+        return at
 
     def _tools_parts(self, files: Mapping[str, str]) -> dict[int, str]:
         """An empty text for each token of a service, of an extension that may need a missing import, and of an idle option."""
@@ -85,32 +111,34 @@ class Source:
         dropped: list[int] = []
         at = 0
         while at < len(self._tokens):
-            token, last = self._tokens[at], at
-            is_statement = self._token(at - 1) in ("", ";", "{", "}")
+            token, end = self._tokens[at], at + 1
+            is_statement = self._token(at - 1) in _BEFORE_STATEMENT
             if is_statement and (token == "service" or (token == "extend" and lacks_imports)) and self._token(at + 2) == "{":
-                last = self._end(at + 3, "}")
-                dropped += range(at, last + 1)
+                end = self._after_braces(at + 2)
+                dropped += range(at, end) if end <= len(self._tokens) else ()
             elif is_statement and token == "option":
-                last = self._end(at, ";")
-                if not _DECIDING_OPTION.fullmatch(self._token(at + 1)):
-                    dropped += range(at, last + 1)
+                end = self._after_option(at + 1)
+                if self._token(end) == ";" and not _DECIDING_OPTION.fullmatch(self._token(at + 1)):
+                    dropped += range(at, end + 1)
             elif token == "[":
-                last, idle = self._idle_in_list(at)
+                end, idle = self._idle_in_list(at)
                 dropped += idle
-            at = last + 1
+            at = end
         return dict.fromkeys(dropped, "")
 
     def _idle_in_list(self, opening: int) -> tuple[int, list[int]]:
         """Where a field's list of options ends, and the tokens that go from it."""
-        closing = self._end(opening + 1, "]")
         idle: list[int] = []
-        is_any_kept, first = False, opening + 1
-        while first < closing:
-            end = self._end(first, ",", "]")
-            is_kept = _DECIDING_OPTION.fullmatch(self._tokens[first]) is not None
+        is_any_kept, end = False, opening
+        while end == opening or self._token(end) == ",":
+            first = end + 1
+            end = self._after_option(first)
+            is_kept = _DECIDING_OPTION.fullmatch(self._token(first)) is not None
             if first > opening + 1 and not (is_kept and is_any_kept):
                 idle.append(first - 1)
             if not is_kept:
                 idle += range(first, end)
-            is_any_kept, first = is_any_kept or is_kept, end + 1
-        return closing, idle if is_any_kept else list(range(opening, closing + 1))
+            is_any_kept |= is_kept
+        if self._token(end) != "]":
+            return end, []
+        return end, idle if is_any_kept else list(range(opening, end + 1))

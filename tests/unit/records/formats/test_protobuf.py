@@ -228,7 +228,7 @@ def test_no_json_and_no_bytes_raise_anything_but_our_error(opened):
         (
             PROTO3 + 'import "confluent/meta.proto"; option (confluent.file_meta) = { doc: "a; }" };'
             'message M { repeated int32 a = 1 [(x).y = {z: [1, 2]}, packed = false, (confluent.field_meta).doc = "]", json_name = "b"];'
-            "option (whose) = 1; } service S { rpc Do(Nothing) returns (M) { option (http) = {}; } }",
+            "option (whose) = -1.5e-3; option (what) = 'a' 'b'; } service S { rpc Do(Nothing) returns (M) { option (http) = {}; } }",
             {},
             b"\x08\x01\x08\x02",
             {"a": [1, 2]},
@@ -265,6 +265,23 @@ def test_a_mistake_is_named_by_its_own_file_and_line(opened):
     others = {"parts/b.proto": PROTO3 + "/* two\nlines */ message B {\n int32 a = 1 [(gone) = {\n}];\n Nowhere b = 2; }"}
     with pytest.raises(FormatError, match=r'^parts/b\.proto, line 5: "Nowhere" is not defined'):
         opened(PROTO3 + 'import "parts/b.proto"; message M {}', others).example()
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "message M { option deprecated = true int32 a = 1; }",
+        "message M { option deprecated int32 a = 1; }",
+        'option go_package = "x" message M { int32 a = 1; } message N {}',
+        "message M { int32 a = 1 [deprecated = true; int32 b = 2 [deprecated = true]; }",
+        "message M {} service S { message N {}",
+        "message M {} option (x) = { message N {}",
+        "message M {} [",
+    ],
+)
+def test_leaving_out_options_hides_no_mistake(source):
+    with pytest.raises(FormatError, match="schema, line 1"):
+        protobuf.from_registry(PROTO3 + source, {})
 
 
 def test_a_descriptor_set_without_its_imports_names_them(tmp_path):
