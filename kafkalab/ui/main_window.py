@@ -43,6 +43,7 @@ from kafkalab.ui.panels.timeline import TimelinePanel
 from kafkalab.ui.panels.window_actions import add_window_actions
 from kafkalab.ui.scene.cluster_view import ClusterView
 from kafkalab.ui.scene.failover_view import FailoverView
+from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.theme.tokens import Theme
 
 WIDTH_MIN, HEIGHT_MIN = 820, 520
@@ -74,7 +75,7 @@ class MainWindow(QMainWindow):
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(parent)
-        self.setWindowTitle(TITLE)
+        self.setWindowTitle(window_title(TITLE))
         self.setWindowIcon(window_icon())
         self.setObjectName("main")
         self.setMinimumSize(WIDTH_MIN, HEIGHT_MIN)

@@ -28,7 +28,8 @@ from PySide6.QtWidgets import (
 from kafkalab.ui.bridge.calls import Call, call, party
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.faults import CLIENTS
-from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.theme.plain_text import window_title
+from kafkalab.ui.widgets.basic import Chooser, label
 
 WIDTH: Final = 460
 FIELD_WIDTH: Final = 200
@@ -80,7 +81,7 @@ class CommandDialog(QDialog):
 
     def __init__(self, parent: QWidget | None, title: str, button: str, note: str) -> None:
         super().__init__(parent)
-        self.setWindowTitle(title)
+        self.setWindowTitle(window_title(title))
         self.setModal(True)
         self.setMinimumWidth(WIDTH)
         self._sent = False
@@ -371,11 +372,8 @@ class ReassignDialog(CommandDialog):
 
 
 def _words(role: str) -> QLabel:
-    made = QLabel()
-    made.setTextFormat(Qt.TextFormat.PlainText)
+    made = label("", role, wrap=True)
     made.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
-    made.setProperty("role", role)
-    made.setWordWrap(True)
     return made
 
 

@@ -22,6 +22,7 @@ from PySide6.QtWidgets import (
 
 from kafkalab.engine.common.topic_names import collision_key, invalid_topic_name
 from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.widgets.basic import label
 
 PARTITIONS_MAX: Final = 10_000
 NUMBER_WIDTH: Final = 90
@@ -97,9 +98,7 @@ class CreateTopicDialog(QDialog):
         self._replication.setRange(1, max(1, brokers))
         self._replication.setValue(min(3, max(1, brokers)))
         self._replication.setAccessibleName(tr("Replication factor"))
-        self._replication_note = QLabel()
-        self._replication_note.setProperty("role", "muted")
-        self._replication_note.setWordWrap(True)
+        self._replication_note = label("", "muted", wrap=True)
         self._configs = QPlainTextEdit()
         self._configs.setPlaceholderText("min.insync.replicas=2\nretention.ms=86400000")
         self._configs.setFixedHeight(84)
@@ -208,11 +207,8 @@ class CreateTopicDialog(QDialog):
 
 
 def _fault_label() -> QLabel:
-    made = QLabel()
-    made.setTextFormat(Qt.TextFormat.PlainText)
+    made = label("", "error", wrap=True)
     made.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
-    made.setProperty("role", "error")
-    made.setWordWrap(True)
     made.hide()
     return made
 

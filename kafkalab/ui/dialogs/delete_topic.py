@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QLabel, QLineEdit, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.theme.plain_text import window_title
+from kafkalab.ui.widgets.basic import label
 
 
 class DeleteTopicDialog(QDialog):
@@ -18,7 +20,7 @@ class DeleteTopicDialog(QDialog):
 
     def __init__(self, parent: QWidget | None, topic: str, consequences: Sequence[str]) -> None:
         super().__init__(parent)
-        self.setWindowTitle(tr("Delete topic {topic}").format(topic=topic))
+        self.setWindowTitle(window_title(tr("Delete topic {topic}").format(topic=topic)))
         self.setModal(True)
         self.setMinimumWidth(440)
         self._topic = topic
@@ -77,9 +79,4 @@ class DeleteTopicDialog(QDialog):
 
 
 def _plain(text: str, role: str = "") -> QLabel:
-    made = QLabel(text)
-    made.setTextFormat(Qt.TextFormat.PlainText)
-    made.setWordWrap(True)
-    if role:
-        made.setProperty("role", role)
-    return made
+    return label(text, role, wrap=True)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from enum import StrEnum
 from pathlib import Path
 
-from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.widgets.basic import label
 
 
 class Choice(StrEnum):
@@ -67,9 +67,4 @@ class FolderInUseDialog(QDialog):
 
 
 def _text(words: str, role: str = "") -> QLabel:
-    made = QLabel(words)
-    made.setTextFormat(Qt.TextFormat.PlainText)
-    made.setWordWrap(True)
-    if role:
-        made.setProperty("role", role)
-    return made
+    return label(words, role, wrap=True)

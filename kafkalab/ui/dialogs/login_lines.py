@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
 from kafkalab.engine.client.login import ADMIN, CODE_LINES, USERS, Login, language_title, languages_for
 from kafkalab.ui.language import tr
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import Chooser, label
 from kafkalab.ui.widgets.code_view import CodeView
 
@@ -33,7 +34,7 @@ class LoginLines(QWidget):
         self.copy_button = QPushButton(autoDefault=False)
         self.copy_button.clicked.connect(self._copy)
         folder = QPushButton(tr("Show keys and passwords"), autoDefault=False)
-        folder.setToolTip(str(login.folder))
+        folder.setToolTip(visible_lines(str(login.folder)))
         folder.clicked.connect(lambda: QDesktopServices.openUrl(QUrl.fromLocalFile(login.folder)))
         head, foot = QHBoxLayout(), QHBoxLayout()
         head.addWidget(label(tr("Log in with {protocol}").format(protocol=protocol), "heading"), 1)

@@ -6,19 +6,20 @@ from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QRect, QSize, Qt
 from PySide6.QtGui import QKeyEvent, QPainter, QPalette
-from PySide6.QtWidgets import QFrame, QLabel, QLineEdit, QListView, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QLineEdit, QListView, QStyle, QStyleOptionViewItem, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.palette import KindRole, PaletteEntry, PaletteModel, ReasonRole, ShortcutRole
 from kafkalab.ui.language import tr
-from kafkalab.ui.theme.eliding import fit_name
-from kafkalab.ui.widgets.basic import announce
+from kafkalab.ui.theme.eliding import fit_name, fit_sentence
+from kafkalab.ui.theme.painter import TextDelegate
+from kafkalab.ui.widgets.basic import announce, label
 
 WIDTH = 600
 HEIGHT = 420
 ROW_HEIGHT = 28
 
 
-class _RowDelegate(QStyledItemDelegate):
+class _RowDelegate(TextDelegate):
     """Draws the title on the left, and on the right kind and shortcut, or why the action is disabled."""
 
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> None:
@@ -36,7 +37,7 @@ class _RowDelegate(QStyledItemDelegate):
         muted = palette.color(QPalette.ColorRole.PlaceholderText)
         text = palette.color(QPalette.ColorRole.Text)
         metrics = painter.fontMetrics()
-        hint = metrics.elidedText(hint, Qt.TextElideMode.ElideRight, inner.width() * 2 // 3)
+        hint = fit_sentence(hint, metrics, inner.width() * 2 // 3)
         hint_width = metrics.horizontalAdvance(hint)
         painter.setPen(muted)
         painter.drawText(inner, int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight), hint)
@@ -78,8 +79,7 @@ class CommandPalette(QFrame):
         self._list.clicked.connect(lambda index: self._choose(index.row()))
         # The focus stays in the field, so a screen reader would not follow the list.
         self._list.selectionModel().currentChanged.connect(lambda index: announce(self, str(index.data() or "")))
-        self._nothing = QLabel(tr("No matches"))
-        self._nothing.setProperty("role", "muted")
+        self._nothing = label(tr("No matches"), "muted")
         self._nothing.hide()
         column = QVBoxLayout(self)
         column.setContentsMargins(8, 8, 8, 8)

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFileDialog, QProgressDialog, QWidget
+from PySide6.QtWidgets import QFileDialog, QMessageBox, QProgressDialog, QWidget
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.widgets.basic import warning_box
 
 ROWS_PER_STEP: Final = 500
 PROGRESS_AFTER_MS: Final = 300
@@ -23,14 +25,25 @@ def ask_path(parent: QWidget, name: str, filters: str, chosen: Callable[[Path], 
     """Ask for a file to write, without blocking."""
     dialog = QFileDialog(parent, tr("Export"), str(Path.home() / name), filters)
     dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
-    dialog.setDefaultSuffix(Path(name).suffix.lstrip("."))
     dialog.finished.connect(dialog.deleteLater)
-    dialog.filterSelected.connect(lambda selected: dialog.setDefaultSuffix(selected.rpartition("*.")[2].rstrip(")")))
-    dialog.fileSelected.connect(lambda path: chosen(Path(path)))
+
+    def take(text: str) -> None:
+        # The suffix is added here: some systems' dialogs would ask about the name without it, and Qt would then add it in silence.
+        path, pattern = Path(text), re.search(r"\*(\.\w+)", dialog.selectedNameFilter())
+        whole = path if path.suffix else path.with_name(path.name + (pattern[1] if pattern else Path(name).suffix))
+        if whole == path or not whole.exists():
+            chosen(whole)
+            return
+        box = warning_box(parent, tr("{path} exists already. Replace it?").format(path=whole))
+        box.addButton(tr("Replace"), QMessageBox.ButtonRole.DestructiveRole).clicked.connect(lambda: chosen(whole))
+        box.setDefaultButton(box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole))
+        box.open()
+
+    dialog.fileSelected.connect(take)
     dialog.open()
 
 
-def write_failure(path: Path, error: OSError) -> str:
+def write_failure(path: Path, error: Exception) -> str:
     """Why a file was not written, and what to do."""
     return tr("Could not write {path}.\n{error}\nChoose another folder, or free some disk space.").format(path=path, error=error)
 

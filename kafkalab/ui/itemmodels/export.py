@@ -10,11 +10,13 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel, QSaveFile, Qt
+from PySide6.QtCore import QAbstractItemModel, Qt
+
+from kafkalab.ui.bridge.files import replace_file
 
 TABLE_FILTERS: Final = "CSV (*.csv);;JSON (*.json);;JSON Lines (*.jsonl);;Markdown (*.md)"
-# Thousands are separated by a thin space, units by a narrow no-break space.
-_TYPOGRAPHIC_SPACES: Final = {ord("\u2009"): None, ord("\u202f"): None}
+# Thousands are separated by a thin space, units by a narrow no-break space. Elsewhere they are part of a name.
+_TYPOGRAPHIC_SPACES: Final = re.compile(r"(?<=\d)(?:\u2009(?=\d{3})|\u202f)")
 _FORMULA: Final = re.compile(r"(?![-+]\d+(\.\d+)?\Z)(\s*[-+=@]|[\t\r])")
 
 Rows = list[list[str]]
@@ -64,14 +66,12 @@ def write_table(model: QAbstractItemModel, path: Path, rows: Iterable[int] | Non
     text = render(*table_of(model, rows, columns))
     # Without a byte order mark Excel reads CSV in the system's code page.
     data = text.encode("utf-8-sig" if render is as_csv and not text.isascii() else "utf-8", "replace")
-    file = QSaveFile(str(path))
-    if not file.open(QSaveFile.OpenModeFlag.WriteOnly) or file.write(data) != len(data) or not file.commit():
-        raise OSError(file.errorString())
+    replace_file(path, data)
 
 
 def plain(value: object) -> str:
     """The text of a cell as other programs can read it."""
-    return "" if value is None else str(value).translate(_TYPOGRAPHIC_SPACES)
+    return "" if value is None else _TYPOGRAPHIC_SPACES.sub("", str(value))
 
 
 def _delimited(rows: Rows, delimiter: str, line_end: str) -> str:

@@ -15,6 +15,7 @@ from kafkalab.ui.itemmodels.row_filter import FilterError, Term, parse_filter
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.plain_text import visible
 
 Row = TypeVar("Row")
 
@@ -125,7 +126,7 @@ class TableModel(QAbstractTableModel, Generic[Row]):
         if role == Qt.ItemDataRole.DisplayRole:
             return column.text(row)
         if role == Qt.ItemDataRole.ToolTipRole:
-            return "\n".join(filter(None, (column.text(row), column.detail(row) if column.detail is not None else "")))
+            return "\n".join(filter(None, (visible(column.text(row)), column.detail(row) if column.detail is not None else "")))
         if role == Qt.ItemDataRole.AccessibleTextRole:
             return f"{tr(column.header)}: {column.text(row)}"
         if role == Qt.ItemDataRole.TextAlignmentRole:

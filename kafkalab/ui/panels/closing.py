@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
-from PySide6.QtGui import QColor, QPainter, QPaintEvent
+from PySide6.QtGui import QColor, QPaintEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QProgressBar, QPushButton, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.widgets.basic import label
 
 CARD_WIDTH = 380
@@ -74,7 +75,7 @@ class ClosingOverlay(QWidget):
         return super().eventFilter(watched, event)
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.fillRect(self.rect(), QColor(0, 0, 0, 140))
 
     def _give_up(self) -> None:

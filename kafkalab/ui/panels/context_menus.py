@@ -14,6 +14,7 @@ from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.panels.commands import Commands
 from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.theme.plain_text import caption, visible_lines
 
 _NODE: Final = "node.kill node.stop node.pause node.restart"
 _LINK: Final = "link.cut link.delay link.slow link.lose"
@@ -53,7 +54,7 @@ def context_menu(context: WindowContext, commands: Commands, link: Link) -> QMen
             menu.addAction(context.registry[name])
     menu.addSeparator()
     name = link.name if link.kind in (LinkKind.TOPIC, LinkKind.GROUP, LinkKind.TRANSACTION) else context.cluster.name_of(link)
-    menu.addAction(tr("Copy “{name}”").format(name=name.replace("&", "&&")), partial(QGuiApplication.clipboard().setText, name))
+    menu.addAction(caption(tr("Copy “{name}”").format(name=name)), partial(QGuiApplication.clipboard().setText, name))
     return menu
 
 
@@ -78,7 +79,7 @@ def _add_isolations(menu: QMenu, context: WindowContext, commands: Commands, lin
     node = commands.target(link)
     if node is None or context.registry.restriction("link.cut"):
         return
-    choices = menu.addMenu(tr("Isolate {node} from").format(node=node.name))
+    choices = menu.addMenu(caption(tr("Isolate {node} from").format(node=node.name)))
     choices.setToolTipsVisible(True)
     separated = False
     for isolation in commands.faults.isolations(node.node_id):
@@ -87,4 +88,4 @@ def _add_isolations(menu: QMenu, context: WindowContext, commands: Commands, lin
             separated = True
         # In a language that puts the other party elsewhere in the sentence, the entry is the whole sentence.
         text = tr_message(isolation.text(context.cluster.node_name)).removeprefix(f"{choices.title()} ")
-        choices.addAction(text, partial(commands.faults.do, isolation)).setToolTip(f"{PYTHON_PREFIX}{isolation.python}")
+        choices.addAction(text, partial(commands.faults.do, isolation)).setToolTip(visible_lines(f"{PYTHON_PREFIX}{isolation.python}"))

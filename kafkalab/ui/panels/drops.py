@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QMenu
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.plain_text import caption
 
 
 def dropped_paths(data: QMimeData) -> list[Path]:
@@ -34,5 +35,5 @@ def take_drop(context: WindowContext, paths: list[Path], position: QPoint) -> No
         menu = QMenu(context.window)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         for handler, path in offers:
-            menu.addAction(f"{handler.text}: {path.name}".replace("&", "&&"), partial(handler.take, path))
+            menu.addAction(caption(f"{handler.text}: {path.name}"), partial(handler.take, path))
         menu.popup(position)

@@ -17,6 +17,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.panels.standard_views import facts_of
+from kafkalab.ui.theme.plain_text import window_title
 
 
 class Exports:
@@ -71,7 +72,7 @@ class Exports:
         view = self._stage.current_view
         dialog = QDialog(self._context.window)
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.setWindowTitle(view.title)
+        dialog.setWindowTitle(window_title(view.title))
         dialog.resize(860, 480)
         table = RowTable(SortedTable(text_table(*table_of(facts_of(self._context, view.key)), dialog), dialog), view.title)
         table.sortByColumn(-1, Qt.SortOrder.AscendingOrder)

@@ -15,6 +15,7 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.theme.eliding import fit_facts, fit_name
+from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.theme.tokens import ROW_HEIGHT
 from kafkalab.ui.widgets.basic import PRESS_KEYS, ElidedLabel, label, set_role
 
@@ -95,11 +96,11 @@ class FactRow(QWidget):
             self._words.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
             # Align the first line with the name.
             self._words.setContentsMargins(0, WORDS_MARGIN, 0, WORDS_MARGIN)
-        words = breakable(fact.value)
+        words = breakable(visible_lines(fact.value))
         if self._words.text() != words:
             self._words.setText(words)
             self.updateGeometry()
-        self._words.setToolTip("" if fact.tip == fact.value else fact.tip)
+        self._words.setToolTip(visible_lines("" if fact.tip == fact.value else fact.tip))
         set_role(self._words, _value_role(fact))
         self._value.hide()
         self._words.show()
@@ -113,7 +114,7 @@ class FactRow(QWidget):
             self._button = QPushButton(self)
             self._button.setProperty("role", "link")
             self._button.clicked.connect(self._do)
-        self._button.setText(fact.action.label)
+        self._button.setText(caption(fact.action.label))
         self._button.setAccessibleName(f"{fact.action.label}: {fact.label}")
         self._button.show()
 
@@ -190,5 +191,5 @@ class FactRow(QWidget):
         menu.addAction(tr("Copy name and value"), lambda: QGuiApplication.clipboard().setText(f"{fact.label}\t{fact.value}"))
         if fact.link is not None:
             link = fact.link
-            menu.addAction(tr("Go to {thing}").format(thing=link), lambda: self._selection.select(link))
+            menu.addAction(caption(tr("Go to {thing}").format(thing=link)), lambda: self._selection.select(link))
         menu.popup(event.globalPos())

@@ -7,12 +7,12 @@ from typing import Final, Protocol
 
 from PySide6.QtCore import QObject, Qt, QUrl
 from PySide6.QtGui import QDesktopServices
-from PySide6.QtWidgets import QMessageBox
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage import CLUSTER, view_of
+from kafkalab.ui.widgets.basic import warning_box
 
 TITLE: Final = "KafkaLab"
 
@@ -98,15 +98,12 @@ class Help(QObject):
             (tr("Settings"), self._context.settings.path),
             (tr("Log"), self._places.log_file or tr("standard error")),
         )
-        box = QMessageBox(window)
-        box.setWindowTitle(tr("About KafkaLab"))
-        box.setTextFormat(Qt.TextFormat.PlainText)
-        box.setIconPixmap(window.windowIcon().pixmap(64))
-        box.setText(f"{TITLE} {__version__}\n" + tr("A real Kafka cluster in a window."))
         parts = f"Python {platform.python_version()}, Qt for Python {qt_version}, {platform.system()} {platform.machine()}"
-        box.setInformativeText("\n".join([parts, *(f"{name}: {place}" for name, place in places if place)]))
+        details = "\n".join([parts, *(f"{name}: {place}" for name, place in places if place)])
+        box = warning_box(window, f"{TITLE} {__version__}\n" + tr("A real Kafka cluster in a window."), details)
+        box.setWindowTitle(tr("About KafkaLab"))
+        box.setIconPixmap(window.windowIcon().pixmap(64))
         box.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
-        box.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         box.open()
 
     def _open(self, path: Path | None) -> None:

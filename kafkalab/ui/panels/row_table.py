@@ -15,6 +15,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.panels.delegates import RowDelegate
 from kafkalab.ui.panels.settings import WindowSettings
 from kafkalab.ui.panels.table_menu import add_copy_entries, add_filter_entries, copy_rows, shown_columns
+from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.basic import set_role
 from kafkalab.ui.widgets.filter_field import FilterField, type_into
@@ -216,7 +217,7 @@ class RowTable(QTableView):
             menu.addSeparator()
         shown = shown_columns(self)
         for column in filter(self._header_of, range(self.model().columnCount())):
-            action = menu.addAction(self._header_of(column), partial(self._show_column, column, column not in shown))
+            action = menu.addAction(caption(self._header_of(column)), partial(self._show_column, column, column not in shown))
             action.setCheckable(True)
             action.setChecked(column in shown)
             action.setEnabled(shown != [column])

@@ -9,13 +9,14 @@ from pathlib import Path
 
 from PySide6.QtCore import QModelIndex, Qt
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QDialog, QFormLayout, QLineEdit, QMenu, QMessageBox, QTableView
+from PySide6.QtWidgets import QDialog, QFormLayout, QLineEdit, QMenu, QTableView
 
 from kafkalab.ui.dialogs.saving import ExportCancelled, ask_path, with_progress, write_failure
 from kafkalab.ui.itemmodels.export import TABLE_FILTERS, Format, Rows, as_csv, as_json, as_markdown, as_text, plain, table_of, write_table
 from kafkalab.ui.itemmodels.row_filter import column_name, term_for
 from kafkalab.ui.language import tr
-from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.theme.plain_text import window_title
+from kafkalab.ui.widgets.basic import label, warning_box
 
 
 def shown_columns(table: QTableView) -> list[int]:
@@ -61,16 +62,14 @@ def _export(table: QTableView, path: Path) -> None:
         with suppress(ExportCancelled):
             write_table(table.model(), path, with_progress(table, range(table.model().rowCount())), shown_columns(table))
     except OSError as error:
-        box = QMessageBox(QMessageBox.Icon.Warning, tr("Export"), write_failure(path, error), parent=table)
-        box.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        box.open()
+        warning_box(table, write_failure(path, error)).open()
 
 
 def _open_row(table: QTableView, headers: list[str], rows: Rows) -> None:
     """Show a row as it is now, so that it can be compared with another one, or with itself later."""
     dialog = QDialog(table.window())
     dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-    dialog.setWindowTitle(f"{table.accessibleName()}: {rows[0][0]}")
+    dialog.setWindowTitle(window_title(f"{table.accessibleName()}: {rows[0][0]}"))
     dialog.setMinimumWidth(360)
     form = QFormLayout(dialog)
     for header, text in zip(headers, rows[0], strict=True):

@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable, Sequence
 from typing import Final, Generic
 
 from PySide6.QtCore import QModelIndex, QStringListModel, Qt, QTimer, Signal
-from PySide6.QtWidgets import QCompleter, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.row_filter import column_name
 from kafkalab.ui.itemmodels.tables import Column, Row, SortedTable, TableModel
@@ -16,7 +16,7 @@ from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.panels.table_selection import TableSelection
 from kafkalab.ui.theme.formats import format_count
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, set_role
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, completer, set_role
 
 RECENT_FILTERS_MAX: Final = 10
 
@@ -68,7 +68,7 @@ class TablePanel(QWidget, Generic[Row]):
         self.filter = self.table.make_filter_field()
         self._settings, self._recent_key = context.settings, f"recent_filters/{settings_key}"
         self._completions = QStringListModel(self)
-        self.filter.setCompleter(QCompleter(self._completions, self))
+        self.filter.setCompleter(completer(self._completions, self))
         self.filter.editingFinished.connect(self._remember_filter)
         self._remember_filter()
         self.model.rows_replaced.connect(self._rows_replaced)

@@ -26,6 +26,7 @@ from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.formats import format_clock, format_count
+from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
 from kafkalab.ui.widgets.filter_field import FilterField
@@ -217,9 +218,9 @@ class TimelinePanel(QWidget):
         row = self._model.row_at(index.row())
         if row is None:
             return
-        menu.addAction(tr("Go to {thing}").format(thing=row.link), lambda: self.activated.emit(row.link))
+        menu.addAction(caption(tr("Go to {thing}").format(thing=row.link)), lambda: self.activated.emit(row.link))
         menu.addSeparator()
-        menu.addAction(tr("Show only {thing}").format(thing=row.link), lambda: self.filter.setText(str(row.link)))
+        menu.addAction(caption(tr("Show only {thing}").format(thing=row.link)), lambda: self.filter.setText(str(row.link)))
         menu.addAction(tr("Show only events of this kind"), lambda: self.filter.setText(row.kind))
         menu.addAction(tr("Hide events of this kind"), lambda: self.filter.setText(f"{self.filter.text()} !{row.kind}".strip()))
         if self.filter.text():

@@ -6,7 +6,7 @@ from typing import Final
 
 from PySide6.QtCore import QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QAction, QColor, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QPaintEvent, QPen, QResizeEvent
-from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QLabel, QSizePolicy, QWidget
+from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QSizePolicy, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
@@ -17,8 +17,10 @@ from kafkalab.ui.model.states import HEALTH_SIGNS
 from kafkalab.ui.plots.sparkline import Sparkline
 from kafkalab.ui.theme.fonts import symbol_font, ui_font
 from kafkalab.ui.theme.formats import UNKNOWN, format_byte_rate
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.plain_text import visible, visible_lines
 from kafkalab.ui.theme.tokens import DARK, FIELD_HEIGHT, Theme
-from kafkalab.ui.widgets.basic import PRESS_KEYS, ElidedLabel, LinkLabel, announce, label
+from kafkalab.ui.widgets.basic import PRESS_KEYS, ElidedLabel, Label, LinkLabel, announce, label
 from kafkalab.ui.widgets.copy_box import CopyBox
 
 HEIGHT: Final = 46
@@ -56,18 +58,19 @@ class HealthPill(QAbstractButton):
             announce(self, text)
         self._glyph, self._tone = glyph, tone
         self.setText(text)
+        self.setShortcut(QKeySequence())  # Qt has taken an & in a name for a mnemonic.
         self.setAccessibleName(tr("Cluster: {health}").format(health=text))
-        self.setToolTip(tr("{health}. Click to see the cause.").format(health=text))
+        self.setToolTip(visible_lines(tr("{health}. Click to see the cause.").format(health=text)))
         self.updateGeometry()
         self.update()
 
     def sizeHint(self) -> QSize:
         self.setFont(ui_font())
-        return QSize(self.fontMetrics().horizontalAdvance(self.text()) + PILL_PADDING * 2 + 20, FIELD_HEIGHT)
+        return QSize(self.fontMetrics().horizontalAdvance(visible(self.text())) + PILL_PADDING * 2 + 20, FIELD_HEIGHT)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         theme = self._theme
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         colour = QColor(theme.tone(self._tone))
         painter.setBrush(QColor(theme.raised if self.underMouse() or self.hasFocus() else theme.panel))
@@ -131,11 +134,11 @@ class _Rate(QWidget):
         if text != self._value.text():
             self._value.set_text(text)
             self.setAccessibleName(f"{self._name} {text}")
-            self.setToolTip(f"{self._tip}: {text}")
+            self.setToolTip(visible_lines(f"{self._tip}: {text}"))
         self.curve.set_values(history)
 
 
-class _ControllerLabel(QLabel):
+class _ControllerLabel(Label):
     """The active controller; can be clicked."""
 
     clicked = Signal()
@@ -269,5 +272,5 @@ class TopBar(QWidget):
         )
         if text != self._controller.text():
             self._controller.setText(text)
-            self._controller.setToolTip(tr("Active controller: {controller}").format(controller=text))
+            self._controller.setToolTip(visible_lines(tr("Active controller: {controller}").format(controller=text)))
             self._controller.setAccessibleName(self._controller.toolTip())

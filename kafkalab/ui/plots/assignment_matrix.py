@@ -10,7 +10,7 @@ from typing import Final
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QHelpEvent, QMouseEvent, QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
@@ -20,6 +20,7 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.theme.eliding import fit_name
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_count, format_lag_time
+from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.tokens import DARK, Theme, ink_on, topic_colour
 
 CELL_WIDTH: Final = 44
@@ -110,7 +111,7 @@ class AssignmentMatrix(QWidget):
         return self.size()
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         theme = self._theme
         chosen = self._link.topic_partition if self._link is not None else None
@@ -189,7 +190,7 @@ class AssignmentMatrix(QWidget):
 
     def event(self, event: QEvent) -> bool:
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):
-            QToolTip.showText(event.globalPos(), self._tip(event.pos().x(), event.pos().y()), self)
+            show_tip(event.globalPos(), self._tip(event.pos().x(), event.pos().y()), self)
             return True
         return super().event(event)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 from enum import StrEnum
 from typing import Any, Final
 
@@ -15,6 +16,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.formats import format_clock_second
+from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.tokens import DARK, Theme, broker_colour
 
 SPAN_S: Final = 120.0
@@ -107,7 +109,9 @@ class LagPlot(QWidget):
             history = entry.lag_history if self._unit is LagUnit.RECORDS else entry.lag_ms_history
             curve = self._curves.get(tp)
             if curve is None:
-                curve = self._curves[tp] = self._plot.plot([], [], name=str(tp), pen=self._pen(len(self._curves)))
+                # The legend renders HTML, and a member can name any topic in its assignment.
+                name = html.escape(visible(str(tp)))
+                curve = self._curves[tp] = self._plot.plot([], [], name=name, pen=self._pen(len(self._curves)))
             divisor = 1.0 if self._unit is LagUnit.RECORDS else 1000.0
             values = [value / divisor for value in history.values]
             highest = max(highest, max(values, default=0.0))

@@ -13,7 +13,7 @@ from typing import Final
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QHelpEvent, QMouseEvent, QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Partition, Replica, Topic
@@ -22,6 +22,7 @@ from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole, Tone
 from kafkalab.ui.theme.eliding import fit_name
 from kafkalab.ui.theme.fonts import mono_font, symbol_font, ui_font
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset, format_rate
+from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.tokens import DARK, Theme, ink_on, topic_colour
 
 NAME_WIDTH: Final = 190
@@ -134,7 +135,7 @@ class ReplicaBars(QWidget):
     def paintEvent(self, event: QPaintEvent) -> None:
         if self._topic is None:
             return
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         self._paint_axis(painter)
         for place in range(len(self._partitions)):
@@ -310,7 +311,7 @@ class ReplicaBars(QWidget):
     def event(self, event: QEvent) -> bool:
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):
             partition = self.partition_at(event.pos().y())
-            QToolTip.showText(event.globalPos(), describe_partition(partition) if partition is not None else "", self)
+            show_tip(event.globalPos(), describe_partition(partition) if partition is not None else "", self)
             return True
         return super().event(event)
 

@@ -10,7 +10,7 @@ from typing import Final
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QHelpEvent, QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.ui.language import tr, trn
@@ -18,6 +18,7 @@ from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole
 from kafkalab.ui.theme.fonts import mono_font, symbol_font
 from kafkalab.ui.theme.formats import format_bytes, format_offset
+from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.tokens import DARK, Theme, topic_colour
 
 LANE_HEIGHT: Final = 26
@@ -101,7 +102,7 @@ class SegmentLane(QWidget):
     # --- painting -------------------------------------------------------------------------------
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         replicas = self._replicas()
         densest = max((_density(facts) for replica in replicas for facts in replica.segment_list), default=0.0)
@@ -168,7 +169,7 @@ class SegmentLane(QWidget):
     def event(self, event: QEvent) -> bool:
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):
             found = self.segment_at(QPointF(event.pos()))
-            QToolTip.showText(event.globalPos(), describe_segment(*found) if found is not None else "", self)
+            show_tip(event.globalPos(), describe_segment(*found) if found is not None else "", self)
             return True
         return super().event(event)
 

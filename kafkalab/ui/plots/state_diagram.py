@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import DARK, Theme
 
 BOX_WIDTH: Final = 152
@@ -92,7 +93,7 @@ class StateDiagram(QWidget):
         return placed
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         boxes = self.boxes()
         for target, sources in self._table.items():

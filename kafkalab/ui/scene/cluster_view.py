@@ -40,6 +40,7 @@ from kafkalab.ui.scene.votes import draw_votes, has_fresh_votes
 from kafkalab.ui.scene.wires import DOT_PX, draw_arrows, draw_dots, draw_wire
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import Theme
 
 ANIMATION_INTERVAL_MS: Final = 25
@@ -265,7 +266,7 @@ class ClusterView(PaintedView):
         if stale.wires or stale.lags:
             self.update()
         model, theme, places = self.model, self.theme, self.places
-        with QPainter(picture) as painter:
+        with Painter(picture) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             if stale.wires:
                 redraw_wires(painter, places, self.traffic.wires, theme, has_peers=bool(model.peer_links))

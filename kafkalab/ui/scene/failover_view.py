@@ -32,6 +32,7 @@ from kafkalab.ui.scene.time_view import LABELS_WIDTH, RIGHT_MARGIN, TimeView
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count, format_ms, format_seconds, format_span
+from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import DARK_INK, broker_colour
 
 LABELS_MARGIN: Final = 34.0
@@ -331,7 +332,7 @@ class FailoverView(TimeView):
             pixmap.setDevicePixelRatio(ratio)
             pixmap.fill(Qt.GlobalColor.transparent)
             size = tokens.FONT_UI_PX if not self._dense else tokens.FONT_SECONDARY_PX
-            with QPainter(pixmap) as painter:
+            with Painter(pixmap) as painter:
                 for y, name, chosen in labels:
                     draw_name(painter, QRectF(23, y, width - 31, height), name, ui_font(size, semibold=chosen), self.theme.text)
             self._labels = (key, pixmap)

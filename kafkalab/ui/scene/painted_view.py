@@ -20,13 +20,14 @@ from PySide6.QtGui import (
     QPixmap,
     QResizeEvent,
 )
-from PySide6.QtWidgets import QToolTip, QWidget
+from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.model.changes import ChangeSet
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.scene.regions import HitRegion, HitRegions
+from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.tokens import DARK, Theme
 
 _ARROWS = {
@@ -92,7 +93,7 @@ class PaintedView(QWidget):
         """The view as an image."""
         image = QImage(self.size() * scale, QImage.Format.Format_ARGB32_Premultiplied)
         image.setDevicePixelRatio(scale)
-        painter = QPainter(image)
+        painter = Painter(image)
         self.render_to(painter)
         painter.end()
         return image
@@ -142,11 +143,11 @@ class PaintedView(QWidget):
             picture.setDevicePixelRatio(ratio)
             self._picture = picture
             self.regions.clear()
-            with QPainter(picture) as painter:
+            with Painter(picture) as painter:
                 painter.setRenderHint(QPainter.RenderHint.Antialiasing)
                 self.draw_picture(painter, ratio)
             self._find_again()
-        with QPainter(self) as painter:
+        with Painter(self) as painter:
             rect: QRect = event.rect()
             source = QRectF(rect.x() * ratio, rect.y() * ratio, rect.width() * ratio, rect.height() * ratio)
             painter.drawPixmap(QRectF(rect), picture, source)
@@ -261,9 +262,6 @@ class PaintedView(QWidget):
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):
             region = self.regions.at(QPointF(event.pos()))
             text = region.tip() if region is not None and region.tip is not None else ""
-            if text:
-                QToolTip.showText(event.globalPos(), text, self, region.rect.toRect() if region is not None else QRect())
-            else:
-                QToolTip.hideText()
+            show_tip(event.globalPos(), text, self, None if region is None else region.rect.toRect())
             return True
         return super().event(event)

@@ -12,6 +12,8 @@ from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.eliding import fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import mono_font, symbol_font
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.tokens import Theme, ink_on, topic_colour
 
 LEFT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
@@ -64,7 +66,7 @@ def text_width(text: str, font: QFont) -> float:
     if width is None:
         if len(_widths) >= WIDTHS_KEPT_MAX:
             _widths.clear()
-        width = _widths[key] = measure.horizontalAdvance(text)
+        width = _widths[key] = measure.horizontalAdvance(visible(text))
     return width
 
 
@@ -158,7 +160,7 @@ class ChipPainter:
         pixmap = QPixmap(int(width * self.ratio + 0.5), int(height * self.ratio + 0.5))
         pixmap.setDevicePixelRatio(self.ratio)
         pixmap.fill(Qt.GlobalColor.transparent)
-        painter = QPainter(pixmap)
+        painter = Painter(pixmap)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         theme = self.theme
         base = topic_colour(topic, theme)

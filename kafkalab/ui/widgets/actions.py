@@ -12,6 +12,8 @@ from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtWidgets import QPushButton, QWidget
 
+from kafkalab.ui.theme.plain_text import caption, visible_lines, without_mnemonic
+
 Shortcut = str | QKeySequence.StandardKey
 
 
@@ -67,7 +69,7 @@ class ActionRegistry(QObject):
         ``tip`` where it is a function, return a text that depends on the state, such as the name of the selected node.
         """
         assert name not in self._actions, f"the action {name} exists already"
-        action = QAction(text, self._owner)
+        action = QAction(caption(text), self._owner)
         action.setObjectName(name)
         action.setCheckable(checkable)
         # Otherwise macOS moves actions called "Settings" or "About" into the application menu.
@@ -75,7 +77,7 @@ class ActionRegistry(QObject):
         if shortcut is not None:
             action.setShortcut(QKeySequence(shortcut))
             action.setShortcutContext(Qt.ShortcutContext.WindowShortcut)
-        action.setToolTip(tip if isinstance(tip, str) else tip())
+        action.setToolTip(visible_lines(tip if isinstance(tip, str) else tip()))
         action.triggered.connect(lambda *_: run())
         self._owner.addAction(action)
         self._actions[name] = RegisteredAction(name, action, menu, tip, why_not, label, in_palette, text)
@@ -99,12 +101,12 @@ class ActionRegistry(QObject):
         """Update the text, tooltip and enabled state of every action."""
         for entry in self._actions.values():
             if entry.label is not None:
-                text = entry.label()
+                text = caption(entry.label())
                 if text != entry.action.text():
                     entry.action.setText(text)
             reason = self.restriction(entry.name) or (entry.why_not() if entry.why_not is not None else "")
             entry.action.setEnabled(not reason)
-            entry.action.setToolTip(reason or (entry.tip if isinstance(entry.tip, str) else entry.tip()))
+            entry.action.setToolTip(visible_lines(reason or (entry.tip if isinstance(entry.tip, str) else entry.tip())))
         self.refreshed.emit()
 
 
@@ -120,8 +122,8 @@ class ActionButton(QPushButton):
         self._follow()
 
     def _follow(self) -> None:
-        text = self._text or self._action.text()
+        text = caption(self._text) if self._text else self._action.text()
         self.setText(text)
-        self.setAccessibleName(self._action.text().replace("&", ""))
-        self.setToolTip(self._action.toolTip())
+        self.setAccessibleName(without_mnemonic(self._action.text()))
+        self.setToolTip(visible_lines(self._action.toolTip()))
         self.setEnabled(self._action.isEnabled())

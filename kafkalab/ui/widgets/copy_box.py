@@ -9,7 +9,10 @@ from PySide6.QtGui import QColor, QGuiApplication, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QWidget
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.theme.eliding import fit_sentence
 from kafkalab.ui.theme.fonts import mono_font
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.theme.tokens import DARK, FIELD_HEIGHT, RADIUS_FIELD, Theme
 
 WIDTH: Final = 300
@@ -49,7 +52,7 @@ class CopyBox(QAbstractButton):
         self._words = words
         self.setEnabled(bool(words))
         self.setAccessibleName(name)
-        self.setToolTip(tip)
+        self.setToolTip(visible_lines(tip))
         self.update()
 
     def words(self) -> str:
@@ -70,7 +73,7 @@ class CopyBox(QAbstractButton):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         theme = self._theme
-        painter = QPainter(self)
+        painter = Painter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setBrush(QColor(theme.raised))
         painter.setPen(QPen(QColor(theme.accent if self.hasFocus() else theme.line), 1))
@@ -79,7 +82,7 @@ class CopyBox(QAbstractButton):
         painter.setFont(mono_font())
         painter.setPen(QColor(theme.text if self._words and not self._copied else theme.ok if self._copied else theme.muted))
         words = tr("✓ copied") if self._copied else self._words or self._empty
-        shown = painter.fontMetrics().elidedText(words, Qt.TextElideMode.ElideRight, int(inner.width()))
+        shown = fit_sentence(words, painter.fontMetrics(), inner.width())
         painter.drawText(inner, int(Qt.AlignmentFlag.AlignVCenter), shown)
         # The copy symbol: two overlapping sheets.
         painter.setBrush(Qt.BrushStyle.NoBrush)

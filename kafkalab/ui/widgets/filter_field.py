@@ -7,6 +7,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QLineEdit
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.theme.plain_text import visible_lines
 
 
 class FilterField(QLineEdit):
@@ -17,7 +18,7 @@ class FilterField(QLineEdit):
         self._rows = rows
         self.setPlaceholderText(tr("Filter…"))
         self.setAccessibleName(tr("Filter: {table}").format(table=rows.accessibleName()))
-        self.setToolTip(tip)
+        self.setToolTip(visible_lines(tip))
         self.setClearButtonEnabled(True)
         self.setProperty("find", True)
 

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QDialog, QDialogButtonBox, QFormLayout, QHBoxLayou
 from kafkalab.engine.client.errors import ClientError
 from kafkalab.ui.bridge.jobs import Job, Jobs
 from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.basic import label, set_role
 
 _log = logging.getLogger(__name__)
@@ -65,7 +66,7 @@ class WorkDialog(QDialog):
 
     def __init__(self, parent: QWidget, title: str, verb: str) -> None:
         super().__init__(parent)
-        self.setWindowTitle(title)
+        self.setWindowTitle(window_title(title))
         self.setMinimumWidth(560)
         self.form = QFormLayout()
         self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
-from dataclasses import dataclass, fields, replace
+from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
 from types import NoneType
 from typing import Any, Final
@@ -11,7 +12,15 @@ from typing import Any, Final
 from kafkalab.engine.cluster.options import ClusterOptions
 
 FILE_VERSION: Final = 1
-_ENTRY_TYPES: Final = {"name": str, "preset": str, "address": str, "properties_file": str, "is_read_only": bool, "opened_ms": int}
+_ENTRY_TYPES: Final = {
+    "name": str,
+    "preset": str,
+    "address": str,
+    "properties_file": str,
+    "is_read_only": bool,
+    "opened_ms": int,
+    "noted_digest": str,
+}
 _FOR_ONE_START: Final = ("cluster_id", "topics")
 """Saved, they would give a copy the original's id, and bring deleted topics back."""
 _OPTION_TYPES: Final = {
@@ -42,6 +51,8 @@ class SavedCluster:
     is_read_only: bool = False
     opened_ms: int = 0
     """When it was last opened; 0 if never."""
+    noted_digest: str = field(default="", compare=False)
+    """Of the options that a start has saved. If they have another digest now, the user has edited the file."""
 
     @property
     def folder(self) -> Path | None:
@@ -58,6 +69,13 @@ def to_json(entry: SavedCluster) -> str:
         options["secure"] = entry.options.secure or None
         data["options"] = {**options, "data_dir": str(entry.folder), "config": dict(entry.options.config)}
     return json.dumps(data, indent=2) + "\n"
+
+
+def digest_of(entry: SavedCluster) -> str:
+    """A digest of the options as they are read from the entry's file. Options at their default do not count, so new ones can be added."""
+    options, defaults = from_json(entry.key, to_json(entry).encode()).options, ClusterOptions()
+    own = {name: value for name in _OPTION_TYPES if (value := getattr(options, name, None)) != getattr(defaults, name)}
+    return hashlib.sha256(json.dumps(own, sort_keys=True, default=str).encode()).hexdigest()[:16]
 
 
 def from_json(key: str, content: bytes) -> SavedCluster:

@@ -24,7 +24,7 @@ from kafkalab.engine.client.metadata import parse_bootstrap_servers
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.listeners import DEFAULT_PORT
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.saved.entry import SavedCluster, from_json, to_json
+from kafkalab.engine.cluster.saved.entry import SavedCluster, digest_of, from_json, to_json
 from kafkalab.engine.cluster.saved.folders import Progress, copy_cluster, delete_cluster, fitted, holds_cluster
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.texts import translatable
@@ -34,6 +34,7 @@ DEFAULT_NAME: Final = "Default"
 NAME_LENGTH_MAX: Final = 80
 SLUG_LENGTH_MAX: Final = 20
 """Short, because Windows limits the length of paths."""
+_NOT_AN_ENTRY: Final = translatable("{path} is not a saved cluster: {reason}. Correct or delete it.")
 
 
 def why_not_name(name: str, taken: Iterable[str]) -> str:
@@ -88,7 +89,7 @@ class Library:
             try:
                 found[path.stem] = from_json(path.stem, path.read_bytes())
             except (OSError, ValueError) as e:
-                problems.append(translatable("{path} is not a saved cluster: {reason}. Correct or delete it.").format(path=path, reason=e))
+                problems.append(_NOT_AN_ENTRY.format(path=path, reason=e))
         if DEFAULT_KEY not in found:
             options = ClusterOptions(port=DEFAULT_PORT, data_dir=self.default_folder)
             with suppress(HostError):  # Its start says what is wrong.
@@ -178,13 +179,27 @@ class Library:
         return is_left
 
     def note_opened(self, entry: SavedCluster) -> None:
-        """Remember that a cluster was opened, and with which options. A command line does not replace those of a preset."""
+        """Remember that a cluster was opened, and with which options.
+
+        A command line replaces neither the options of a preset nor those that the user has edited in the file.
+        """
         stored = next((one for one in self.entries() if one.key == entry.key), entry)
-        stored = replace(stored, properties_file=entry.properties_file)
-        self.save(replace(stored, options=stored.options if stored.preset else entry.options, opened_ms=int(time.time() * 1000)))
+        if not stored.preset and stored.noted_digest in ("", digest_of(stored)):
+            stored = replace(stored, options=entry.options, noted_digest=digest_of(entry))
+        self.save(replace(stored, properties_file=entry.properties_file, opened_ms=int(time.time() * 1000)))
 
     def save(self, entry: SavedCluster) -> SavedCluster:
-        """Write an entry, and return it. Only the user can read the file, as broker settings may contain passwords."""
+        """Write an entry, and return it. Only the user can read the file, as broker settings may contain passwords.
+
+        A file that is damaged or has a newer format is not replaced.
+        """
+        path = self._path(entry)
+        try:
+            from_json(entry.key, path.read_bytes())
+        except FileNotFoundError:
+            pass
+        except ValueError as e:
+            raise OSError(_NOT_AN_ENTRY.format(path=path, reason=e)) from e
         self._directory.mkdir(parents=True, exist_ok=True)
         descriptor, temporary = tempfile.mkstemp(".tmp", dir=self._directory)
         try:
@@ -192,7 +207,7 @@ class Library:
                 file.write(to_json(entry))
                 file.flush()
                 os.fsync(descriptor)
-            Path(temporary).replace(self._path(entry))
+            Path(temporary).replace(path)
         finally:
             Path(temporary).unlink(missing_ok=True)
         return entry

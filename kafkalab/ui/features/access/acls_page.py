@@ -18,6 +18,7 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import EmptyState
 
@@ -78,7 +79,7 @@ class AclsPage(StageView):
     def _follow_choice(self) -> None:
         why_not = why_read_only(self._context.cluster.attachment) or ("" if self.panel.current else tr("Select an ACL first."))
         self.remove.setEnabled(not why_not)
-        self.remove.setToolTip(why_not)
+        self.remove.setToolTip(visible_lines(why_not))
 
     def _remove(self) -> None:
         if (acl := self.panel.current) is not None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from PySide6.QtWidgets import QCheckBox, QCompleter, QLineEdit
+from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from kafkalab.engine.common.acl_input import checked, parse_acl
 from kafkalab.engine.common.acls import CLUSTER_NAME, EVERY_USER, OPERATIONS, WILDCARD, Acl, AclOperation, Permission, ResourceType
@@ -18,7 +18,7 @@ from kafkalab.ui.features.administration.parts import text_field
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.questions import Order
-from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.basic import Chooser, completer
 
 FIELD_WIDTH: Final = 320
 
@@ -100,7 +100,7 @@ class AddAclDialog(ChangeDialog):
 
 
 def _complete(field: QLineEdit, words: Iterable[str]) -> None:
-    field.setCompleter(QCompleter(sorted(filter(None, words)), field))
+    field.setCompleter(completer(sorted(filter(None, words)), field))
 
 
 def ask_to_remove(context: WindowContext, acl: Acl) -> None:

@@ -28,6 +28,7 @@ from kafkalab.ui.bridge.saved_clusters import (
 )
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.theme.formats import format_bytes
+from kafkalab.ui.theme.plain_text import caption, visible_lines, window_title
 from kafkalab.ui.widgets.basic import Chooser, ElidedLabel, label, set_role
 from kafkalab.ui.widgets.file_field import FileField
 
@@ -45,7 +46,7 @@ class ClusterForm(QDialog):
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, title: str, button: str) -> None:
         super().__init__(parent)
-        self.setWindowTitle(title)
+        self.setWindowTitle(window_title(title))
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self._jobs = jobs
         self._library = switcher.library
@@ -176,7 +177,7 @@ class NewClusterForm(ClusterForm):
         self.secure.setChecked(bool(preset.options.secure))
         self.secure.setEnabled(not preset.options.secure)
         self.note.setText(tr(preset.summary))
-        self.preset.setToolTip("\n".join(f"{key}={value}" for key, value in preset.options.config.items()))
+        self.preset.setToolTip(visible_lines("\n".join(f"{key}={value}" for key, value in preset.options.config.items())))
         if not self.name.isModified():
             self.name.setText(free_name(tr(preset.title), self._taken))
             self.name.selectAll()
@@ -291,7 +292,7 @@ class DeleteForm(ClusterForm):
         self.form.addRow(label(tr("Delete {name}?").format(name=entry.name), "heading", wrap=True))
         self.form.addRow(ElidedLabel(entry.address or str(entry.folder), "mono-muted"))
         self.with_files = QCheckBox(
-            tr("Also delete its topics and records ({size}) for good").format(size=format_bytes(max(row.size_bytes, 0)))
+            caption(tr("Also delete its topics and records ({size}) for good").format(size=format_bytes(max(row.size_bytes, 0))))
         )
         self.form.addRow(self.with_files)
         has_files = row.size_bytes >= 0 and not row.is_of_kafka

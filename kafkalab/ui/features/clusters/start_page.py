@@ -18,6 +18,7 @@ from kafkalab.ui.features.clusters.forms import AttachForm, ClusterForm, DeleteF
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import Banner, label
 
 SIZE: Final = QSize(1020, 540)
@@ -135,7 +136,7 @@ class StartPage(QDialog):
         }
         for button, reason in reasons.items():
             button.setEnabled(not reason)
-            button.setToolTip(reason)
+            button.setToolTip(visible_lines(reason))
         self.edit_button.setText(tr("Edit…") if row and row.entry.address else tr("Rename…"))
 
     def _names(self, but: SavedCluster | None = None) -> list[str]:

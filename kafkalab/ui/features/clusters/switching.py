@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton
 
 from kafkalab.ui.bridge.saved_clusters import Switcher, holds_cluster
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.eliding import fit_name
+from kafkalab.ui.theme.plain_text import caption, visible_lines, window_title
 
 if TYPE_CHECKING:
     from kafkalab.ui.features.clusters.start_page import StartPage
@@ -29,11 +30,11 @@ def install_switching(context: WindowContext, switcher: Switcher) -> None:
 
     def show_name() -> None:
         entry = switcher.current
-        name = button.fontMetrics().elidedText(entry.name, Qt.TextElideMode.ElideMiddle, NAME_WIDTH_MAX)
+        name = fit_name(entry.name, button.fontMetrics(), NAME_WIDTH_MAX)
         marked = tr("{name} (read-only)") if entry.is_read_only else "{name}"
-        button.setText(marked.format(name=name).replace("&", "&&") + " ▾")
+        button.setText(caption(marked.format(name=name)) + " ▾")
         button.setAccessibleName(tr("Clusters; {name} is open").format(name=entry.name))
-        context.window.setWindowTitle(f"{marked.format(name=entry.name)} – KafkaLab")
+        context.window.setWindowTitle(window_title(f"{marked.format(name=entry.name)} – KafkaLab"))
 
     add, tip = context.registry.add, tr("Opens, creates and attaches clusters")
     show = add("clusters.show", tr("Clusters…"), page, menu="File", shortcut="Ctrl+O", tip=tip)
@@ -41,7 +42,7 @@ def install_switching(context: WindowContext, switcher: Switcher) -> None:
     add("clusters.attach", tr("Attach to a cluster…"), lambda: page().ask_attach(), menu="File", shortcut="Ctrl+Shift+A")
     context.add_drop_handler(tr("Open as a cluster"), holds_cluster, lambda folder: page().open_folder(folder))
     button = QPushButton()
-    button.setToolTip(tip)
+    button.setToolTip(visible_lines(tip))
     button.clicked.connect(show.trigger)
     context.top_bar.add_widget(button)
     switcher.renamed.connect(show_name)

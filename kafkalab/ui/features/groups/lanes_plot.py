@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 from PySide6.QtCore import QEvent, QLineF, QRectF, Qt
 from PySide6.QtGui import QColor, QHelpEvent, QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QToolTip, QWidget
+from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.features.groups.lanes import Span
 from kafkalab.ui.language import tr
@@ -17,6 +17,7 @@ from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.theme.eliding import fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.formats import format_clock, format_ms
+from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_SECONDARY_PX, RADIUS_FIELD, ink_on, topic_colour
 
 NAME_WIDTH: Final = 140
@@ -95,13 +96,13 @@ class LanesPlot(QWidget):
     def event(self, event: QEvent) -> bool:
         if isinstance(event, QHelpEvent) and 0 <= (row := (event.y() - AXIS_HEIGHT) // ROW) < len(self._rows):
             near = [span for span in self._rows[row].spans if self._area(span, row).adjusted(-4, -4, 4, 4).contains(event.pos())]
-            QToolTip.showText(event.globalPos(), "\n".join(map(span_words, near)), self)
+            show_tip(event.globalPos(), "\n".join(map(span_words, near)), self)
             return True
         return super().event(event)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         theme = self._context.theme
-        with QPainter(self) as painter:
+        with Painter(self) as painter:
             painter.fillRect(event.rect(), QColor(theme.bg))
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             painter.setFont(ui_font(FONT_SECONDARY_PX))

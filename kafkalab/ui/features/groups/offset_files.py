@@ -9,6 +9,7 @@ from typing import Final
 
 from kafkalab.engine.client.offset_lists import parse_offsets
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.language import tr, tr_message
 
 SIZE_MAX: Final = 16_000_000
@@ -16,7 +17,7 @@ SIZE_MAX: Final = 16_000_000
 
 def write_offsets(path: Path, offsets: Mapping[TopicPartition, int]) -> None:
     """Write a line ``topic,partition,offset`` for each partition."""
-    path.write_text("".join(f"{topic},{partition},{offset}\n" for (topic, partition), offset in sorted(offsets.items())), "utf-8")
+    replace_file(path, "".join(f"{topic},{partition},{offset}\n" for (topic, partition), offset in sorted(offsets.items())).encode())
 
 
 def read_offsets(path: Path, group: str) -> dict[TopicPartition, int]:

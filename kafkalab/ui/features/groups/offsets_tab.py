@@ -29,6 +29,7 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import set_role
 
 ASK_INTERVAL_S: Final = 2.0
@@ -169,7 +170,7 @@ class OffsetsTab(StageView):
         self.form.setEnabled(not is_waiting)
         self.button.setText(tr("Stop waiting") if is_waiting else tr("Reset once it is empty") if members else tr("Reset offsets"))
         self.button.setEnabled(is_waiting or (bool(rows) and not locked and not self._is_resetting))
-        self.button.setToolTip(locked or tr("Kafka resets only a group without members."))
+        self.button.setToolTip(visible_lines(locked or tr("Kafka resets only a group without members.")))
         if self._problem:
             self.status.say(self._problem, "error")
         elif is_waiting:

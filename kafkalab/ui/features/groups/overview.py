@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QColor, QHideEvent, QPainter, QPen
-from PySide6.QtWidgets import QStyledItemDelegate, QStyleOptionViewItem
+from PySide6.QtWidgets import QStyleOptionViewItem
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, Unreachable
@@ -25,6 +25,7 @@ from kafkalab.ui.model.rates import HISTORY_POINTS_MAX
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.theme.painter import TextDelegate
 
 ASK_INTERVAL_S: Final = 1.0
 FETCHES_MAX: Final = 25
@@ -34,7 +35,7 @@ SAMPLES_PER_POINT: Final = 8
 Place = tuple[str, TopicPartition]
 
 
-class _LagCurve(QStyledItemDelegate):
+class _LagCurve(TextDelegate):
     def __init__(self, context: WindowContext, panel: TablePanel[Group]) -> None:
         super().__init__(panel)
         self._context = context

@@ -7,7 +7,6 @@ from typing import Final
 
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtWidgets import (
-    QCompleter,
     QDialog,
     QDialogButtonBox,
     QFormLayout,
@@ -23,7 +22,8 @@ from kafkalab.ui.bridge.programs import PARTITIONS, SECTIONS, SETTINGS, Program,
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage import PROGRAMS
-from kafkalab.ui.widgets.basic import Chooser, hairline, label, set_role
+from kafkalab.ui.theme.plain_text import window_title
+from kafkalab.ui.widgets.basic import Chooser, completer, hairline, label, set_role
 
 LABEL_WIDTH: Final = 196
 _NAME: Final = Setting("name", "", translatable("Brokers see the name as client.id."), label=translatable("Name"))
@@ -42,7 +42,7 @@ class ProgramDialog(QDialog):
         self.fields: dict[str, QLineEdit | Chooser] = {}
         self._labels: dict[str, QLabel] = {}
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setWindowTitle(tr("Producer") if spec.kind == "producer" else tr("Consumer"))
+        self.setWindowTitle(window_title(tr("Producer") if spec.kind == "producer" else tr("Consumer")))
         grid = QGridLayout()
         grid.setHorizontalSpacing(28)
         grid.setVerticalSpacing(14)
@@ -50,7 +50,7 @@ class ProgramDialog(QDialog):
         for place, (title, settings) in enumerate([("", (_NAME,)), ("", (_TOPIC,)), *SECTIONS[spec.kind].items()]):
             grid.addLayout(self._section(title, settings, values), *divmod(place, 2))
             grid.setColumnStretch(place % 2, 1)
-        self.fields["topic"].setCompleter(QCompleter([one.name for one in context.cluster.sorted_topics if not one.internal], self))
+        self.fields["topic"].setCompleter(completer([one.name for one in context.cluster.sorted_topics if not one.internal], self))
         self._meaning = label("", "muted", wrap=True)
         self.problem = label("", "error", wrap=True)
         column = QVBoxLayout(self)

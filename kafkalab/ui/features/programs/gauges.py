@@ -18,6 +18,8 @@ from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.scene.painting import RIGHT, colour, draw_text, line_rect, pen, rounded, text_width
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_ms
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_CAPITALS_PX, FONT_SECONDARY_PX, RADIUS_CARD
 
 HEIGHT: Final = 88
@@ -71,7 +73,7 @@ class Gauges(QWidget):
         self._is_alive = False
         self.setFixedHeight(HEIGHT)
         self.setAccessibleName(tr("The last 15 seconds, from librdkafka's statistics"))
-        self.setToolTip(self.accessibleName())
+        self.setToolTip(visible_lines(self.accessibleName()))
 
     def show_program(self, program: ProgramStatus) -> None:
         """Show its newest reports."""
@@ -80,7 +82,7 @@ class Gauges(QWidget):
         self.update()
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        with QPainter(self) as painter:
+        with Painter(self) as painter:
             for place, gauge in enumerate(self._gauges):
                 step = (self.width() - 2 * DOCK_PADDING + GAP) // len(self._gauges)
                 self._paint(painter, gauge, QRectF(DOCK_PADDING + place * step, 0, step - GAP, HEIGHT))

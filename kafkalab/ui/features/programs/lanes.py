@@ -14,6 +14,7 @@ from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.scene.painting import RIGHT, colour, draw_name, draw_text
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_count, join_names
+from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_CAPITALS_PX, FONT_SECONDARY_PX, ink_on, topic_colour
 
 LANE_HEIGHT: Final = 22
@@ -56,7 +57,7 @@ class Lanes(QWidget):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         row = QRectF(DOCK_PADDING, 0, self.width() - 2 * DOCK_PADDING, LANE_HEIGHT)
-        with QPainter(self) as painter:
+        with Painter(self) as painter:
             draw_text(painter, row, self._caption, ui_font(FONT_SECONDARY_PX), self._context.theme.muted)
             for place, lane in enumerate(self._partitions, 1):
                 if event.rect().top() - LANE_HEIGHT <= place * LANE_HEIGHT <= event.rect().bottom():

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from PySide6.QtCore import QStringListModel, Qt
-from PySide6.QtWidgets import QCompleter, QLineEdit
+from PySide6.QtWidgets import QLineEdit
 
 from kafkalab.records.search.syntax import FIELDS, begun_field
 from kafkalab.ui.bridge.record_reader import RemoteListing
 from kafkalab.ui.features.records.model import RecordsModel
+from kafkalab.ui.widgets.basic import completer
 
 
-class FieldCompleter(QCompleter):
+class FieldCompleter(completer):
     """A topic's names are kept from list to list, because a half-typed filter lists nothing."""
 
     def __init__(self, field: QLineEdit, records: RecordsModel) -> None:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtGui import QFontMetricsF, QPainter, QPaintEvent, QPalette, QResizeEvent
+from PySide6.QtGui import QFontMetricsF, QPaintEvent, QPalette, QResizeEvent
 from PySide6.QtWidgets import QAbstractScrollArea, QFrame
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.fonts import mono_font
+from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import FONT_SECONDARY_PX
 
 LINE_HEIGHT: Final = 18
@@ -53,7 +54,7 @@ class HexView(QAbstractScrollArea):
     def paintEvent(self, event: QPaintEvent) -> None:
         places = (0, self._digits + 1, self._digits + 1 + 3 * self._line_bytes)
         roles = (QPalette.ColorRole.PlaceholderText, QPalette.ColorRole.Text, QPalette.ColorRole.PlaceholderText)
-        with QPainter(self.viewport()) as painter:
+        with Painter(self.viewport()) as painter:
             painter.setFont(mono_font(FONT_SECONDARY_PX))
             for number, line in enumerate(self.lines(), 1):
                 for text, place, role in zip(line, places, roles, strict=True):

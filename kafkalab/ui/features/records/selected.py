@@ -14,13 +14,15 @@ from PySide6.QtWidgets import QDialog, QMenu, QPushButton, QVBoxLayout
 
 from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail
 from kafkalab.records.search.syntax import quote
-from kafkalab.ui.dialogs.saving import ask_path
+from kafkalab.ui.bridge.files import replace_file
+from kafkalab.ui.dialogs.saving import ask_path, write_failure
 from kafkalab.ui.features.records.detail import RecordDetail
 from kafkalab.ui.features.records.focus import show_records
 from kafkalab.ui.features.records.model import RecordsModel
 from kafkalab.ui.features.records.table import RecordsTable
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.actions import ActionButton
 
 RESEND: Final = "records.resend"
@@ -156,9 +158,10 @@ class SelectedRecord(QObject):
 
         def write(path: Path) -> None:
             context.jobs.start(
-                lambda _job: path.write_bytes(record.value or b""),
+                lambda _job: replace_file(path, record.value or b""),
                 text=tr("Saving {path}").format(path=path),
-                on_result=lambda _size: context.tell(tr("Saved to {path}").format(path=path)),
+                on_result=lambda _: context.tell(tr("Saved to {path}").format(path=path)),
+                on_error=lambda error: context.tell(write_failure(path, error), error=True),
             )
 
         ask_path(context.window, f"{record.topic}-{record.partition}-{record.offset}.bin", "", write)
@@ -175,7 +178,7 @@ class SelectedRecord(QObject):
         QVBoxLayout(window).addWidget(pane)
         self._adopt(pane)
         pane.show_record(detail)
-        window.setWindowTitle(pane.title.whole_text())
+        window.setWindowTitle(window_title(pane.title.whole_text()))
         window.resize(620, 600)
         window.show()
 

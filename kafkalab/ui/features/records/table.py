@@ -12,6 +12,8 @@ from kafkalab.ui.features.records.model import FIGURES, HEADERS, KEY, MARGIN_ROW
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
 
 PADDING: Final = 8
@@ -127,12 +129,13 @@ class RecordsTable(RowTable):
         return len(text) * self._advance if text.isascii() else self._metrics.horizontalAdvance(text)
 
     def _fit(self, text: str, room: float) -> str:
-        count = max(0, int(room / self._advance))
+        text, count = visible(text), max(0, int(room / self._advance))
         if not text.isascii():
             return self._metrics.elidedText(text[: 2 * count + 1], Qt.TextElideMode.ElideRight, room)
         return text if len(text) <= count else text[: count - 1] + "…" if count else ""
 
     def _paint_runs(self, painter: QPainter, runs: tuple[Run, ...], x: float, baseline: int, room: float) -> None:
+        runs = tuple((visible(text), tone) for text, tone in runs)
         for index, (text, tone) in enumerate(runs):
             if index + 1 < len(runs) and runs[index + 1][1] == "match" and len(text) > 4:
                 # The match must be in view, also where the text before it is long.
@@ -171,7 +174,7 @@ class RecordsTable(RowTable):
     def paintEvent(self, event: QPaintEvent) -> None:
         rows, area, colours = self.visible_rows(), self.viewport().rect(), self._colours
         self._records.need(rows.start, rows.stop)
-        with QPainter(self.viewport()) as painter:
+        with Painter(self.viewport()) as painter:
             painter.fillRect(event.rect(), colours["panel"])
             if not rows:
                 painter.setFont(ui_font())

@@ -17,6 +17,8 @@ from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.entities import Partition
 from kafkalab.ui.model.states import REPLICA_SIGNS, Tone
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import RADIUS_CHIP, STROKE_HAIRLINE, STROKE_RING, topic_colour
 
 BROKER_WIDTH: Final = 116
@@ -106,7 +108,9 @@ class ReplicaGrid(PlainTable[Partition]):
             menu.addAction(tr("Add a replica here…"), partial(self._request, partition, [*others, broker]))
         elif broker in partition.replica_ids:
             for target in self._targets(partition):
-                menu.addAction(tr("Move to broker {broker}…").format(broker=target), partial(self._move, partition, broker, target))
+                menu.addAction(
+                    caption(tr("Move to broker {broker}…").format(broker=target)), partial(self._move, partition, broker, target)
+                )
             if broker != partition.replica_ids[0]:
                 menu.addAction(tr("Make it the preferred leader…"), partial(self._request, partition, [broker, *others]))
             if others:
@@ -146,7 +150,7 @@ class ReplicaGrid(PlainTable[Partition]):
     def paintEvent(self, event: QPaintEvent) -> None:
         super().paintEvent(event)
         first, last = max(0, self.rowAt(0)), self.rowAt(self.viewport().height())
-        with QPainter(self.viewport()) as painter:
+        with Painter(self.viewport()) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             for row in range(first, last + 1 if last >= 0 else self.shown.rowCount()):
                 for column, broker in enumerate(self.brokers, 1):

@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtCore import QModelIndex, QStringListModel, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QCompleter, QPushButton, QSplitter
+from PySide6.QtWidgets import QPushButton, QSplitter
 
 from kafkalab.engine.client.configs import Setting, describe_topic
 from kafkalab.engine.common.config.definition import ConfigSource
@@ -28,7 +28,7 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.panels.stage_view import StageView
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset
-from kafkalab.ui.widgets.basic import label, set_role
+from kafkalab.ui.widgets.basic import completer, label, set_role
 
 ASK_INTERVAL_S: Final = 5.0
 FORECAST_INTERVAL_MS: Final = 1000
@@ -97,7 +97,7 @@ class SettingsTab(StageView):
         self._title = label("", "strong")
         self.field = text_field(tr("Value"), width=150)
         self._choices = QStringListModel(self)
-        self.field.setCompleter(QCompleter(self._choices, self))
+        self.field.setCompleter(completer(self._choices, self))
         self.setFocusProxy(self.field)
         self.validity, self.note = StatusLine(), StatusLine()
         self.apply_button, self.default_button = QPushButton(tr("Apply")), QPushButton(tr("Use default"))

@@ -18,6 +18,7 @@ from kafkalab.ui.features.writing.record_form import RecordForm
 from kafkalab.ui.features.writing.sending_dialog import BulkDialog
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.widgets.basic import hairline, label
 from kafkalab.ui.widgets.work_dialog import LatestCheck
 
@@ -39,7 +40,7 @@ class GenerateDialog(BulkDialog):
         insert = QPushButton(tr("Insert generator"), autoDefault=False)
         self.generators = QMenu(insert)
         for generator in GENERATORS.values():
-            self.generators.addAction(f"{tr(generator.meaning)}\t{generator.example}", partial(self._insert, generator.example))
+            self.generators.addAction(f"{tr(generator.meaning)}\t{caption(generator.example)}", partial(self._insert, generator.example))
         insert.clicked.connect(lambda: self.generators.popup(insert.mapToGlobal(insert.rect().bottomLeft())))
         self.form.addRow(tr("Records"), row_of(self.count, tr("Records per second"), self.rate, insert))
         self.record = RecordForm(self, partition, is_template=True)

@@ -13,6 +13,7 @@ from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.work_dialog import WorkDialog
 
@@ -50,7 +51,7 @@ class JobDialog(WorkDialog):
         self.bar.hide()
         self.stop_button.hide()
         send = QKeySequence("Ctrl+Return")
-        self.submit_button.setToolTip(send.toString(QKeySequence.SequenceFormat.NativeText))
+        self.submit_button.setToolTip(visible_lines(send.toString(QKeySequence.SequenceFormat.NativeText)))
         QShortcut(send, self, self.submit_button.click)
         QShortcut(QKeySequence("F1"), self, lambda: context.show_help("writing.md"))
         context.closing.connect(self.hide)

@@ -16,6 +16,7 @@ from kafkalab.ui.features.writing.sending_dialog import SendingDialog
 from kafkalab.ui.language import tr
 from kafkalab.ui.panels.context import WindowContext
 from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.theme.plain_text import visible_lines
 
 
 class WriteDialog(SendingDialog):
@@ -66,7 +67,7 @@ class ResendDialog(WriteDialog):
         self.say(text.format(topic=original.topic, partition=original.partition, offset=format_offset(original.offset)))
         record = self.record
         self.keep_timestamp = QCheckBox(tr("Keep the original"))
-        self.keep_timestamp.setToolTip(format_time(original.timestamp_ms))
+        self.keep_timestamp.setToolTip(visible_lines(format_time(original.timestamp_ms)))
         self.keep_timestamp.toggled.connect(record.timestamp.setDisabled)
         record.place_row.addWidget(self.keep_timestamp)
         self.setTabOrder(record.timestamp, self.keep_timestamp)

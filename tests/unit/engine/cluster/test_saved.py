@@ -110,6 +110,26 @@ def test_a_command_line_does_not_replace_a_preset(library: Library) -> None:
     assert replace(library.entries()[1], opened_ms=0) == made
 
 
+def test_a_command_line_replaces_the_options_of_an_earlier_one_but_no_edited_ones(library: Library, tmp_path: Path) -> None:
+    for port in (19092, 29092):
+        library.note_opened(library.of_options(ClusterOptions(port=port, racks=("a",), config={"num.partitions": "3"})))
+    path = tmp_path / "list" / "default.json"
+    path.write_text(path.read_text().replace("29092", "39092"))
+    for _ in range(2):
+        library.note_opened(library.of_options(ClusterOptions()))
+    options = library.entries()[0].options
+    assert options is not None and (options.port, options.config) == (39092, {"num.partitions": "3"})
+
+
+@pytest.mark.parametrize("content", ['{"version": 2, "name": "Mine"}', '{"version": 1, "options": {"port": 1,}}'])
+def test_opening_a_cluster_does_not_replace_a_file_that_cannot_be_read(library: Library, tmp_path: Path, content: str) -> None:
+    (tmp_path / "list").mkdir(exist_ok=True)
+    (path := tmp_path / "list" / "default.json").write_text(content)
+    with pytest.raises(OSError, match="is not a saved cluster"):
+        library.note_opened(library.of_options(ClusterOptions()))
+    assert path.read_text() == content
+
+
 def test_presets_are_valid_and_one_has_the_defaults_of_kafka() -> None:
     settings = {key: node_settings(preset.options.config, preset.options.brokers) for key, preset in PRESETS.items()}
     assert settings["kafka"] == {key: str(definition_of(key).default) for key in settings["kafka"]}

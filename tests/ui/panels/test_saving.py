@@ -1,0 +1,42 @@
+"""An export replaces a file only if the user has agreed, and only by a whole one."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QFileDialog, QMessageBox, QWidget
+from pytestqt.qtbot import QtBot
+
+from kafkalab.ui.dialogs.saving import ask_path
+from kafkalab.ui.itemmodels.export import TABLE_FILTERS, plain
+from kafkalab.ui.panels.pictures import write_picture
+
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+def test_an_added_suffix_does_not_replace_a_file_without_a_question(qtbot: QtBot, tmp_path: Path) -> None:
+    qtbot.addWidget(parent := QWidget())
+    chosen: list[Path] = []
+    (tmp_path / "mine.json").write_text("mine")
+    ask_path(parent, "table.csv", TABLE_FILTERS, chosen.append)
+    (dialog,) = parent.findChildren(QFileDialog)
+    dialog.fileSelected.emit(str(tmp_path / "mine"))
+    dialog.selectNameFilter("JSON (*.json)")
+    dialog.fileSelected.emit(str(tmp_path / "mine"))
+    assert chosen == [tmp_path / "mine.csv"]
+    (box,) = parent.findChildren(QMessageBox)
+    next(button for button in box.buttons() if button.text() == "Replace").click()
+    assert chosen[1:] == [tmp_path / "mine.json"]
+
+
+def test_a_picture_that_cannot_be_made_leaves_the_file(qtbot: QtBot, tmp_path: Path) -> None:
+    qtbot.addWidget(view := QWidget())
+    (path := tmp_path / "notes.txt").write_text("mine")
+    with pytest.raises(OSError, match="could not be written as an image"):
+        write_picture(view, path, "view")
+    assert path.read_text() == "mine"
+
+
+def test_copying_drops_typographic_spaces_from_figures_only() -> None:
+    assert plain("1\u2009234\u202fms of a\u2009b\u202fc") == "1234ms of a\u2009b\u202fc"
