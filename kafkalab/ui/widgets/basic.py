@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QAbstractItemModel, QEvent, QPointF, QRect, QSignalBlocker, QSize, Qt, Signal
+from PySide6.QtCore import QAbstractItemModel, QEvent, QPointF, QRect, QSignalBlocker, QSize, QStringListModel, Qt, Signal
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleAnnouncementEvent,
@@ -109,12 +109,20 @@ def warning_box(parent: QWidget, text: str, details: str = "") -> QMessageBox:
     return box
 
 
+class Completer(QCompleter):
+    """Shows its words as text."""
+
+    def __init__(self, parent: QWidget) -> None:
+        super().__init__(parent)
+        popup = self.popup()
+        assert popup is not None, "a completer makes its popup when it is asked for it"
+        popup.setItemDelegate(TextDelegate(popup))
+
+
 def completer(words: Sequence[str] | QAbstractItemModel, parent: QWidget) -> QCompleter:
     """Offers words while the user types."""
-    made = QCompleter(words, parent)
-    popup = made.popup()
-    assert popup is not None, "a completer makes its popup when it is asked for it"
-    popup.setItemDelegate(TextDelegate(popup))
+    made = Completer(parent)
+    made.setModel(words if isinstance(words, QAbstractItemModel) else QStringListModel(words, made))
     return made
 
 

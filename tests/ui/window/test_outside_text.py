@@ -27,6 +27,7 @@ from PySide6.QtWidgets import (
     QToolTip,
     QWidget,
 )
+from shiboken6 import isValid
 
 from kafkalab import Lab
 from kafkalab.engine.cluster.options import ClusterOptions
@@ -40,7 +41,8 @@ from kafkalab.ui.features.records.focus import show_records
 from kafkalab.ui.features.records.saved_filters import SavedFilters
 from kafkalab.ui.features.writing.import_dialog import ImportDialog
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.stage import RECORDS
+from kafkalab.ui.panels.stage import GROUPS, RECORDS
+from kafkalab.ui.scene.painted_view import PaintedView
 from kafkalab.ui.theme.painter import TextDelegate
 from tests.support.live_window import LiveWindow, open_window
 from tests.support.raw_client import RawClient
@@ -88,8 +90,7 @@ def lab() -> Iterator[Lab]:
 @pytest.fixture
 def live(qapp: QApplication, lab: Lab, tmp_path: Path) -> Iterator[LiveWindow]:
     with open_window(lab, tmp_path) as live:
-        cluster, library = live.context.cluster, Library(tmp_path / "list", tmp_path / "data")
-        install_switching(live.context, Switcher(library, library.create(odd("cluster"), ClusterOptions(), "")))
+        cluster = live.context.cluster
         live.context.saved.put(f"filters/{odd('filter')}", odd("filter"))
         live.window.layouts.save_as(odd("layout"))
         RecordReader.of(live.context).start()
@@ -116,8 +117,9 @@ class Reader:
         root.grab()
         of_qt = {one for dialog in root.findChildren(QFileDialog) for one in dialog.findChildren(QWidget)}
         for widget in {root, *root.findChildren(QWidget)} - of_qt:
-            self._read_widget(widget)
-            if widget.isVisible():
+            # Each tooltip deletes the one before it.
+            if isValid(widget) and widget.windowType() is not Qt.WindowType.ToolTip:
+                self._read_widget(widget)
                 self._read_tips(widget)
         for action in root.findChildren(QAction):
             # A tab sets off the right column of a menu.
@@ -150,14 +152,13 @@ class Reader:
 
     def _read_tips(self, widget: QWidget) -> None:
         """Point at each part of a widget that makes its tooltips on demand."""
-        if widget.toolTip() or not (
-            isinstance(widget.parent(), QAbstractItemView) or "event" in vars(type(widget)) or hasattr(widget, "regions")
-        ):
+        is_painted = "event" in vars(type(widget)) or isinstance(widget, PaintedView) or isinstance(widget.parent(), QAbstractItemView)
+        if not is_painted or not widget.isVisible():
             return
         for y in range(10, widget.height(), TIP_STEP.y()):
             for x in range(30, widget.width(), TIP_STEP.x()):
                 QApplication.sendEvent(widget, QHelpEvent(QEvent.Type.ToolTip, QPoint(x, y), widget.mapToGlobal(QPoint(x, y))))
-                if QToolTip.text() and QToolTip.text() not in self.texts:
+                if QToolTip.text() and f"tooltip {QToolTip.text()}" not in self.texts:
                     self.texts.add(f"tooltip {QToolTip.text()}")
                     for tip in QApplication.topLevelWidgets():
                         if isinstance(tip, QLabel) and tip.isVisible():
@@ -167,6 +168,13 @@ class Reader:
 def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
     """Each view, dialog and menu that shows a name."""
     context, window, cluster = live.context, live.window, live.context.cluster
+    # The timeline and the history of rebalances begin when the window opens.
+    with closing(Consumer({"bootstrap.servers": live.lab.bootstrap_servers, "group.id": odd("late"), "client.id": odd("client")})) as late:
+        late.subscribe(["orders"])
+        live.wait(lambda: (late.poll(0), late.assignment())[1] and window.timeline.model.rowCount())
+        context.selection.select(Link.group(odd("late")))
+        context.show_view(GROUPS, "rebalances")
+        yield "rebalances", window
     links = [Link.node(1), Link.group(odd("idle")), Link.group(odd("group")), Link.of_partition("orders", 0), Link.topic("orders")]
     links += [one.link for things in (cluster.clients, cluster.transactions) for one in things.values()]
     links.append(next(one.link for one in cluster.connections.values() if one.level.client_id == odd("client")))
@@ -198,6 +206,9 @@ def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
     window.palette_panel.field.setText("img")
     yield "palette", window
     window.palette_panel.hide()
+    library = Library(folder / "list", folder / "data")
+    install_switching(context, Switcher(library, library.create(odd("cluster"), ClusterOptions(), "")))
+    yield "title", window
     context.registry["clusters.show"].trigger()
     page = QApplication.activeModalWidget()
     live.wait(lambda: page.list.current)
@@ -222,7 +233,7 @@ def test_names_stay_text_in_every_widget(live: LiveWindow, tmp_path: Path) -> No
     for text in painted:
         reader.note("painted", text)
     assert not reader.faults
-    assert [kind for kind in (*KINDS, "cluster", "import") if not any(rf"{kind}\u202e" in text for text in reader.texts)] == []
+    assert [kind for kind in (*KINDS, "late", "cluster", "import") if not any(rf"{kind}\u202e" in text for text in reader.texts)] == []
     tips = [text for text in reader.texts if text.startswith("tooltip ") and "<img src=red.png>" in text]
     assert [kind for kind in ("group", "client", "txn", "key") if not any(rf"{kind}\u202e" in tip for tip in tips)] == []
 

@@ -8,10 +8,10 @@ from PySide6.QtWidgets import QLineEdit
 from kafkalab.records.search.syntax import FIELDS, begun_field
 from kafkalab.ui.bridge.record_reader import RemoteListing
 from kafkalab.ui.features.records.model import RecordsModel
-from kafkalab.ui.widgets.basic import completer
+from kafkalab.ui.widgets.basic import Completer
 
 
-class FieldCompleter(completer):
+class FieldCompleter(Completer):
     """A topic's names are kept from list to list, because a half-typed filter lists nothing."""
 
     def __init__(self, field: QLineEdit, records: RecordsModel) -> None:
