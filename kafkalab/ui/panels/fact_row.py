@@ -15,7 +15,7 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.panels.selection import Selection
 from kafkalab.ui.theme.eliding import fit_facts, fit_name
-from kafkalab.ui.theme.plain_text import caption, visible_lines
+from kafkalab.ui.theme.plain_text import caption, visible, visible_lines
 from kafkalab.ui.theme.tokens import ROW_HEIGHT
 from kafkalab.ui.widgets.basic import PRESS_KEYS, ElidedLabel, label, set_role
 
@@ -96,7 +96,7 @@ class FactRow(QWidget):
             self._words.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
             # Align the first line with the name.
             self._words.setContentsMargins(0, WORDS_MARGIN, 0, WORDS_MARGIN)
-        words = breakable(visible_lines(fact.value))
+        words = breakable(visible(fact.value))
         if self._words.text() != words:
             self._words.setText(words)
             self.updateGeometry()

@@ -6,7 +6,7 @@ from typing import Protocol
 
 from PySide6.QtCore import QObject, Signal
 
-from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
+from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress, automatic
 from kafkalab.ui.bridge.jobs import Jobs
 
 
@@ -41,7 +41,9 @@ class FormatStore(QObject):
     def choice(self, topic: str, part: str) -> FormatChoice:
         stored, schema_file, message, subject = (self._read(key) for key in _keys(topic, part))
         kind = next((kind for kind in Kind if kind == stored), Kind.AUTO)
-        return FormatChoice(kind, schema_file, message, self.registry if kind in (Kind.AUTO, Kind.REGISTRY) else None, subject)
+        if kind is Kind.AUTO:
+            return automatic(self.registry, topic, part)
+        return FormatChoice(kind, schema_file, message, self.registry if kind is Kind.REGISTRY else None, subject)
 
     def remember(self, topic: str, part: str, choice: FormatChoice) -> None:
         self._write(dict(zip(_keys(topic, part), (choice.kind.value, choice.schema_file, choice.message, choice.subject), strict=True)))

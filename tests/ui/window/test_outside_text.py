@@ -16,7 +16,6 @@ from PySide6.QtWidgets import (
     QAbstractItemView,
     QApplication,
     QComboBox,
-    QDialog,
     QFileDialog,
     QHeaderView,
     QLabel,
@@ -51,9 +50,11 @@ from tests.support.shown_texts import painted_texts, tour
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(600)]
 
 CONTROLS = re.compile("[\x00-\x1f\u2028-\u202e\u2066-\u2069]")
+EXAMPLE_COLUMN = re.compile(r"\t(?=\{\{)")
+"""A tab of our own sets off the examples in the menu of generators."""
 CONFIG = {"authorizer.class.name": STANDARD_AUTHORIZER, "allow.everyone.if.no.acl.found": True, "broker.session.timeout.ms": 60_000}
 KINDS = ("group", "idle", "client", "instance", "txn", "key", "value", "header", "user", "refused", "rack", "setting", "filter", "layout")
-TIP_STEP = QPoint(90, 24)
+TIP_STEP = QPoint(130, 24)
 
 
 def odd(kind: str) -> str:
@@ -122,9 +123,8 @@ class Reader:
                 self._read_widget(widget)
                 self._read_tips(widget)
         for action in root.findChildren(QAction):
-            # A tab sets off the right column of a menu.
-            self.note("action", re.sub(r"\t(?=\{\{)", " ", action.text()), has_mnemonic=True)
-            self.note("tip of an action", action.toolTip(), has_lines=True)
+            self.note("action", EXAMPLE_COLUMN.sub(" ", action.text()), has_mnemonic=True)
+            self.note("tip of an action", EXAMPLE_COLUMN.sub(" ", action.toolTip()), has_lines=True)
 
     def _read_widget(self, widget: QWidget) -> None:
         kind = type(widget).__name__
@@ -175,6 +175,8 @@ def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
         context.selection.select(Link.group(odd("late")))
         context.show_view(GROUPS, "rebalances")
         yield "rebalances", window
+        context.show_view(GROUPS, "members")
+        yield "members", window
     links = [Link.node(1), Link.group(odd("idle")), Link.group(odd("group")), Link.of_partition("orders", 0), Link.topic("orders")]
     links += [one.link for things in (cluster.clients, cluster.transactions) for one in things.values()]
     links.append(next(one.link for one in cluster.connections.values() if one.level.client_id == odd("client")))
@@ -216,9 +218,9 @@ def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
     page.reject()
     # Windows allows few of the characters in a file's name.
     (path := folder / "file\u202e&Z.jsonl").write_text('{"key": "import\\u202e\\n<b>x</b>", "value": "v"}\n')
-    dialog: QDialog = ImportDialog(context, "orders", path)
-    dialog.open()
-    live.wait(lambda: any(view.model().rowCount() for view in dialog.findChildren(QAbstractItemView) if view.isVisible()))
+    dialog = ImportDialog(context, "orders", path)
+    dialog.present()
+    live.wait(lambda: dialog.preview.model().rowCount())
     yield "import", dialog
     dialog.reject()
 

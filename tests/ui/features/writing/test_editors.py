@@ -111,6 +111,8 @@ def test_a_schema_is_chosen_and_remembered_for_its_topic_but_no_password(qtbot, 
 
     later = FormatStore(None, settings, store.jobs, "own")
     assert other.choice() == later.choice("orders", "value") == FormatChoice(Kind.PROTOBUF, str(path), "B")
-    assert later.choice("payments", "value") == FormatChoice(registry=RegistryAddress("http://registry.invalid", "app"))
+    assert later.choice("payments", "value") == FormatChoice(
+        registry=RegistryAddress("http://registry.invalid", "app"), subject="payments-value"
+    )
     assert FormatStore(None, settings, store.jobs, "attached").choice("orders", "value") == FormatChoice()
     assert "secret" not in (tmp_path / "saved-items.json").read_text()
