@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Generator, Mapping
 from contextlib import suppress
 from functools import partial
 from typing import Final
@@ -22,7 +22,9 @@ from kafkalab.records.search.filters import compile_filter
 INCOMPLETE: Final = translatable("Partition {partition} was not read to its end: {reason}")
 
 
-def read_query(query: Query, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None) -> Iterator[TopicRecord]:
+def read_query(
+    query: Query, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None
+) -> Generator[TopicRecord, None, None]:
     """All matches, oldest first, without control records and aborted ones. Reading fails rather than leave a partition out."""
     wanted = compile_filter(query.filter, Decoder(query.topic, query.key_format, query.value_format), int(time.time() * 1000))
     with suppress(Cancelled), open_logs(query, cancel, on_wait) as logs:

@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any, Final
+from functools import lru_cache
+from typing import Final
 
-from kafkalab.records.exact_json import Number
+from kafkalab.records.exact_json import write_json
 
 _NUMBER: Final = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]+([eE][-+]?[0-9]{1,4})?|[eE][-+][0-9]{1,4})?")
 """As in JSON, except that 12e3 stays text: it is more often a hexadecimal id."""
-_BOOLEANS: Final = {spelling: flag for flag in (True, False) for spelling in (str(flag), str(flag).lower(), str(flag).upper())}
+_BOOLEANS: Final = {spelling: write_json(flag) for flag in (True, False) for spelling in (str(flag), str(flag).lower(), str(flag).upper())}
 _LOCAL_NUMBER: Final = re.compile(
     r"-?\d+([.,\s]\d{3})*(,\d+|[,\s]\d{3}(\.\d+)?)|−[\d.,]+|\(\d[\d.,]*\)|\d[\d.,]*-|\s+-?[\d.]+\s*|-?[\d.]+\s+"
 )
 _MAYBE_THOUSANDS: Final = re.compile(r"-?[1-9]\d{0,2}\.\d{3}")
+_quoted_name: Final = lru_cache(maxsize=1024)(write_json)
 
 
 class CellTypes:
@@ -30,18 +32,19 @@ class CellTypes:
         """Columns with numbers and text, or with numbers in a local spelling. Each has the line and the cell that showed it."""
         return {column: place for column, place in self._grouped.items() if place} | self._doubtful
 
-    def typed(self, line: int, row: Mapping[str, str]) -> dict[str, Any]:
-        return {column: self._typed(line, column, cell) for column, cell in row.items()}
+    def as_json(self, line: int, row: Mapping[str, str]) -> str:
+        """A number is never parsed: its cell is copied."""
+        return "{" + ",".join(f"{_quoted_name(column)}:{self._cell_json(line, column, cell)}" for column, cell in row.items()) + "}"
 
-    def _typed(self, line: int, column: str, cell: str) -> Any:
+    def _cell_json(self, line: int, column: str, cell: str) -> str:
         if not self._text_columns.isdisjoint((column, "*")):
-            return cell
+            return write_json(cell)
         if not cell:
-            return None
-        data = Number(cell) if _NUMBER.fullmatch(cell) else _BOOLEANS.get(cell, cell)
-        is_literal = data is not cell
+            return "null"
+        literal = cell if _NUMBER.fullmatch(cell) else _BOOLEANS.get(cell)
+        is_literal = literal is not None
         if self._has_literals.setdefault(column, is_literal) != is_literal or (not is_literal and _LOCAL_NUMBER.fullmatch(cell)):
             self._doubtful.setdefault(column, (line, cell))
         if self._may_have_decimal_comma and is_literal and "." in cell:
             self._grouped[column] = self._grouped.get(column, (line, cell)) if _MAYBE_THOUSANDS.fullmatch(cell) else None
-        return data
+        return literal or write_json(cell)

@@ -33,15 +33,15 @@ _LISTED_MAX: Final = 5
 _RAW_BYTE: Final = re.compile("[\udc80-\udcff]")
 _TOTAL: Final = re.compile(r"\s*(grand total|totals?|sum|summe|gesamt|합계|총계|合計|合计):?\s*", re.IGNORECASE)
 _DOUBTS_OF_LINES: Final = {
-    Matter.ROUNDED_NUMBERS: translatable("A spreadsheet seems to have changed cells, as it does with 1.77234E+12. Lines: {lines}"),
-    Matter.LOCAL_TIMES: translatable("Timestamps without a time zone are taken as this computer's time. Lines: {lines}"),
-    Matter.EMPTY_VALUES: translatable("An empty value is no tombstone, unless a column value_encoding says null. Lines: {lines}"),
+    Matter.ROUNDED_NUMBERS: translatable("A spreadsheet seems to have changed cells, as it does with 1.77234E+12. Lines: {lines}."),
+    Matter.LOCAL_TIMES: translatable("Timestamps without a time zone are taken as this computer's time. Lines: {lines}."),
+    Matter.EMPTY_VALUES: translatable("An empty value is no tombstone, unless a column value_encoding says null. Lines: {lines}."),
     Matter.REWRITTEN_JSON: translatable(
-        "The export has changed the spacing or the numbers of JSON; raw data would be exact. Lines: {lines}"
+        "The export has changed the spacing or the numbers of JSON; raw data would be exact. Lines: {lines}."
     ),
 }
-_COMPRESSED: Final = translatable("Some records fit the topic's max.message.bytes only when compressed. Lines: {lines}")
-_LEFT_OUT_VALUE: Final = translatable("Records without a value are tombstones. Lines: {lines}")
+_COMPRESSED: Final = translatable("Some records fit the topic's max.message.bytes only when compressed. Lines: {lines}.")
+_LEFT_OUT_VALUE: Final = translatable("Records without a value are tombstones. Lines: {lines}.")
 _REORDERED: Final = translatable("The records are written in the order of their offsets, not in that of the file.")
 _SHOWN_ONLY: Final = translatable(
     "{program} saves what it shows: data that it has decoded with a schema arrives as JSON, unless you choose a format."
@@ -233,16 +233,16 @@ class RecordFile:
             fields["key"] = None
 
     def _value(self, entry: Entry) -> NewRecord:
-        written = entry.data
-        if self.survey.is_table:
+        written, is_table = entry.data, self.survey.is_table
+        if is_table:
             if any(map(spreadsheets.looks_converted, written.values())):
                 self._mark(Matter.ROUNDED_NUMBERS, entry.line)
-            entry = entry._replace(data=self._cells.typed(entry.line, written))
+            entry = Entry(entry.line, written, self._cells.as_json(entry.line, written))
         key = None
         if name := self.options.key_field:
             if not isinstance(written, dict) or name not in written:
                 raise Refusal(Matter.KEY, translatable("There is no field “{name}” to take the key from.").format(name=name))
-            key = None if entry.data[name] is None else content_of(written[name], "", self.formats["key"])
+            key = None if is_table and not written[name] else content_of(written[name], "", self.formats["key"])
         return NewRecord(key, self.formats["value"].encode(entry.as_value()))
 
     # --- doubts and notes ------------------------------------------------------------------------

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from enum import StrEnum
 from functools import lru_cache
-from typing import Any, Final
+from typing import Any, Final, TypeGuard
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json, write_json
@@ -111,7 +111,7 @@ def _unwrap_console(fields: dict[str, Any], encoded: Collection[str]) -> bool:
     return is_rewritten
 
 
-def _is_wrapper(data: Any) -> bool:
+def _is_wrapper(data: Any) -> TypeGuard[dict[str, Any]]:
     return isinstance(data, dict) and "encoding" in data
 
 

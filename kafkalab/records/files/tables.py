@@ -184,21 +184,21 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
     if given_names:
         # Names are given for a file that has none. A first row that looks like a header needs a decision all the same.
         if _record_header([first]) or _is_surely_header(first, sample[1:]):
-            message = translatable("Line {line} is read as data, but looks like a header: {cells}")
+            message = translatable("Line {line} is read as data, but looks like a header: “{cells}”.")
             table.doubts.append((Matter.HEADER, message.format(line=first.line, cells=_shown(first))))
         return None
     header = _record_header(sample) or _first_full_row(sample)
     below = [row for row in sample if row.line > header.line and row.cells != header.cells]
     if header is not first:
-        message = translatable("Line {line} is taken as the header, and the lines above it are skipped: {cells}")
+        message = translatable("Line {line} is taken as the header, and the lines above it are skipped: “{cells}”.")
     elif _record_header([header]) or _is_surely_header(header, below):
         return header
     elif _looks_like_data(header, below):
-        message = translatable("Line {line} looks like data, so the table is read without a header: {cells}")
+        message = translatable("Line {line} looks like data, so the table is read without a header: “{cells}”.")
         table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
         return None
     else:
-        message = translatable("Line {line} is taken as the header, but could be data: {cells}")
+        message = translatable("Line {line} is taken as the header, but could be data: “{cells}”.")
     table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
     return header
 

@@ -58,6 +58,8 @@ class ExportDialog(JobDialog):
             return
 
         def export(job: Job) -> None:
+            told = ""
+
             def progress(done: int, total: int) -> None:
                 job.report((done, total))
                 self.give_way()
@@ -67,7 +69,6 @@ class ExportDialog(JobDialog):
                 if reason != told:
                     job.send(told := reason)
 
-            told = ""
             with closing(self.give_way.between(source.read(job.cancelled, progress, on_wait))) as records:
                 self._count = export_records(records, path, self._formats, job.cancelled, replaces=path == warned_of)
 

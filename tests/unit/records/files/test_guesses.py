@@ -123,7 +123,7 @@ def test_of_two_names_for_a_field_ours_wins_and_the_other_is_named(checked, name
 
 def test_the_lines_that_a_spreadsheet_has_changed_are_named(checked):
     ((_, text),) = checked("a.csv", "key;value\na;b\n1,23457E+12;b\na;FALSCH\n").doubts
-    assert text.endswith("Lines: 3, 4")
+    assert text.endswith("Lines: 3, 4.")
 
 
 def test_the_description_has_delimiter_header_and_layout(checked):
