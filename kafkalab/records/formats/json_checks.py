@@ -35,17 +35,16 @@ _current: Final[ContextVar[Check]] = ContextVar("check")
 class Check:
     """Checks that share an allowance of time, in one thread. It is the thread's processor time, which a busy machine does not use up."""
 
-    def __init__(self, documents: Documents, allowance_s: float, registry: Registry[Any] | None = None) -> None:
+    def __init__(self, documents: Documents, allowance_s: float) -> None:
         self.documents = documents
-        self._validator = _validator_class(documents.draft)({}, registry=documents.registry if registry is None else registry)
         self._deadline_s = time.thread_time() + allowance_s
         self._ticks = 0
 
-    def violation(self, data: Any, schema: Any, resolver: Any = None) -> ValidationError | None:
+    def violation(self, data: Any, schema: Any, resolver: Any) -> ValidationError | None:
         """:raises TimeoutError: when the time is over."""
         token = _current.set(self)
         try:
-            found: ValidationError | None = best_match(self._validator.descend(data, schema, resolver=resolver))
+            found: ValidationError | None = best_match(_validator(self.documents.draft).descend(data, schema, resolver=resolver))
             return found
         finally:
             _current.reset(token)
@@ -78,26 +77,28 @@ def explained(violation: ValidationError) -> str:
 
 
 @cache
-def _validator_class(draft: Draft) -> Any:
+def _validator(draft: Draft) -> Any:
+    """It has no schema of its own, and an empty registry, since the default one downloads references."""
     keywords = {keyword for one in DRAFTS.values() for keyword in one.VALIDATORS}
-    return validators.create(
+    bounded = validators.create(
         meta_schema=draft.META_SCHEMA,
         validators={keyword: partial(_keyword, keyword) for keyword in keywords},
         type_checker=draft.TYPE_CHECKER.redefine("integer", partial(_is_integer, draft.TYPE_CHECKER.is_type(1.0, "integer"))),
         id_of=draft.ID_OF,
         applicable_validators=lambda schema: _current.get().documents.keywords_of(schema).items() if schema else (),
     )
+    return bounded({}, registry=Registry())
 
 
-def _keyword(keyword: str, validator: Any, rule: Any, data: Any, schema: Any) -> Iterable[ValidationError]:
+def _keyword(keyword: str, validator: Any, rule: Any, data: Any, schema: Any) -> Errors:
     check = _current.get()
     check.tick()
     librarys = check.documents.draft_of(schema).VALIDATORS.get(keyword)
     if librarys is None:
-        return ()
+        return iter(())
     if isinstance(data, _Survey) and keyword not in _REFERENCES:
         data.note(keyword, validator, rule, schema)
-        return ()
+        return iter(())
     # The first violation is enough. Looking for all would follow each wrong branch of a recursive oneOf to its end.
     return islice(_REPLACED.get(keyword, librarys)(validator, rule, data, schema) or (), 1)
 

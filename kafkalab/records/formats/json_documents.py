@@ -56,7 +56,7 @@ class Documents:
             return _adopted(fetch(uri, self.address), self.draft, self._drafts)
 
         registry: Registry[Any] = Registry(retrieve=retrieve)  # type: ignore[call-arg]
-        self._registry = registry.combine(known).with_resource(self.address, resource)
+        self._registry: Registry[Any] = registry.combine(known).with_resource(self.address, resource)
 
     @cached_property
     def registry(self) -> Registry[Any]:
@@ -66,11 +66,12 @@ class Documents:
     def draft_of(self, schema: Any) -> Draft:
         return self._drafts.get(id(schema), (None, self.draft))[1]
 
-    def keywords_of(self, schema: dict[str, Any]) -> dict[str, Any]:
+    def keywords_of(self, schema: Any) -> dict[str, Any]:
         """Up to draft 7, the siblings of a reference do not count."""
         if "$ref" in schema and "unevaluatedItems" not in self.draft_of(schema).VALIDATORS:
             return {"$ref": schema["$ref"]}
-        return schema
+        keywords: dict[str, Any] = schema
+        return keywords
 
 
 def _adopted(document: Any, default: Draft, drafts: dict[int, tuple[Any, Draft]]) -> Resource[Any]:

@@ -255,7 +255,7 @@ def _numbers(rules: _Rules, variant: int, *, is_whole: bool) -> Iterator[int | N
     if steps:
         steps = [Fraction(math.lcm(*(one.numerator for one in steps)), math.gcd(*(one.denominator for one in steps)))]
     else:
-        room = min(highs) - max(lows) if lows and highs else 0
+        room = min(highs) - max(lows) if lows and highs else Fraction(0)
         steps = [Fraction(1), Fraction(1, 10), Fraction(1, 100), *([room / 2] if room > 0 else [])]
     for step in steps:
         nearest = math.ceil(start / step)

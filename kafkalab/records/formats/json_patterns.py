@@ -20,8 +20,10 @@ from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.schema import EXAMPLE_CHARACTERS_MAX, brief
 
 REPETITIONS_MAX: Final = 100_000
+LINEAR_STEPS_MAX: Final = 20_000_000
+"""Instructions of RE2 times characters of text. At worst that takes half a second."""
 _TOKEN: Final = re.compile(
-    r"(?P<atom>\[(?:[^\]\\]|\\.)*\]|\\[pPxu]\{[^}]*\}|\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2}|\\[pP].|\\.|\(\?[a-z]+\)"
+    r"(?P<atom>\[(?:[^\]\\]|\\.)*+\]?|\\[pPxu]\{[^}]{0,60}\}|\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2}|\\[pP].|\\.|\(\?[a-z]+\)"
     r"|\((?:\?(?:[a-z]*:|<?[=!]|P?<\w+>|>))?|.)(?P<count>(?:[*+?]|\{(?P<least>\d{1,9})(?P<comma>,(?P<most>\d{0,9}))?\})[?+]?)?",
     re.DOTALL,
 )
@@ -34,27 +36,33 @@ def matches(pattern: str, text: str, timeout_s: float) -> bool:
     :raises TimeoutError: when the time is over.
     :raises FormatError: when the pattern is no regular expression.
     """
-    return _compiled(pattern)(text, timeout_s) is not None
+    linear = _linear(pattern)
+    if linear is not None and linear.programsize * len(text) <= LINEAR_STEPS_MAX:
+        return linear.search(text.encode(errors="replace")) is not None
+    return _backtracking(pattern).search(text, timeout=timeout_s, concurrent=True) is not None
 
 
 @lru_cache(maxsize=256)
-def _compiled(pattern: str) -> Callable[[str, float], Any]:
-    """RE2 takes linear time. It lacks look-around and back-references, which are left to an engine with a time-out."""
+def _linear(pattern: str) -> Any:
+    """RE2 takes linear time, but has no time-out. None for what it lacks, such as look-around and back-references."""
     options = re2.Options()
     options.log_errors = False
     try:
-        linear = re2.compile(pattern.encode(errors="replace"), options)
+        return re2.compile(pattern.encode(errors="replace"), options)
     except re2.error:
-        import regex
+        return None
 
-        if _unrolled(pattern) > REPETITIONS_MAX:
-            raise TimeoutError from None
-        try:
-            backtracking = regex.compile(pattern)
-        except (regex.error, ValueError, OverflowError):
-            raise FormatError(translatable("The pattern {pattern} is no regular expression.").format(pattern=brief(pattern, 60))) from None
-        return lambda text, timeout_s: backtracking.search(text, timeout=timeout_s, concurrent=True)
-    return lambda text, timeout_s: linear.search(text.encode(errors="replace"))
+
+@lru_cache(maxsize=256)
+def _backtracking(pattern: str) -> Any:
+    import regex
+
+    if len(pattern) > REPETITIONS_MAX or _unrolled(pattern) > REPETITIONS_MAX:
+        raise TimeoutError
+    try:
+        return regex.compile(pattern)
+    except (regex.error, ValueError, OverflowError):
+        raise FormatError(translatable("The pattern {pattern} is no regular expression.").format(pattern=brief(pattern, 60))) from None
 
 
 def _unrolled(pattern: str) -> int:

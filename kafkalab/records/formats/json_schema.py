@@ -23,7 +23,7 @@ from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, i
 CHECK_S: Final = 0.5
 CHECK_AFTER_TIMEOUT_S: Final = 0.05
 """For reading, once a check was given up: each row of a list could take as long."""
-WRITING_S_PER_CHARACTER: Final = 20e-6
+WRITING_S_PER_CHARACTER: Final = 50e-6
 """Added for writing, where a record that is not checked is refused. A megabyte of ordinary JSON takes some seconds."""
 SCHEMA_CHECK_S: Final = 3.0
 EXAMPLE_S: Final = 2.0
@@ -43,8 +43,8 @@ class JsonSchema(Schema):
             self._documents = documents = Documents(document, address, lambda uri, base: _document(source_of(_relative(uri, base))))
             # A schema that is too large or too deep to check is used as it is.
             with suppress(TimeoutError, RecursionError):
-                check = Check(documents, SCHEMA_CHECK_S, meta_schemas()[0])
-                if mistake := check.violation(document, {"$ref": address_of(documents.draft)}):
+                meta = meta_schemas()[0].resolver().lookup(address_of(documents.draft))
+                if mistake := Check(documents, SCHEMA_CHECK_S).violation(document, meta.contents, meta.resolver):
                     raise FormatError(f"{mistake.json_path}: {explained(mistake)}")
             self._resolver = documents.registry.resolver(documents.address)
 

@@ -127,7 +127,7 @@ class Template:
 
     def render(self, turn: Turn) -> str:
         """:raises FormatError: when the record grows too large."""
-        pieces = []
+        pieces: list[str] = []
         for before, generate in self._parts:
             generated = str(generate(turn))
             turn.generated_length += len(generated)

@@ -44,7 +44,8 @@ def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
             text = json_beginning(decoded.data, EDITED_LENGTH_MAX + 1, indent=2)
         line_break = "\r\n" if 0 < text.count("\r\n") == text.count("\n") else "\n"
         shown = Typed(text.replace(line_break, "\n"), decoded.choice)
-        if _CHANGED_BY_QT.search(shown.text):
+        # Data that is decoded without a way back, such as Protobuf without a schema, names hex as its format.
+        if kind is Kind.HEX or _CHANGED_BY_QT.search(shown.text):
             shown = Typed(HEX.decode(content).text, HEX.choice)
         if len(shown.text) <= EDITED_LENGTH_MAX:
             return _Loaded(content, shown, line_break, decoded.problem)

@@ -86,8 +86,9 @@ def test_many_unique_items_and_a_recursive_choice_are_checked_to_the_end():
         (D7 | {"allOf": [{"items": {"$ref": "#"}}] * 3}, "[" * 40 + "]" * 40),
         ({"$ref": "other"}, "[" * 40 + "]" * 40),
         ({"pattern": "(?=a)((a{1000}){1000}){1000}"}, '"a"'),
+        ({"pattern": "(a|b)*a(a|b){900}[cd]"}, json.dumps("ab" * 500_000)),
     ],
-    ids=["recursion", "in a reference", "repetitions"],
+    ids=["recursion", "in a reference", "repetitions", "large pattern and text"],
 )
 def test_a_check_without_end_is_given_up_and_the_record_shown(schema, text):
     slow = opened(schema, {"other": D2020 | {"allOf": [{"items": {"$ref": "#"}}] * 3}})
