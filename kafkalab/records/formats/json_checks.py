@@ -28,6 +28,7 @@ Errors = Iterator[ValidationError]
 
 _TICKS_PER_LOOK: Final = 16
 _PATTERN_TIMEOUT_MIN_S: Final = 0.05
+_PATTERN_TIMEOUT_MAX_S: Final = 0.5
 _REFERENCES: Final = ("$ref", "$dynamicRef", "$recursiveRef")
 _current: Final[ContextVar[Check]] = ContextVar("check")
 
@@ -56,7 +57,8 @@ class Check:
 
     def matches(self, pattern: str, text: str) -> bool:
         self.tick()
-        return matches(pattern, text, max(_PATTERN_TIMEOUT_MIN_S, self._deadline_s - time.thread_time()))
+        left_s = self._deadline_s - time.thread_time()
+        return matches(pattern, text, min(max(_PATTERN_TIMEOUT_MIN_S, left_s), _PATTERN_TIMEOUT_MAX_S))
 
 
 def explained(violation: ValidationError) -> str:

@@ -14,6 +14,7 @@ from kafkalab.engine.common.patterns import PROGRAM_SIZE_MAX
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import guess
+from kafkalab.records.formats.frames import CONTAINER_MAGIC
 from kafkalab.records.record import TopicRecord
 from kafkalab.records.search import screens, sieves
 from kafkalab.records.search.comparing import Literal, typed_number
@@ -70,7 +71,20 @@ def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter
         made = _matches(node.field, node.text, fields) if node.operator == "~" else _contains(node.field, node.text, fields)
     can_sieve = fields.is_verbatim.get(root, False) if root else all(fields.is_verbatim.values())
     screen = made.screen if can_sieve or root in (*NUMBERS, "transaction") else None
-    return Filter(made.test, made.sieve if can_sieve else None, tuple((root, mark) for _, mark in made.marks), screen)
+    sieve = made.sieve if can_sieve else None
+    if sieve is not None and root in ("key", "value") and node.field != root:
+        sieve = _also_in_binary(sieve, re.findall(r"\.([\w-]+)", node.field))
+    return Filter(made.test, sieve, tuple((root, mark) for _, mark in made.marks), screen)
+
+
+def _also_in_binary(sieve: Sieve, names: list[str]) -> Sieve | None:
+    """Widens the sieve for a member of JSON to the binary formats in which the automatic format finds members too."""
+    # Protobuf's fields have numbers for names, and these are not in the bytes as text.
+    if not names or names[-1].lstrip("-").isdigit():
+        return None
+    name = names[-1].encode(errors="replace")
+    in_message_pack = bytes((len(name) + (0xA0 if len(name) < 32 else 0),)) + name if len(name) < 256 else name
+    return sieves.either([sieve, sieves.exactly(in_message_pack), sieves.exactly(CONTAINER_MAGIC)])
 
 
 def _junction(kind: str, parts: list[Filter]) -> Filter:

@@ -1,7 +1,10 @@
+import io
 import itertools
 import json
 import operator
 
+import fastavro
+import msgpack
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -124,6 +127,17 @@ def test_a_sieve_loses_no_match(contents, data):
         fields, st.just("~"), st.sampled_from(["/^a/", "/a.*1/", "/^$/", "/a*/", "/1$|^A/", "/\\ba/", "/[^a]서/"])
     )
     found(data.draw(st.sampled_from([" and ", " or "])).join(" ".join(data.draw(conditions)) for _ in range(2)), records)
+
+
+@pytest.mark.parametrize(
+    ("text", "offsets"),
+    {"value.seat = 7": [0, 1, 2], "value.seat > 7": [4], "value.paid = true": [1], "value.1 = 7": [3], "value.2 : aisle": [3]}.items(),
+)
+def test_members_are_found_in_the_binary_formats_that_are_recognised(text, offsets):
+    container = io.BytesIO()
+    fastavro.writer(container, {"type": "record", "name": "T", "fields": [{"name": "seat", "type": "int"}]}, [{"seat": 7}], "deflate")
+    values = [b'{"seat": 7}', msgpack.packb({"seat": 7, "paid": True}), container.getvalue(), b"\x08\x07\x12\x05aisle"]
+    assert found(text, [Record(offset, 0, None, value) for offset, value in enumerate([*values, msgpack.packb({"seat": 8})])]) == offsets
 
 
 def test_an_expression_that_would_backtrack_for_ever_ends():
