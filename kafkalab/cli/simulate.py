@@ -22,6 +22,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.layout import roles_of_nodes
 from kafkalab.engine.cluster.settings import node_settings
 from kafkalab.engine.common.config import ConfigError, parse_key_value
+from kafkalab.engine.common.config.providers import is_provider_setting
 from kafkalab.engine.simulation.nemesis import KINDS
 from kafkalab.engine.simulation.run import Outcomes, RunSettings, run_seed
 from kafkalab.engine.simulation.shrink import shrink
@@ -215,6 +216,8 @@ def _checked(config: dict[str, str], brokers: int) -> dict[str, str]:
 
     :raises ConfigError: when one is unknown or invalid.
     """
+    for key in filter(is_provider_setting, config):
+        raise ConfigError(key, None, f"{key} cannot be set: a simulation depends on its seed and its options alone. Give the values.")
     node_settings(config, brokers)
     return config
 

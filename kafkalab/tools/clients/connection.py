@@ -16,8 +16,8 @@ from kafkalab.engine.client.security import NEEDS_AUTHORITY
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.tools.clients.settings import Settings
-from kafkalab.tools.frame.call import SLOWED_BY_QUOTA, Call
-from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, ToolError, UsageError, as_tool_error, did_you_mean, refusal
+from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, SLOWED_BY_QUOTA, ToolError, UsageError, as_tool_error, did_you_mean, refusal
 
 POLL_S: Final = 0.1
 """librdkafka's calls return this often, so that signals and time limits are noticed."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Mapping, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, ToolError, UsageError
 from kafkalab.tools.frame.options import Arguments
@@ -16,8 +16,6 @@ from kafkalab.tools.frame.terminal import Style, Terminal
 
 if TYPE_CHECKING:
     from kafkalab.tools.frame.client import ToolClient
-
-SLOWED_BY_QUOTA: Final = "A quota slows this client. kafka-configs.sh --describe --entity-type clients (or users) shows the quotas."
 
 
 class Call(Arguments):

@@ -15,8 +15,7 @@ from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import Body
-from kafkalab.tools.frame.call import SLOWED_BY_QUOTA
-from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, ToolError
+from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, SLOWED_BY_QUOTA, ToolError
 from kafkalab.tools.frame.terminal import PROGRESS_AFTER_S
 
 T = TypeVar("T")

@@ -11,6 +11,7 @@ from kafkalab.tools.frame.error_texts import CAUSES, default_message, exception_
 
 CONFIG_EXCEPTION: Final = "org.apache.kafka.common.config.ConfigException"
 ILLEGAL_ARGUMENT: Final = "java.lang.IllegalArgumentException"
+SLOWED_BY_QUOTA: Final = "A quota slows this client. kafka-configs.sh --describe --entity-type clients (or users) shows the quotas."
 
 
 class ToolError(Exception):
