@@ -13,8 +13,10 @@ import re2
 from kafkalab.engine.common.patterns import PROGRAM_SIZE_MAX
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
+from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.formats import guess
 from kafkalab.records.formats.frames import CONTAINER_MAGIC
+from kafkalab.records.formats.recognising import recognise
 from kafkalab.records.record import TopicRecord
 from kafkalab.records.search import screens, sieves
 from kafkalab.records.search.comparing import Literal, typed_number
@@ -173,7 +175,10 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
     if node.operator == "=" and _is_whole(node.field):
         forms = {text.encode(errors="replace"), *_binary_forms(text)}
         sieve = sieves.either([sieves.exactly(form) for form in forms])
-        return _on_contents(node.field, forms.__contains__, fields)._replace(sieve=sieve, marks=_marking(_escaped(text[:200])))
+        made = _on_contents(node.field, forms.__contains__, fields)._replace(sieve=sieve)
+        if _may_show_binary(text):
+            made = _on_contents(node.field, lambda content: content in forms or _shows_as(content, text), fields)
+        return made._replace(marks=_marking(_escaped(text[:200])))
 
     literal = Literal(node, holds, now_ms)
     fits_one = literal.fits
@@ -188,6 +193,18 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
     if literal.number is not None:
         return made._replace(sieve=sieves.json_number(name, holds, literal.number) if is_member and name.isascii() else None)
     return made._replace(sieve=_word_sieve(text) if node.operator == "=" and literal.is_text else None)
+
+
+def _may_show_binary(text: str) -> bool:
+    """Whether the automatic format spells MessagePack, Protobuf or an Avro container so."""
+    try:
+        return text.startswith(("{", "[")) and write_json(read_json(text)) == text
+    except JsonError:
+        return False
+
+
+def _shows_as(content: bytes | None, text: str) -> bool:
+    return content is not None and not content.startswith((b"{", b"[")) and recognise(content).text == text
 
 
 def _limit(node: Comparison, now_ms: int) -> int | Decimal:

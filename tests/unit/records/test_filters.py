@@ -140,6 +140,13 @@ def test_members_are_found_in_the_binary_formats_that_are_recognised(text, offse
     assert found(text, [Record(offset, 0, None, value) for offset, value in enumerate([*values, msgpack.packb({"seat": 8})])]) == offsets
 
 
+def test_a_binary_key_is_found_by_what_is_shown_for_it():
+    keys = [b'{"seat": 7}', msgpack.packb({"seat": 7}), msgpack.packb({"seat": 8}), b"\x0a\x05aisle", None]
+    records = [Record(offset, 0, key, b"") for offset, key in enumerate(keys)]
+    assert found("key = " + quote('{"seat": 7}'), records) == [0, 1]
+    assert found("key = " + quote('{"1": "aisle"}'), records) == [3]
+
+
 def test_an_expression_that_would_backtrack_for_ever_ends():
     assert found("/(a+)+$/", [Record(0, 0, None, b"a" * 100_000 + b"!")]) == []
 
