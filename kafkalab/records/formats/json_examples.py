@@ -203,9 +203,11 @@ class _Finder:
         contained = max(rules.all("minContains"), default=1) if containing else 0
         leading = max((len(one) for one in rules.all("prefixItems") + rules.all("items") if isinstance(one, list)), default=0)
         least = max(rules.largest("minItems"), leading + contained if contained else 0)
+        if least > EXAMPLE_CHARACTERS_MAX:
+            return
         wanted = max(least, leading, bool(rules.all("items"))) if len(within) <= self._optional_depth else least
         is_unique, seen, items = any(rules.all("uniqueItems")), set(), list[Any]()
-        for index in range(int(min(wanted, EXAMPLE_CHARACTERS_MAX))):
+        for index in range(int(wanted)):
             parts = self._item(rules, index) + (containing if leading <= index < leading + contained else [])
             values = islice(self.values(parts, within, variant + index * is_unique), _TRIES + index)
             item = list(islice((value for value in values if not (is_unique and identity_of(value) in seen)), 1))
