@@ -63,7 +63,7 @@ class DesktopApp(Session):
         self.host = host
         self._settings = settings
         # Do not write among a user's own records unless asked to.
-        self._begins_traffic = not is_of_kafka(folder_of(options))
+        self._begins_traffic = not is_of_kafka(folder_of(options)) and not options.topics
         self._socket: WindowSocket | None = None
         self._start_again = self.window.registry.add("cluster.start", tr("Start the cluster"), self.start_cluster, in_palette=False)
         self.window.data_folder = folder_of(options)

@@ -25,7 +25,7 @@ def ask_to_leave(context: WindowContext, leave: Callable[[], object], programs: 
         texts += [tr("This work is not finished:"), *running]
         details.append(tr("If you leave now, the remaining records are not sent, and an export writes no file."))
     if programs:
-        texts.append(tr("These programs use the cluster: {programs}").format(programs=visible(join_names(programs))))
+        texts.append(tr("These programs use the cluster: {programs}").format(programs=visible(join_names(list(programs)))))
         if context.cluster.attachment is None:
             details.append(tr("Leaving stops the cluster, and the programs lose their connections. Its records are kept."))
         else:
