@@ -16,7 +16,7 @@ from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.wording import WORDINGS, words_of
 from kafkalab.engine.telemetry.wording.voice import Voice
 
-_log = logging.getLogger("kafkalab.events")
+_log = logging.getLogger("kafkalab.engine.events")
 
 BURST_S: Final = 5.0
 PARTITION_LINES_MAX: Final = 10

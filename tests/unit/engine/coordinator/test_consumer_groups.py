@@ -172,6 +172,14 @@ def test_clusters_without_the_feature_refuse_the_protocol() -> None:
     assert Consumer(lab, "one").join().error_code == Errors.UNSUPPORTED_VERSION
 
 
+def test_the_refusal_of_the_protocol_says_how_to_enable_it() -> None:
+    lab = Lab()
+    del lab.image.features["group.version"]
+    assert Consumer(lab, "one").join().error_message.endswith("--bootstrap-server 127.0.0.1:9092 upgrade --feature group.version=1")
+    lab = Lab(group_coordinator_rebalance_protocols="classic")
+    assert "group.coordinator.rebalance.protocols" in Consumer(lab, "one").join().error_message
+
+
 def test_the_response_waits_until_the_records_are_committed() -> None:
     lab = Lab()
     lab.log.is_held = True
