@@ -222,8 +222,7 @@ class RecordFile:
         )
 
     def _read_cells(self, fields: dict[str, Any], line: int) -> None:
-        if spreadsheets.looks_converted(fields.get("key", "")) or spreadsheets.looks_converted(fields["value"]):
-            self._mark(Matter.ROUNDED_NUMBERS, line)
+        self._notice_converted(fields, ("key", "value"), line)
         # Only an export has escaped its cells, and tells an empty key or value from none.
         if "value_encoding" in fields:
             fields |= {name: formulas.unescape(fields[name]) for name in ("key", "value", "headers") if name in fields}
@@ -235,8 +234,7 @@ class RecordFile:
     def _value(self, entry: Entry) -> NewRecord:
         written, is_table = entry.data, self.survey.is_table
         if is_table:
-            if any(map(spreadsheets.looks_converted, written.values())):
-                self._mark(Matter.ROUNDED_NUMBERS, entry.line)
+            self._notice_converted(written, written, entry.line)
             entry = Entry(entry.line, written, self._cells.as_json(entry.line, written))
         key = None
         if name := self.options.key_field:
@@ -251,6 +249,11 @@ class RecordFile:
         if len(lines := self._lines[reason]) <= _LISTED_MAX:
             lines.append(line)
 
+    def _notice_converted(self, row: dict[str, str], columns: Iterable[str], line: int) -> None:
+        if converted := [column for column in columns if spreadsheets.looks_converted(row.get(column, ""))]:
+            self.survey.doubtful_columns.update(converted)
+            self._mark(Matter.ROUNDED_NUMBERS, line)
+
     def _sum_up(self, last: Entry) -> None:
         survey = self.survey
         if survey.ignored_fields:
@@ -259,9 +262,9 @@ class RecordFile:
                 survey.doubts.append((Matter.LAYOUT, text))
             else:
                 survey.notes.append(text)
-        for column, (line, cell) in self._cells.doubtful().items():
+        for index, (column, (line, cell)) in enumerate(self._cells.doubtful().items()):
             survey.doubtful_columns.add(column)
-            if len(survey.doubtful_columns) <= _LISTED_MAX:
+            if index < _LISTED_MAX:
                 text = translatable(
                     "The column “{name}” mixes numbers and text, or has numbers in a local spelling: “{cell}” in line {line}. "
                     "Write numbers like 1234.5, or make it a text column."

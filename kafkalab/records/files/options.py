@@ -104,7 +104,7 @@ class Survey:
     preview: list[NewRecord] = field(default_factory=list)
     ignored_fields: set[str] = field(default_factory=set)
     doubtful_columns: set[str] = field(default_factory=set)
-    """Columns with both numbers and text, or with numbers such as 1,5 that stay text."""
+    """Columns with both numbers and text, with numbers such as 1,5 that stay text, or with cells that a spreadsheet has changed."""
     doubts: list[tuple[Matter, str]] = field(default_factory=list)
     """Guesses that may be wrong. The window warns of them, and the command line refuses the file."""
     notes: list[str] = field(default_factory=list)
