@@ -84,8 +84,10 @@ class _Builder:
                     self._defined_in.setdefault(defined, other)
             if candidate in self._defined_in:
                 return candidate, self._defined_in[candidate]
-        message = translatable("The type {name} is not defined. {reason}")
-        raise FormatError(message.format(name=brief(candidates[0], 100), reason=self._where_looked).strip())
+        message = translatable("The type {name} is not defined.")
+        if self._where_looked:
+            message = translatable("The type {name} is not defined. {reason}")
+        raise FormatError(message.format(name=brief(candidates[0], 100), reason=self._where_looked))
 
     def _named(self, name: str, scope: _Scope) -> AvroType:
         schema = scope.definitions[name]
