@@ -14,8 +14,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.exact_json import DIGITS_MAX
-from kafkalab.records.search.fields import text_of
+from kafkalab.records.exact_json import DIGITS_MAX, write_json
 from kafkalab.records.search.syntax import Comparison, FilterError
 from kafkalab.records.times import TimeError, parse_duration, parse_time
 
@@ -86,6 +85,10 @@ class Literal:
             return True
         may_be_text = self.is_text or (self._is_quoted and self.number is not None)
         return may_be_text and number_in(data) is None and _moment(data) is None
+
+
+def text_of(data: Any) -> str:
+    return data if isinstance(data, str) else write_json(data, compact=True)
 
 
 def number_in(data: Any) -> int | Decimal | None:

@@ -17,8 +17,7 @@ from jmespath.functions import Functions
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.exact_json import DIGITS_MAX, JsonError, read_json
-from kafkalab.records.search.comparing import number_in
-from kafkalab.records.search.fields import text_of
+from kafkalab.records.search.comparing import number_in, text_of
 from kafkalab.records.search.syntax import QUOTED, FilterError, quote
 
 FUNCTIONS_MAX: Final = 4

@@ -8,11 +8,12 @@ from functools import partial
 from operator import attrgetter
 from typing import Any, Final
 
-from kafkalab.records.decoding import Decoder, Side, compact_json
+from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.exact_json import read_json
 from kafkalab.records.formats import guess
 from kafkalab.records.formats.schema import schema_id_of
 from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.search.comparing import text_of
 from kafkalab.records.search.syntax import FIELDS
 
 Getter = Callable[[TopicRecord], Any]
@@ -115,10 +116,6 @@ class Fields:
 def elements(data: Any) -> list[Any]:
     """A comparison holds for an array if it holds for one of its elements."""
     return data if isinstance(data, list) else [data]
-
-
-def text_of(data: Any) -> str:
-    return data if isinstance(data, str) else compact_json(data)
 
 
 def _headers(record: TopicRecord) -> dict[str, Any]:
