@@ -1,14 +1,21 @@
-"""The format of the log on standard error, for the program and its child processes."""
+"""The log on standard error, for the program and its child processes."""
 
 from __future__ import annotations
 
 import logging
+import os
+import queue
+import stat
 import sys
+import threading
+from contextlib import suppress
 from typing import Final
 
 from kafkalab.engine.common.texts import one_line
 
 LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
+LINES_WAITING_MAX: Final = 10_000
+FLUSH_WAIT_S: Final = 1.0
 
 
 class LineFormatter(logging.Formatter):
@@ -22,8 +29,61 @@ class LineFormatter(logging.Formatter):
         return "\n".join([message, *(f"  {one_line(line)}" for line in traceback)])
 
 
+class PipeHandler(logging.Handler):
+    """Writes to a pipe from a thread of its own. Test harnesses often never read standard error, and no node may wait for them."""
+
+    def __init__(self, descriptor: int, encoding: str) -> None:
+        super().__init__()
+        self._descriptor, self._encoding = descriptor, encoding
+        self._waiting: queue.SimpleQueue[str | threading.Event] = queue.SimpleQueue()
+        """Lines, and the events of callers that wait until the lines before them are written."""
+        self._dropped = 0
+        threading.Thread(target=self._write, name="kafkalab-log", daemon=True).start()
+
+    def emit(self, record: logging.LogRecord) -> None:
+        if self._waiting.qsize() >= LINES_WAITING_MAX:
+            self._dropped += 1
+            return
+        if self._dropped:
+            self._waiting.put(f"{self._dropped} lines were dropped, because standard error was not read")
+            self._dropped = 0
+        try:
+            self._waiting.put(self.format(record))
+        except Exception:
+            self.handleError(record)
+
+    def flush(self) -> None:
+        written = threading.Event()
+        self._waiting.put(written)
+        written.wait(FLUSH_WAIT_S)
+
+    def _write(self) -> None:
+        while True:
+            line = self._waiting.get()
+            if isinstance(line, threading.Event):
+                line.set()
+                continue
+            # Not through sys.stderr: Python aborts at its exit if a thread holds that stream's lock.
+            data = f"{line}\n".replace("\n", os.linesep).encode(self._encoding, "backslashreplace")
+            with suppress(OSError):  # The reader has closed the pipe.
+                while data:
+                    data = data[os.write(self._descriptor, data) :]
+
+
+def _stderr_handler() -> logging.Handler:
+    with suppress(AttributeError, OSError, ValueError):  # A window started from a menu has no standard error.
+        descriptor = sys.stderr.fileno()
+        mode = os.fstat(descriptor).st_mode
+        # Node.js gives its children sockets in place of pipes.
+        if stat.S_ISFIFO(mode) or stat.S_ISSOCK(mode):
+            return PipeHandler(descriptor, sys.stderr.encoding)
+    return logging.StreamHandler(sys.stderr)
+
+
 def log_to_stderr(line_format: str = LOG_FORMAT) -> None:
     """Set up the root logger, unless it has handlers."""
-    handler = logging.StreamHandler(sys.stderr)
+    if logging.root.handlers:
+        return
+    handler = _stderr_handler()
     handler.setFormatter(LineFormatter(line_format))
     logging.basicConfig(handlers=[handler], level=logging.WARNING)
