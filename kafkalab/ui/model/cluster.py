@@ -25,7 +25,7 @@ from kafkalab.ui.model.groups import Groups
 from kafkalab.ui.model.health import Health, blame_machine, judge
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.nodes import Nodes
-from kafkalab.ui.model.notice import Notice, compose_notice
+from kafkalab.ui.model.notice import Notice, compose_notice, starvation_notice
 from kafkalab.ui.model.outages import Outages
 from kafkalab.ui.model.partitions import OWN_PREFIX, Partitions
 from kafkalab.ui.model.quorum import QuorumTracker
@@ -433,6 +433,8 @@ class ClusterModel:
             cuts=len(self.faults.cuts),
             unaware=costs.unaware.total(),
         )
-        if self._nodes.are_starved:
-            self.health = blame_machine(self.health, ordered, len(self.faults.cuts))
-        self.notice = compose_notice(ordered, self.health, self._outages.by_broker, self.faults, costs, self.quorum, self.node_name)
+        is_broken = bool(self.faults.cuts) or any(self._nodes.is_away(node.node_id) for node in ordered)
+        if self._nodes.are_starved and not is_broken:
+            self.health, self.notice = blame_machine(self.health), starvation_notice(self.health, costs)
+        else:
+            self.notice = compose_notice(ordered, self.health, self._outages.by_broker, self.faults, costs, self.quorum, self.node_name)

@@ -24,7 +24,6 @@ class Health:
     under_replicated: int = 0
     leaderless: int = 0
     waiting: int = 0  # partitions with a leader on which acks=all waits
-    blames_machine: bool = False  # the machine starves the nodes, and no node or link was broken
 
 
 def judge(
@@ -89,12 +88,11 @@ def judge(
     return Health(HealthLevel.HEALTHY, tr("Healthy"), Link.cluster(), **counts)
 
 
-def blame_machine(health: Health, nodes: Sequence[Node], cuts: int) -> Health:
-    """The health of a cluster whose nodes are starved: trouble that no broken node or link explains is the machine's."""
-    if cuts or any(node.is_down or node.state is NodeState.PAUSED for node in nodes):
+def blame_machine(health: Health) -> Health:
+    """The same state, with the machine as its reason."""
+    if health.level is HealthLevel.HEALTHY:
         return health
-    text = tr("{state} · this machine is too busy").format(state=HEALTH_SIGNS[health.level].word)
-    return replace(health, text=health.text if health.level is HealthLevel.HEALTHY else text, link=Link.cluster(), blames_machine=True)
+    return replace(health, text=tr("{state} · this machine is too busy").format(state=HEALTH_SIGNS[health.level].word), link=Link.cluster())
 
 
 def _starting_words(nodes: Sequence[Node]) -> str:

@@ -46,8 +46,6 @@ def compose_notice(
     nodes: Sequence[Node], health: Health, outages: Mapping[int, Outage], faults: Faults, costs: Costs, quorum: Quorum, name_of: NameOf
 ) -> Notice | None:
     """The notice, None while all is well."""
-    if health.blames_machine:
-        return _starved(health, costs)
     if health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
         return None
     out = [node for node in nodes if node.state not in (NodeState.IN_SERVICE, NodeState.STARTING)]
@@ -82,8 +80,8 @@ def compose_notice(
     )
 
 
-def _starved(health: Health, costs: Costs) -> Notice:
-    """Fenced brokers and lost elections are symptoms here, so no node is named."""
+def starvation_notice(health: Health, costs: Costs) -> Notice:
+    """The notice while the machine starves the nodes. Fenced brokers and lost elections are symptoms then, so no node is named."""
     if health.level is HealthLevel.NO_QUORUM:
         cost = tr("The controllers miss each other's answers and have no leader.")
     elif health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
