@@ -128,6 +128,10 @@
   <context>
     <name>kafkalab/engine/client/topics.py</name>
     <message>
+      <source>The broker repeats a page of DescribeTopicPartitions.</source>
+      <translation>브로커가 DescribeTopicPartitions의 같은 페이지를 되풀이합니다.</translation>
+    </message>
+    <message>
       <source>{topic} has {count} partitions, and Kafka can only add more.</source>
       <translation>{topic} 토픽의 파티션은 {count}개이며, Kafka에서는 늘릴 수만 있습니다.</translation>
     </message>
@@ -316,15 +320,15 @@
       <source>Its consumers then begin where auto.offset.reset says. No records are deleted, and Undo restores the offsets.</source>
       <translation>이후 컨슈머는 auto.offset.reset에 따라 시작합니다. 레코드는 삭제되지 않으며, 실행 취소로 오프셋을 복원할 수 있습니다.</translation>
     </message>
-    <message>
-      <source>Delete group</source>
-      <translation>그룹 삭제</translation>
-    </message>
     <message numerus="yes">
       <source>Deletes {group} with {n} committed offsets.</source>
       <translation>
         <numerusform>{group} 그룹과 커밋된 오프셋 {n}개를 삭제합니다.</numerusform>
       </translation>
+    </message>
+    <message>
+      <source>Delete group</source>
+      <translation>그룹 삭제</translation>
     </message>
     <message>
       <source>Saved to {path}</source>
@@ -569,6 +573,27 @@
       <translation>
         <numerusform>레코드 {n}개 뒤처짐</numerusform>
       </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/questions.py</name>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
+    </message>
+    <message>
+      <source>Delete group</source>
+      <translation>그룹 삭제</translation>
+    </message>
+    <message numerus="yes">
+      <source>Replaces {n} committed offsets. Undo restores them.</source>
+      <translation type="unfinished">
+        <numerusform />
+      </translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
     </message>
   </context>
   <context>
@@ -1032,6 +1057,39 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/topics/questions.py</name>
+    <message>
+      <source>This may delete records. The present settings are unknown: {reason}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Undo restores the setting, but not the records.</source>
+      <translation>실행 취소는 설정만 복원하며 레코드는 복원하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
+    </message>
+    <message>
+      <source>Delete records</source>
+      <translation>레코드 삭제</translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes {n} records.</source>
+      <translation>
+        <numerusform>레코드 {n}개를 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Elect unclean</source>
+      <translation>언클린 선출</translation>
+    </message>
+    <message>
+      <source>Makes any live replica the leader. Records that it lacks are lost.</source>
+      <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/topics/replica_grid.py</name>
     <message>
       <source>leaving</source>
@@ -1274,10 +1332,6 @@
     <message>
       <source>Select a topic first.</source>
       <translation>먼저 토픽을 선택하세요.</translation>
-    </message>
-    <message>
-      <source>Undo restores the setting, but not the records.</source>
-      <translation>실행 취소는 설정만 복원하며 레코드는 복원하지 않습니다.</translation>
     </message>
   </context>
   <context>

@@ -1207,8 +1207,8 @@
       <translation>{timeout_ms} ms 후에도 리더보다 뒤처진 ISR 복제본: {awaited}</translation>
     </message>
     <message>
-      <source>The request may still take effect. Look for a node that is down, paused or cut off.</source>
-      <translation>요청이 나중에 반영될 수도 있습니다. 다운, 일시 정지 또는 차단된 노드가 있는지 확인하세요.</translation>
+      <source>The request may still take effect. Look for a node that is down, paused or cut off, or a busy machine.</source>
+      <translation>요청이 나중에 반영될 수도 있습니다. 다운되었거나 일시 정지되었거나 연결이 끊긴 노드가 있는지, 컴퓨터가 너무 바쁘지 않은지 확인하세요.</translation>
     </message>
     <message>
       <source>the batch has {batch_bytes} bytes, max.message.bytes is {max_message_bytes}</source>

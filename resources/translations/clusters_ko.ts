@@ -53,6 +53,10 @@
   <context>
     <name>kafkalab/app/session.py</name>
     <message>
+      <source>unnamed client</source>
+      <translation>이름 없는 클라이언트</translation>
+    </message>
+    <message>
       <source>Copying {name}…</source>
       <translation>{name} 복사 중…</translation>
     </message>
@@ -150,6 +154,10 @@
   <context>
     <name>kafkalab/engine/cluster/saved/library.py</name>
     <message>
+      <source>{path} is not a saved cluster: {reason}. Correct or delete it.</source>
+      <translation>{path} 파일은 저장된 클러스터가 아닙니다: {reason}. 수정하거나 삭제하세요.</translation>
+    </message>
+    <message>
       <source>Enter a name.</source>
       <translation>이름을 입력하세요.</translation>
     </message>
@@ -168,10 +176,6 @@
     <message>
       <source>A listener with TLS or SASL needs a file of client properties.</source>
       <translation>TLS나 SASL을 사용하는 리스너에는 클라이언트 설정 파일이 필요합니다.</translation>
-    </message>
-    <message>
-      <source>{path} is not a saved cluster: {reason}. Correct or delete it.</source>
-      <translation>{path} 파일은 저장된 클러스터가 아닙니다: {reason}. 수정하거나 삭제하세요.</translation>
     </message>
     <message>
       <source>{folder} contains no cluster. Choose a folder with cluster.json, or a log directory of Apache Kafka.</source>
@@ -401,6 +405,10 @@
     <message>
       <source>It is the only broker. Add another one first.</source>
       <translation>유일한 브로커입니다. 먼저 다른 브로커를 추가하세요.</translation>
+    </message>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
     </message>
     <message>
       <source>Add broker</source>
@@ -985,22 +993,6 @@
   <context>
     <name>kafkalab/ui/model/attached_cluster.py</name>
     <message>
-      <source>cluster id {id}</source>
-      <translation>클러스터 ID {id}</translation>
-    </message>
-    <message>
-      <source>connected to {address}</source>
-      <translation>{address}에 연결됨</translation>
-    </message>
-    <message>
-      <source>what {api} tells stays unknown</source>
-      <translation>{api} 정보를 알 수 없음</translation>
-    </message>
-    <message>
-      <source>no connection to {address}</source>
-      <translation>{address} 연결 없음</translation>
-    </message>
-    <message>
       <source>No connection</source>
       <translation>연결 없음</translation>
     </message>
@@ -1276,14 +1268,6 @@
     <message>
       <source>Isolate {node} from the other brokers</source>
       <translation>{node}을(를) 다른 브로커로부터 격리</translation>
-    </message>
-    <message>
-      <source>Delete</source>
-      <translation>삭제</translation>
-    </message>
-    <message>
-      <source>Cancel</source>
-      <translation>취소</translation>
     </message>
     <message>
       <source>{node} is not running.</source>

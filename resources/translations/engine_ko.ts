@@ -2,6 +2,28 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/engine/broker/apis/consumer_group_heartbeat.py</name>
+    <message>
+      <source>The broker's group.coordinator.rebalance.protocols lacks consumer. Add it, and restart the broker.</source>
+      <translation>브로커의 group.coordinator.rebalance.protocols에 consumer가 없습니다. 추가한 뒤 브로커를 다시 시작하세요.</translation>
+    </message>
+    <message>
+      <source>This cluster's folder has group.version=0. To enable the consumer protocol, run: {command}</source>
+      <translation>이 클러스터의 폴더는 group.version=0입니다. 컨슈머 프로토콜을 켜려면 다음 명령을 실행하세요: {command}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/throttles.py</name>
+    <message>
+      <source>A quota holds this client back: {address} takes its next request only in {seconds} s.</source>
+      <translation>쿼터 때문에 이 클라이언트가 제한됩니다. {address}에서 {seconds}초 뒤에야 다음 요청을 받습니다.</translation>
+    </message>
+    <message>
+      <source>A quota slows this client: it waits {seconds} s for {address}.</source>
+      <translation>쿼터 때문에 이 클라이언트가 느려집니다. {address}에 보내기 전에 {seconds}초 기다립니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/cluster/commands.py</name>
     <message>
       <source>Create topic {name}</source>

@@ -2,6 +2,522 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/engine/telemetry/wording/clients.py</name>
+    <message>
+      <source>plaintext to a TLS port</source>
+      <translation>TLS 포트에 평문 연결</translation>
+    </message>
+    <message>
+      <source>TLS to a plaintext port</source>
+      <translation>평문 포트에 TLS 연결</translation>
+    </message>
+    <message>
+      <source>unknown authority</source>
+      <translation>알 수 없는 인증 기관</translation>
+    </message>
+    <message>
+      <source>wrong host name</source>
+      <translation>호스트 이름 불일치</translation>
+    </message>
+    <message>
+      <source>certificate expired</source>
+      <translation>인증서 만료</translation>
+    </message>
+    <message>
+      <source>certificate not valid yet</source>
+      <translation>아직 유효하지 않은 인증서</translation>
+    </message>
+    <message>
+      <source>no client certificate</source>
+      <translation>클라이언트 인증서 없음</translation>
+    </message>
+    <message>
+      <source>certificate refused</source>
+      <translation>인증서 거부됨</translation>
+    </message>
+    <message>
+      <source>no rule for its certificate</source>
+      <translation>인증서에 맞는 규칙 없음</translation>
+    </message>
+    <message>
+      <source>TLS handshake failed</source>
+      <translation>TLS 핸드셰이크 실패</translation>
+    </message>
+    <message>
+      <source>request without a login</source>
+      <translation>로그인 없이 요청</translation>
+    </message>
+    <message>
+      <source>login at a port without SASL</source>
+      <translation>SASL이 없는 포트에 로그인</translation>
+    </message>
+    <message>
+      <source>wrong SASL mechanism</source>
+      <translation>잘못된 SASL 메커니즘</translation>
+    </message>
+    <message>
+      <source>unknown user</source>
+      <translation>알 수 없는 사용자</translation>
+    </message>
+    <message>
+      <source>wrong password</source>
+      <translation>잘못된 비밀번호</translation>
+    </message>
+    <message>
+      <source>token refused</source>
+      <translation>토큰 거부됨</translation>
+    </message>
+    <message>
+      <source>login expired</source>
+      <translation>로그인 만료</translation>
+    </message>
+    <message>
+      <source>login failed</source>
+      <translation>로그인 실패</translation>
+    </message>
+    <message>
+      <source>handshake not completed</source>
+      <translation>핸드셰이크 미완료</translation>
+    </message>
+    <message>
+      <source>node {id}</source>
+      <translation>노드 {id}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} attempts</source>
+      <translation>
+        <numerusform>{n}회 시도</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{name} refused {peer}: {words}</source>
+      <translation>{name}이(가) {peer} 거부: {words}</translation>
+    </message>
+    <message>
+      <source>{name} failed to handle {api}: UNKNOWN_SERVER_ERROR (-1)</source>
+      <translation>{name}의 {api} 처리 실패: UNKNOWN_SERVER_ERROR (-1)</translation>
+    </message>
+    <message>
+      <source>{client} cannot join {group_id} with group.protocol=consumer</source>
+      <translation>{client}이(가) group.protocol=consumer로 {group_id}에 참여할 수 없음</translation>
+    </message>
+    <message>
+      <source>a client</source>
+      <translation>클라이언트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/contact.py</name>
+    <message>
+      <source>in service</source>
+      <translation>서비스 중</translation>
+    </message>
+    <message>
+      <source>fenced</source>
+      <translation>펜싱됨</translation>
+    </message>
+    <message>
+      <source>not reached</source>
+      <translation>응답 없음</translation>
+    </message>
+    <message>
+      <source>cluster id {id}</source>
+      <translation>클러스터 ID {id}</translation>
+    </message>
+    <message>
+      <source>connected to {address}</source>
+      <translation>{address}에 연결됨</translation>
+    </message>
+    <message>
+      <source>what {api} tells stays unknown</source>
+      <translation>{api} 정보를 알 수 없음</translation>
+    </message>
+    <message>
+      <source>no connection to {address}</source>
+      <translation>{address} 연결 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/faults.py</name>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>{source} and {target} are cut off from each other</source>
+      <translation>{source}과(와) {target} 사이 차단됨</translation>
+    </message>
+    <message>
+      <source>{target} receives nothing from {source}</source>
+      <translation>{target}이(가) {source}(으)로부터 수신하지 못함</translation>
+    </message>
+    <message>
+      <source>link between {source} and {target}: {fault}</source>
+      <translation>{source} – {target} 링크: {fault}</translation>
+    </message>
+    <message>
+      <source>link from {source} to {target}: {fault}</source>
+      <translation>{source} → {target} 링크: {fault}</translation>
+    </message>
+    <message>
+      <source>link between {source} and {target} healed</source>
+      <translation>{source} – {target} 링크 복구됨</translation>
+    </message>
+    <message>
+      <source>now {offset}</source>
+      <translation>현재 {offset}</translation>
+    </message>
+    <message>
+      <source>now correct</source>
+      <translation>현재 정확함</translation>
+    </message>
+    <message>
+      <source>clock of {name} jumped by {seconds:+g} s</source>
+      <translation>{name}의 시계 {seconds:+g}초 변경됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/groups.py</name>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>epoch {number}</source>
+      <translation>에포크 {number}</translation>
+    </message>
+    <message>
+      <source>generation {number}</source>
+      <translation>세대 {number}</translation>
+    </message>
+    <message>
+      <source>{groups}, {offsets} loaded in {span}</source>
+      <translation>{groups}, {offsets} 로드에 {span} 소요</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} groups</source>
+      <translation>
+        <numerusform>그룹 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} offsets</source>
+      <translation>
+        <numerusform>오프셋 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{name} is the coordinator for __consumer_offsets-{partition}</source>
+      <translation>{name}이(가) __consumer_offsets-{partition}의 코디네이터가 됨</translation>
+    </message>
+    <message>
+      <source>{name} only answers reads as the coordinator for {topic}-{partition}</source>
+      <translation>{name}이(가) {topic}-{partition}의 코디네이터로서 읽기 요청에만 응답함</translation>
+    </message>
+    <message>
+      <source>the partition is below min.insync.replicas: its last records cannot be committed</source>
+      <translation>파티션이 min.insync.replicas 미만이어서 마지막 레코드를 커밋할 수 없음</translation>
+    </message>
+    <message>
+      <source>transaction of {transactional_id} timed out: aborted</source>
+      <translation>{transactional_id}의 트랜잭션 시간 초과: 중단됨</translation>
+    </message>
+    <message>
+      <source>open for {span}</source>
+      <translation>{span} 동안 열림</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/logs.py</name>
+    <message>
+      <source>{name} on {node}: log truncated to offset {to_offset}</source>
+      <translation>{node}의 {name}: 로그를 오프셋 {to_offset}까지 잘라냄</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records removed</source>
+      <translation>
+        <numerusform>레코드 {n}개 제거됨</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{name} recovered the log of {topic}-{partition}</source>
+      <translation>{name}이(가) {topic}-{partition} 로그를 복구함</translation>
+    </message>
+    <message>
+      <source>{size} of incomplete records removed</source>
+      <translation>불완전한 레코드 {size} 제거됨</translation>
+    </message>
+    <message>
+      <source>no incomplete records</source>
+      <translation>불완전한 레코드 없음</translation>
+    </message>
+    <message numerus="yes">
+      <source>{node} lost a log directory with {n} replicas</source>
+      <translation>
+        <numerusform>{node}이(가) 복제본 {n}개가 있는 로그 디렉터리를 잃음</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{node} cannot use its log files of {topic}-{partition}</source>
+      <translation>{node}이(가) {topic}-{partition} 로그 파일을 사용할 수 없음</translation>
+    </message>
+    <message>
+      <source>{name} on {node} compacted</source>
+      <translation>{node}의 {name} 컴팩션 완료</translation>
+    </message>
+    <message>
+      <source>{count} records removed</source>
+      <translation>레코드 {count}개 제거됨</translation>
+    </message>
+    <message>
+      <source>{name} on {node} is no longer compacted</source>
+      <translation>{node}의 {name} 컴팩션 중단됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>{name} on {node}: {n} old segments deleted, log start {log_start_offset}</source>
+      <translation>
+        <numerusform>{node}의 {name}: 오래된 세그먼트 {n}개 삭제됨, 로그 시작 {log_start_offset}</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/nodes.py</name>
+    <message>
+      <source>process {pid}</source>
+      <translation>프로세스 {pid}</translation>
+    </message>
+    <message>
+      <source>{name} started</source>
+      <translation>{name} 시작됨</translation>
+    </message>
+    <message>
+      <source>broker {names} is not started</source>
+      <translation>브로커 {names} 시작되지 않음</translation>
+    </message>
+    <message>
+      <source>brokers {names} are not started</source>
+      <translation>브로커 {names} 시작되지 않음</translation>
+    </message>
+    <message>
+      <source>{name} stopped</source>
+      <translation>{name} 중지됨</translation>
+    </message>
+    <message>
+      <source>controlled shutdown</source>
+      <translation>정상 종료</translation>
+    </message>
+    <message>
+      <source>node {id} removed from the cluster</source>
+      <translation>노드 {id}이(가) 클러스터에서 제거됨</translation>
+    </message>
+    <message>
+      <source>{node} killed</source>
+      <translation>{node} 강제 종료됨</translation>
+    </message>
+    <message>
+      <source>{node} crashed</source>
+      <translation>{node} 비정상 종료됨</translation>
+    </message>
+    <message>
+      <source>{name} paused</source>
+      <translation>{name} 일시 정지됨</translation>
+    </message>
+    <message>
+      <source>{name} resumed</source>
+      <translation>{name} 재개됨</translation>
+    </message>
+    <message>
+      <source>broker epoch {count}</source>
+      <translation>브로커 에포크 {count}</translation>
+    </message>
+    <message>
+      <source>{name} registered</source>
+      <translation>{name} 등록됨</translation>
+    </message>
+    <message>
+      <source>{name} fenced</source>
+      <translation>{name} 펜싱됨</translation>
+    </message>
+    <message>
+      <source>unfenced by {node}</source>
+      <translation>{node}이(가) 펜싱 해제</translation>
+    </message>
+    <message>
+      <source>unfenced</source>
+      <translation>펜싱 해제됨</translation>
+    </message>
+    <message>
+      <source>{name} in service</source>
+      <translation>{name} 서비스 중</translation>
+    </message>
+    <message>
+      <source>{name} {states}, epoch {epoch}</source>
+      <translation>{name} {states}, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{voters} refused {candidate}, epoch {epoch}</source>
+      <translation>{voters}이(가) {candidate}을(를) 거부함, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{voters} would vote for {candidate}, epoch {epoch}</source>
+      <translation>{voters}이(가) {candidate}에 사전 투표함, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{voters} voted for {candidate}, epoch {epoch}</source>
+      <translation>{voters}이(가) {candidate}에 투표함, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>pre-vote</source>
+      <translation>사전 투표</translation>
+    </message>
+    <message>
+      <source>vote</source>
+      <translation>투표</translation>
+    </message>
+    <message>
+      <source>votes from {votes}</source>
+      <translation>찬성: {votes}</translation>
+    </message>
+    <message>
+      <source>{node} leads the quorum, epoch {epoch}</source>
+      <translation>{node}이(가) 쿼럼 리더가 됨, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>the nodes waited up to {wait} for a processor: timeouts, elections and fenced brokers from here on may have no other cause</source>
+      <translation>노드가 프로세서를 최대 {wait} 기다렸습니다. 이후의 시간 초과, 선출, 브로커 펜싱은 이 때문일 수 있습니다</translation>
+    </message>
+    <message>
+      <source>this machine is too busy</source>
+      <translation>이 컴퓨터의 부하가 너무 높음</translation>
+    </message>
+    <message>
+      <source>the longest wait for a processor was {wait}</source>
+      <translation>프로세서를 가장 오래 기다린 시간: {wait}</translation>
+    </message>
+    <message>
+      <source>this machine has room again</source>
+      <translation>이 컴퓨터에 다시 여유가 생김</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/partitions.py</name>
+    <message>
+      <source>elected from the ISR</source>
+      <translation>ISR에서 선출됨</translation>
+    </message>
+    <message>
+      <source>elected from the ELR: no committed record lost</source>
+      <translation>ELR에서 선출됨: 커밋된 레코드 유실 없음</translation>
+    </message>
+    <message>
+      <source>last known leader, no other replica is known to have more records: {loss}</source>
+      <translation>마지막으로 알려진 리더, 레코드가 더 많다고 알려진 복제본 없음: {loss}</translation>
+    </message>
+    <message>
+      <source>unclean: {loss}</source>
+      <translation>언클린: {loss}</translation>
+    </message>
+    <message>
+      <source>preferred replica</source>
+      <translation>선호 복제본</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} replicas</source>
+      <translation>
+        <numerusform>복제본 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>topic {topic} created</source>
+      <translation>{topic} 토픽 생성됨</translation>
+    </message>
+    <message>
+      <source>topic {topic}, requested by a client, cannot be created</source>
+      <translation>클라이언트가 요청한 {topic} 토픽을 생성할 수 없음</translation>
+    </message>
+    <message>
+      <source>topic {topic} deleted</source>
+      <translation>{topic} 토픽 삭제됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>topic {topic}: {count} → {n} partitions</source>
+      <translation>
+        <numerusform>{topic} 토픽: 파티션 {count} → {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{partition} is moving to {new}, away from {old}</source>
+      <translation>{partition}: {old}에서 {new}(으)로 이동 중</translation>
+    </message>
+    <message>
+      <source>{partition} is moving to {new}</source>
+      <translation>{partition}: {new}(으)로 이동 중</translation>
+    </message>
+    <message>
+      <source>{partition} is moving away from {old}</source>
+      <translation>{partition}: {old}에서 제거 중</translation>
+    </message>
+    <message>
+      <source>reassignment of {name} cancelled</source>
+      <translation>{name} 재할당 취소됨</translation>
+    </message>
+    <message>
+      <source>{name} has moved</source>
+      <translation>{name} 이동 완료</translation>
+    </message>
+    <message>
+      <source>{headline}: replicas {ids}</source>
+      <translation>{headline}: 복제본 {ids}</translation>
+    </message>
+    <message>
+      <source>still eligible to lead: {ids}</source>
+      <translation>리더 자격 유지: {ids}</translation>
+    </message>
+    <message>
+      <source>epoch {old_leader_epoch} → {new_leader_epoch}</source>
+      <translation>에포크 {old_leader_epoch} → {new_leader_epoch}</translation>
+    </message>
+    <message>
+      <source>{name} has no leader, {epochs}{isr}</source>
+      <translation>{name} 리더 없음, {epochs}{isr}</translation>
+    </message>
+    <message>
+      <source>{name} leader {old_leader} → {new_leader}, {epochs}{isr}</source>
+      <translation>{name} 리더 {old_leader} → {new_leader}, {epochs}{isr}</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>records may be lost</source>
+      <translation>레코드 유실 가능</translation>
+    </message>
+    <message>
+      <source>{client}: first write acknowledged</source>
+      <translation>{client}: 첫 쓰기 확인됨</translation>
+    </message>
+    <message>
+      <source>a client</source>
+      <translation>클라이언트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/voice.py</name>
+    <message>
+      <source>by {cause}</source>
+      <translation>{cause}에 의해</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/connecting.py</name>
     <message>
       <source>▲ Any machine that can reach this one can connect, without authentication or encryption.</source>
@@ -240,6 +756,12 @@
       <translation>쿼럼 없음</translation>
     </message>
     <message numerus="yes">
+      <source>Degraded · {n} partitions wait for their leaders</source>
+      <translation>
+        <numerusform>저하됨 · 파티션 {n}개가 리더를 기다림</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
       <source>Offline · {n} partitions have no leader</source>
       <translation>
         <numerusform>오프라인 · 파티션 {n}개에 리더 없음</numerusform>
@@ -276,6 +798,10 @@
     <message>
       <source>Healthy</source>
       <translation>정상</translation>
+    </message>
+    <message>
+      <source>{state} · this machine is too busy</source>
+      <translation>{state} · 이 컴퓨터가 너무 바쁨</translation>
     </message>
     <message>
       <source>Starting · {progress}</source>
@@ -317,6 +843,22 @@
       <translation>장애 조치 보기</translation>
     </message>
     <message>
+      <source>The controllers miss each other's answers and have no leader.</source>
+      <translation>컨트롤러들이 서로의 응답을 제때 받지 못해 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Requests are slow, and healthy nodes may time out.</source>
+      <translation>요청이 느리고, 정상인 노드도 타임아웃될 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Healthy nodes time out.</source>
+      <translation>정상인 노드가 타임아웃됩니다.</translation>
+    </message>
+    <message>
+      <source>This machine is too busy: the nodes wait for a processor.</source>
+      <translation>이 컴퓨터가 너무 바쁩니다: 노드가 프로세서를 기다립니다.</translation>
+    </message>
+    <message>
       <source>{name} is starting: {progress}.</source>
       <translation>{name}이(가) 시작 중입니다({progress}).</translation>
     </message>
@@ -327,6 +869,12 @@
     <message>
       <source>{state} No broker is in service: nothing can be read or written.</source>
       <translation>{state} 서비스 중인 브로커가 없어 읽거나 쓸 수 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Brokers {ids} were elected, but do not lead yet: writes to their partitions wait.</source>
+      <translation>
+        <numerusform>브로커 {ids}이(가) 선출되었지만 아직 리더 역할을 하지 않습니다: 해당 파티션에 대한 쓰기가 대기합니다.</numerusform>
+      </translation>
     </message>
     <message numerus="yes">
       <source>{n} partitions have no leader: writes to them wait, and so do acks=all writes elsewhere until the ISR shrinks.</source>
@@ -666,6 +1214,10 @@
       <translation>차단된 {leader}에서 대기</translation>
     </message>
     <message>
+      <source>The controller has elected broker {id}, which does not lead yet. Clients retry until it does.</source>
+      <translation>컨트롤러가 브로커 {id}을(를) 선출했지만 아직 리더 역할을 하지 않습니다. 클라이언트는 그때까지 재시도합니다.</translation>
+    </message>
+    <message>
       <source>Broker {id} does not answer. Clients retry until the controller fences it and elects another leader.</source>
       <translation>브로커 {id}이(가) 응답하지 않습니다. 컨트롤러가 펜싱하고 새 리더를 선출할 때까지 클라이언트는 재시도합니다.</translation>
     </message>
@@ -718,14 +1270,6 @@
   <context>
     <name>kafkalab/ui/model/timeline/faults.py</name>
     <message>
-      <source>{target} receives nothing from {source}</source>
-      <translation>{target}이(가) {source}(으)로부터 수신하지 못함</translation>
-    </message>
-    <message>
-      <source>{source} and {target} are cut off from each other</source>
-      <translation>{source}과(와) {target} 사이 차단됨</translation>
-    </message>
-    <message>
       <source>{source} {sign} {target} cut</source>
       <translation>{source} {sign} {target} 차단됨</translation>
     </message>
@@ -746,18 +1290,6 @@
       <translation>{source} 송신 불가</translation>
     </message>
     <message>
-      <source>link between {source} and {target}: {fault}</source>
-      <translation>{source} – {target} 링크: {fault}</translation>
-    </message>
-    <message>
-      <source>link from {source} to {target}: {fault}</source>
-      <translation>{source} → {target} 링크: {fault}</translation>
-    </message>
-    <message>
-      <source>link between {source} and {target} healed</source>
-      <translation>{source} – {target} 링크 복구됨</translation>
-    </message>
-    <message>
       <source>{source} – {target} healed</source>
       <translation>{source} – {target} 복구됨</translation>
     </message>
@@ -774,18 +1306,6 @@
       <translation>링크 {count}개 복구됨</translation>
     </message>
     <message>
-      <source>now {offset}</source>
-      <translation>현재 {offset}</translation>
-    </message>
-    <message>
-      <source>now correct</source>
-      <translation>현재 정확함</translation>
-    </message>
-    <message>
-      <source>clock of {name} jumped by {seconds:+g} s</source>
-      <translation>{name}의 시계 {seconds:+g}초 변경됨</translation>
-    </message>
-    <message>
       <source>clock of {name} {seconds:+g} s</source>
       <translation>{name} 시계 {seconds:+g}초</translation>
     </message>
@@ -796,6 +1316,10 @@
       <source>rebalance took {span}</source>
       <translation>리밸런스 {span} 소요</translation>
     </message>
+    <message>
+      <source>{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator</source>
+      <translation>{name}은(는) 더 이상 코디네이터가 아니지만 {group_id} 그룹을 {new_state}, 세대 {generation}(으)로 인식함</translation>
+    </message>
     <message numerus="yes">
       <source>{n} members</source>
       <translation>
@@ -803,16 +1327,12 @@
       </translation>
     </message>
     <message>
-      <source>{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator</source>
-      <translation>{name}은(는) 더 이상 코디네이터가 아니지만 {group_id} 그룹을 {new_state}, 세대 {generation}(으)로 인식함</translation>
-    </message>
-    <message>
       <source>{group_id} rebalancing, {epoch}</source>
       <translation>{group_id} 리밸런스 중, {epoch}</translation>
     </message>
     <message>
-      <source>{groups}, {offsets} loaded in {span}</source>
-      <translation>{groups}, {offsets} 로드에 {span} 소요</translation>
+      <source>{name} is the coordinator for {count} partitions of __consumer_offsets</source>
+      <translation>{name}이(가) __consumer_offsets 파티션 {count}개의 코디네이터가 됨</translation>
     </message>
     <message numerus="yes">
       <source>{n} groups</source>
@@ -820,68 +1340,18 @@
         <numerusform>그룹 {n}개</numerusform>
       </translation>
     </message>
-    <message numerus="yes">
-      <source>{n} offsets</source>
-      <translation>
-        <numerusform>오프셋 {n}개</numerusform>
-      </translation>
-    </message>
     <message>
-      <source>{name} is the coordinator for __consumer_offsets-{partition}</source>
-      <translation>{name}이(가) __consumer_offsets-{partition}의 코디네이터가 됨</translation>
-    </message>
-    <message>
-      <source>{name} is the coordinator for {count} partitions of __consumer_offsets</source>
-      <translation>{name}이(가) __consumer_offsets 파티션 {count}개의 코디네이터가 됨</translation>
-    </message>
-    <message>
-      <source>epoch {number}</source>
-      <translation>에포크 {number}</translation>
-    </message>
-    <message>
-      <source>generation {number}</source>
-      <translation>세대 {number}</translation>
+      <source>{name} only answers reads as the coordinator for {count} partitions of {topic}</source>
+      <translation>{name}이(가) {topic} 파티션 {count}개의 코디네이터로서 읽기 요청에만 응답함</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/model/timeline/logs.py</name>
-    <message>
-      <source>{name} on {node}: log truncated to offset {to_offset}</source>
-      <translation>{node}의 {name}: 로그를 오프셋 {to_offset}까지 잘라냄</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} records removed</source>
-      <translation>
-        <numerusform>레코드 {n}개 제거됨</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>{name} recovered the log of {topic}-{partition}</source>
-      <translation>{name}이(가) {topic}-{partition} 로그를 복구함</translation>
-    </message>
     <message numerus="yes">
       <source>{name} recovered {n} logs</source>
       <translation>
         <numerusform>{name}이(가) 로그 {n}개를 복구함</numerusform>
       </translation>
-    </message>
-    <message numerus="yes">
-      <source>{node} lost a log directory with {n} replicas</source>
-      <translation>
-        <numerusform>{node}이(가) 복제본 {n}개가 있는 로그 디렉터리를 잃음</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>{node} cannot use its log files of {topic}-{partition}</source>
-      <translation>{node}이(가) {topic}-{partition} 로그 파일을 사용할 수 없음</translation>
-    </message>
-    <message>
-      <source>{count} records removed</source>
-      <translation>레코드 {count}개 제거됨</translation>
-    </message>
-    <message>
-      <source>{name} on {node} compacted</source>
-      <translation>{node}의 {name} 컴팩션 완료</translation>
     </message>
     <message>
       <source>{node} compacted {names}</source>
@@ -892,78 +1362,12 @@
       <translation>{size} 절약</translation>
     </message>
     <message>
-      <source>{name} on {node} is no longer compacted</source>
-      <translation>{node}의 {name} 컴팩션 중단됨</translation>
-    </message>
-    <message numerus="yes">
-      <source>{name} on {node}: {n} old segments deleted, log start {log_start_offset}</source>
-      <translation>
-        <numerusform>{node}의 {name}: 오래된 세그먼트 {n}개 삭제됨, 로그 시작 {log_start_offset}</numerusform>
-      </translation>
-    </message>
-    <message>
       <source>{node} deleted old segments of {names}</source>
       <translation>{node}이(가) {names}의 오래된 세그먼트를 삭제함</translation>
-    </message>
-    <message>
-      <source>{size} of incomplete records removed</source>
-      <translation>불완전한 레코드 {size} 제거됨</translation>
-    </message>
-    <message>
-      <source>no incomplete records</source>
-      <translation>불완전한 레코드 없음</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/model/timeline/nodes.py</name>
-    <message>
-      <source>{voters} refused {candidate}, epoch {epoch}</source>
-      <translation>{voters}이(가) {candidate}을(를) 거부함, 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>{voters} would vote for {candidate}, epoch {epoch}</source>
-      <translation>{voters}이(가) {candidate}에 사전 투표함, 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>{voters} voted for {candidate}, epoch {epoch}</source>
-      <translation>{voters}이(가) {candidate}에 투표함, 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>process {pid}</source>
-      <translation>프로세스 {pid}</translation>
-    </message>
-    <message>
-      <source>{name} started</source>
-      <translation>{name} 시작됨</translation>
-    </message>
-    <message>
-      <source>broker {names} is not started</source>
-      <translation>브로커 {names} 시작되지 않음</translation>
-    </message>
-    <message>
-      <source>brokers {names} are not started</source>
-      <translation>브로커 {names} 시작되지 않음</translation>
-    </message>
-    <message>
-      <source>{name} stopped</source>
-      <translation>{name} 중지됨</translation>
-    </message>
-    <message>
-      <source>controlled shutdown</source>
-      <translation>정상 종료</translation>
-    </message>
-    <message>
-      <source>node {id} removed from the cluster</source>
-      <translation>노드 {id}이(가) 클러스터에서 제거됨</translation>
-    </message>
-    <message>
-      <source>{node} killed</source>
-      <translation>{node} 강제 종료됨</translation>
-    </message>
-    <message>
-      <source>{node} crashed</source>
-      <translation>{node} 비정상 종료됨</translation>
-    </message>
     <message numerus="yes">
       <source>{n} replicas offline</source>
       <translation>
@@ -971,177 +1375,27 @@
       </translation>
     </message>
     <message>
-      <source>{name} paused</source>
-      <translation>{name} 일시 정지됨</translation>
-    </message>
-    <message>
-      <source>{name} resumed</source>
-      <translation>{name} 재개됨</translation>
-    </message>
-    <message>
-      <source>{name} registered</source>
-      <translation>{name} 등록됨</translation>
-    </message>
-    <message>
-      <source>broker epoch {count}</source>
-      <translation>브로커 에포크 {count}</translation>
-    </message>
-    <message>
-      <source>{name} fenced</source>
-      <translation>{name} 펜싱됨</translation>
-    </message>
-    <message>
       <source>fenced</source>
       <translation>펜싱됨</translation>
-    </message>
-    <message>
-      <source>unfenced by {node}</source>
-      <translation>{node}이(가) 펜싱 해제</translation>
-    </message>
-    <message>
-      <source>unfenced</source>
-      <translation>펜싱 해제됨</translation>
-    </message>
-    <message>
-      <source>{name} in service</source>
-      <translation>{name} 서비스 중</translation>
-    </message>
-    <message>
-      <source>{name} {states}, epoch {epoch}</source>
-      <translation>{name} {states}, 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>pre-vote</source>
-      <translation>사전 투표</translation>
-    </message>
-    <message>
-      <source>vote</source>
-      <translation>투표</translation>
-    </message>
-    <message>
-      <source>votes from {votes}</source>
-      <translation>찬성: {votes}</translation>
     </message>
     <message>
       <source>no leader for {span}</source>
       <translation>{span} 동안 리더 없음</translation>
     </message>
     <message>
-      <source>{node} leads the quorum, epoch {epoch}</source>
-      <translation>{node}이(가) 쿼럼 리더가 됨, 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>{name} refused {peer}: {words}</source>
-      <translation>{name}이(가) {peer} 거부: {words}</translation>
-    </message>
-    <message>
       <source>{name} refused bad input {total} times: {words}</source>
       <translation>{name}이(가) 잘못된 입력 {total}회 거부: {words}</translation>
-    </message>
-    <message>
-      <source>{name} failed to handle {api}: UNKNOWN_SERVER_ERROR (-1)</source>
-      <translation>{name}의 {api} 처리 실패: UNKNOWN_SERVER_ERROR (-1)</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/model/timeline/partitions.py</name>
     <message>
-      <source>elected from the ISR</source>
-      <translation>ISR에서 선출됨</translation>
-    </message>
-    <message>
-      <source>elected from the ELR: no committed record lost</source>
-      <translation>ELR에서 선출됨: 커밋된 레코드 유실 없음</translation>
-    </message>
-    <message>
-      <source>last known leader, no other replica is known to have more records: {loss}</source>
-      <translation>마지막으로 알려진 리더, 레코드가 더 많다고 알려진 복제본 없음: {loss}</translation>
-    </message>
-    <message>
-      <source>unclean: {loss}</source>
-      <translation>언클린: {loss}</translation>
-    </message>
-    <message>
-      <source>preferred replica</source>
-      <translation>선호 복제본</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} partitions</source>
-      <translation>
-        <numerusform>파티션 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} replicas</source>
-      <translation>
-        <numerusform>복제본 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>topic {topic} created</source>
-      <translation>{topic} 토픽 생성됨</translation>
-    </message>
-    <message>
-      <source>topic {topic}, requested by a client, cannot be created</source>
-      <translation>클라이언트가 요청한 {topic} 토픽을 생성할 수 없음</translation>
-    </message>
-    <message>
       <source>topics {names}, requested by clients, cannot be created</source>
       <translation>클라이언트가 요청한 {names} 토픽을 생성할 수 없음</translation>
     </message>
     <message>
-      <source>topic {topic} deleted</source>
-      <translation>{topic} 토픽 삭제됨</translation>
-    </message>
-    <message numerus="yes">
-      <source>topic {topic}: {count} → {n} partitions</source>
-      <translation>
-        <numerusform>{topic} 토픽: 파티션 {count} → {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>{partition} is moving to {new}, away from {old}</source>
-      <translation>{partition}: {old}에서 {new}(으)로 이동 중</translation>
-    </message>
-    <message>
-      <source>{partition} is moving to {new}</source>
-      <translation>{partition}: {new}(으)로 이동 중</translation>
-    </message>
-    <message>
-      <source>{partition} is moving away from {old}</source>
-      <translation>{partition}: {old}에서 제거 중</translation>
-    </message>
-    <message>
-      <source>reassignment of {name} cancelled</source>
-      <translation>{name} 재할당 취소됨</translation>
-    </message>
-    <message>
-      <source>{name} has moved</source>
-      <translation>{name} 이동 완료</translation>
-    </message>
-    <message>
-      <source>{headline}: replicas {ids}</source>
-      <translation>{headline}: 복제본 {ids}</translation>
-    </message>
-    <message>
-      <source>epoch {old_leader_epoch} → {new_leader_epoch}</source>
-      <translation>에포크 {old_leader_epoch} → {new_leader_epoch}</translation>
-    </message>
-    <message>
-      <source>{name} has no leader, {epochs}{isr}</source>
-      <translation>{name} 리더 없음, {epochs}{isr}</translation>
-    </message>
-    <message>
-      <source>{name} leader {old_leader} → {new_leader}, {epochs}{isr}</source>
-      <translation>{name} 리더 {old_leader} → {new_leader}, {epochs}{isr}</translation>
-    </message>
-    <message>
       <source>leaderless for {span}</source>
       <translation>{span} 동안 리더 없음</translation>
-    </message>
-    <message>
-      <source>records may be lost</source>
-      <translation>레코드 유실 가능</translation>
     </message>
     <message>
       <source>{names}: no leader</source>
@@ -1156,6 +1410,12 @@
     <message>
       <source>{names}: new leaders</source>
       <translation>{names}: 새 리더</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
     </message>
     <message numerus="yes">
       <source>{n} elections</source>
@@ -1183,10 +1443,6 @@
       <source>{span} after the election</source>
       <translation>선출 {span} 후</translation>
     </message>
-    <message>
-      <source>{client}: first write acknowledged</source>
-      <translation>{client}: 첫 쓰기 확인됨</translation>
-    </message>
     <message numerus="yes">
       <source>{client}: first writes to {n} partitions acknowledged</source>
       <translation>
@@ -1197,10 +1453,6 @@
       <source>none</source>
       <translation>없음</translation>
     </message>
-    <message>
-      <source>still eligible to lead: {ids}</source>
-      <translation>리더 자격 유지: {ids}</translation>
-    </message>
   </context>
   <context>
     <name>kafkalab/ui/model/timeline/rows.py</name>
@@ -1209,21 +1461,6 @@
       <translation>
         <numerusform>{topic}의 파티션 {n}개</numerusform>
       </translation>
-    </message>
-    <message>
-      <source>by {cause}</source>
-      <translation>{cause}에 의해</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/model/timeline/transactions.py</name>
-    <message>
-      <source>open for {span}</source>
-      <translation>{span} 동안 열림</translation>
-    </message>
-    <message>
-      <source>transaction of {transactional_id} timed out: aborted</source>
-      <translation>{transactional_id}의 트랜잭션 시간 초과: 중단됨</translation>
     </message>
   </context>
   <context>

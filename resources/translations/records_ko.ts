@@ -9,6 +9,332 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/records/exact_json.py</name>
+    <message>
+      <source>a name in double quotes is expected</source>
+      <translation>큰따옴표로 묶은 이름이 와야 합니다</translation>
+    </message>
+    <message>
+      <source>a colon is expected</source>
+      <translation>콜론이 와야 합니다</translation>
+    </message>
+    <message>
+      <source>a comma or a closing bracket is expected</source>
+      <translation>쉼표나 닫는 괄호가 와야 합니다</translation>
+    </message>
+    <message>
+      <source>this text has no closing quote</source>
+      <translation>이 텍스트에 닫는 따옴표가 없습니다</translation>
+    </message>
+    <message>
+      <source>a line break or a tab inside quotes must be written as \n or \t</source>
+      <translation>따옴표 안의 줄 바꿈과 탭은 
+, \t로 써야 합니다</translation>
+    </message>
+    <message>
+      <source>this backslash begins no escape; write \\ for a backslash</source>
+      <translation>이 백슬래시로 시작하는 이스케이프가 없습니다. 백슬래시는 \\로 쓰세요</translation>
+    </message>
+    <message>
+      <source>more follows after the end of the JSON</source>
+      <translation>JSON이 끝난 뒤에 내용이 더 있습니다</translation>
+    </message>
+    <message>
+      <source>Not JSON at line {line}, column {column}: {reason}</source>
+      <translation>{line}번째 줄 {column}열의 JSON 오류: {reason}</translation>
+    </message>
+    <message>
+      <source>JSON has no {name}. Put it in quotes, or write null.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>it is nested too deeply</source>
+      <translation>너무 깊게 중첩되어 있습니다</translation>
+    </message>
+    <message>
+      <source>it has a number with thousands of digits</source>
+      <translation>수천 자리의 숫자가 있습니다</translation>
+    </message>
+    <message>
+      <source>a value is expected</source>
+      <translation>값이 와야 합니다</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/avro_parsing.py</name>
+    <message>
+      <source>it is nested too deeply</source>
+      <translation>너무 깊게 중첩되어 있습니다</translation>
+    </message>
+    <message>
+      <source>{found} is not a type.</source>
+      <translation>타입이 아닙니다: {found}</translation>
+    </message>
+    <message>
+      <source>The type {name} is not defined.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The type {name} is not defined. {reason}</source>
+      <translation>{name} 타입이 정의되지 않았습니다. {reason}</translation>
+    </message>
+    <message>
+      <source>{name} is defined twice.</source>
+      <translation>두 번 정의되었습니다: {name}</translation>
+    </message>
+    <message>
+      <source>The attribute '{name}' is missing in {found}</source>
+      <translation>'{name}' 속성이 없습니다: {found}</translation>
+    </message>
+    <message>
+      <source>The attribute '{name}' cannot be {found}.</source>
+      <translation>'{name}' 속성에 쓸 수 없는 값입니다: {found}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/container.py</name>
+    <message>
+      <source>The bytes do not begin with Obj and a one, as an Avro container does.</source>
+      <translation>바이트가 Avro 컨테이너처럼 Obj와 1로 시작하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The Avro container is damaged or cut short.</source>
+      <translation>Avro 컨테이너가 손상되었거나 잘렸습니다.</translation>
+    </message>
+    <message>
+      <source>The Avro container has more than {count} blocks.</source>
+      <translation>Avro 컨테이너의 블록이 {count}개를 넘습니다.</translation>
+    </message>
+    <message>
+      <source>The Avro container is compressed with {codec}, which is not supported.</source>
+      <translation>Avro 컨테이너가 지원하지 않는 {codec} 방식으로 압축되어 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/frames.py</name>
+    <message>
+      <source>The compressed data in this record is damaged.</source>
+      <translation>이 레코드의 압축 데이터가 손상되었습니다.</translation>
+    </message>
+    <message>
+      <source>The compressed data in this record is not shown, because it has more than {megabytes} MB.</source>
+      <translation>이 레코드의 압축 데이터는 {megabytes} MB를 넘어 표시하지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/json_checks.py</name>
+    <message>
+      <source>the field {name} is required</source>
+      <translation>{name} 필드가 필요합니다</translation>
+    </message>
+    <message>
+      <source>{found} does not match the pattern {pattern}</source>
+      <translation>{found} 값이 {pattern} 패턴과 맞지 않습니다</translation>
+    </message>
+    <message>
+      <source>{found} fits more than one of the schemas under oneOf</source>
+      <translation>{found} 값이 oneOf의 스키마 중 둘 이상에 맞습니다</translation>
+    </message>
+    <message>
+      <source>{found} is not allowed here</source>
+      <translation>여기에는 허용되지 않습니다: {found}</translation>
+    </message>
+    <message>
+      <source>{found} does not meet {rule}</source>
+      <translation>{found} 값이 {rule} 조건을 충족하지 않습니다</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/json_patterns.py</name>
+    <message>
+      <source>The pattern {pattern} is no regular expression.</source>
+      <translation>{pattern} 패턴은 정규 표현식이 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/message_pack.py</name>
+    <message>
+      <source>MessagePack cannot hold {number} without changing it. Put it in quotes.</source>
+      <translation>MessagePack은 {number} 값을 그대로 담을 수 없습니다. 따옴표로 묶으세요.</translation>
+    </message>
+    <message>
+      <source>The JSON is nested too deeply, or has half of a surrogate pair.</source>
+      <translation>JSON이 너무 깊이 중첩되었거나 서로게이트 쌍의 절반만 들어 있습니다.</translation>
+    </message>
+    <message>
+      <source>Only up to {megabytes} MB are read in this format.</source>
+      <translation>이 형식은 {megabytes} MB까지만 읽습니다.</translation>
+    </message>
+    <message>
+      <source>The bytes are not MessagePack.</source>
+      <translation>바이트가 MessagePack이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>The record is nested more than {depth} levels deep.</source>
+      <translation>레코드가 {depth}단계보다 깊이 중첩되어 있습니다.</translation>
+    </message>
+    <message>
+      <source>A string of this record is not UTF-8. Its wrong bytes are shown as �.</source>
+      <translation>이 레코드에 UTF-8이 아닌 문자열이 있습니다. 잘못된 바이트는 �로 표시됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/proto_compiler.py</name>
+    <message>
+      <source>The type {name} is not defined.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The type {name} is not defined, and these imports were not found: {files}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The files import each other: {files}</source>
+      <translation>파일이 서로를 import합니다: {files}</translation>
+    </message>
+    <message>
+      <source>{name}, line {line}: {reason}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The schema is too large: with its imports it may have {files} files and {megabytes} MB, {depth} imports deep.</source>
+      <translation>스키마가 너무 큽니다. import한 파일을 포함해 파일 {files}개, {megabytes} MB, import 깊이 {depth}단계까지 가능합니다.</translation>
+    </message>
+    <message>
+      <source>The Protobuf compiler failed on this schema. Choose a descriptor set from protoc in its place.</source>
+      <translation>Protobuf 컴파일러가 이 스키마를 처리하지 못했습니다. 대신 protoc로 만든 디스크립터 세트를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The schema was not compiled within {seconds} s. Choose it again, or a descriptor set from protoc.</source>
+      <translation>스키마가 {seconds}초 안에 컴파일되지 않았습니다. 다시 선택하거나 protoc로 만든 디스크립터 세트를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The Protobuf compiler cannot be run: {reason}</source>
+      <translation>Protobuf 컴파일러를 실행할 수 없습니다: {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/proto_fields.py</name>
+    <message>
+      <source>Only up to {megabytes} MB are read in this format.</source>
+      <translation>이 형식은 {megabytes} MB까지만 읽습니다.</translation>
+    </message>
+    <message>
+      <source>The bytes are not a Protobuf message.</source>
+      <translation>바이트가 Protobuf 메시지가 아닙니다.</translation>
+    </message>
+    <message>
+      <source>The record has more than {count} fields.</source>
+      <translation>레코드의 필드가 {count}개를 넘습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/proto_json.py</name>
+    <message>
+      <source>The record has more than {values} values, or is nested more than {depth} levels deep.</source>
+      <translation>레코드의 값이 {values}개를 넘거나 {depth}단계보다 깊이 중첩되어 있습니다.</translation>
+    </message>
+    <message>
+      <source>{field} is not UTF-8. Its wrong bytes are shown as �, and editing loses them.</source>
+      <translation>{field} 필드가 UTF-8이 아닙니다. 잘못된 바이트는 �로 표시되며, 편집하면 사라집니다.</translation>
+    </message>
+    <message>
+      <source>The required field {field} is missing.</source>
+      <translation>필수 필드 {field}이(가) 없습니다.</translation>
+    </message>
+    <message>
+      <source>The record has fields that the schema lacks. They are not shown, and are lost if it is edited.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{field} is a number that JSON lacks. It is shown as text, and becomes text if it is edited.</source>
+      <translation>{field} 필드는 JSON에 없는 숫자입니다. 텍스트로 표시되며, 편집하면 텍스트가 됩니다.</translation>
+    </message>
+    <message>
+      <source>{field} is no valid {type}, and is shown as it is stored.</source>
+      <translation>{field} 필드는 올바른 {type} 값이 아니어서 저장된 그대로 표시합니다.</translation>
+    </message>
+    <message>
+      <source>{field} holds a {type}, which the schema lacks. It is shown as bytes.</source>
+      <translation>{field} 필드에 스키마에 없는 {type} 타입이 들어 있어 바이트로 표시합니다.</translation>
+    </message>
+    <message>
+      <source>a JSON object with the fields of {name}</source>
+      <translation>{name}의 필드를 가진 JSON 객체</translation>
+    </message>
+    <message>
+      <source>{field} can have only one of {first} and {second}.</source>
+      <translation>{field}에는 {first}, {second} 중 하나만 쓸 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>a JSON object</source>
+      <translation>JSON 객체</translation>
+    </message>
+    <message>
+      <source>a JSON array</source>
+      <translation>JSON 배열</translation>
+    </message>
+    <message>
+      <source>The type {name} is not defined.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The field {field} takes {reason}.</source>
+      <translation>{field} 필드에 필요한 값: {reason}</translation>
+    </message>
+    <message>
+      <source>{type} has no field named "{name}". It has: {fields}</source>
+      <translation>{type}에는 "{name}" 필드가 없습니다. 있는 필드: {fields}</translation>
+    </message>
+    <message>
+      <source>{field} is stored as a double, which would change it. Put it in quotes.</source>
+      <translation>{field} 필드는 double로 저장되어 값이 바뀝니다. 따옴표로 묶으세요.</translation>
+    </message>
+    <message>
+      <source>a text like "{example}"</source>
+      <translation>"{example}" 같은 텍스트</translation>
+    </message>
+    <message>
+      <source>true or false</source>
+      <translation>true 또는 false</translation>
+    </message>
+    <message>
+      <source>a text in quotes, of whole characters</source>
+      <translation>온전한 문자로 된, 따옴표로 묶은 텍스트</translation>
+    </message>
+    <message>
+      <source>a whole number from {low} to {high}</source>
+      <translation>{low}부터 {high}까지의 정수</translation>
+    </message>
+    <message>
+      <source>a number within the range of a {type}</source>
+      <translation>{type} 범위 안의 숫자</translation>
+    </message>
+    <message>
+      <source>bytes in base64, like "aGk="</source>
+      <translation>"aGk=" 같은 base64 바이트</translation>
+    </message>
+    <message>
+      <source>one of {names}</source>
+      <translation>{names} 중 하나</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/formats/recognising.py</name>
+    <message>
+      <source>This format only shows records. To write one, choose a schema file or Hex.</source>
+      <translation>이 형식은 레코드를 표시만 합니다. 쓰려면 스키마 파일이나 16진수를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>This looks like data of a schema registry. Choose Schema registry or a schema file as the format.</source>
+      <translation>스키마 레지스트리를 쓰는 데이터로 보입니다. 형식에서 스키마 레지스트리나 스키마 파일을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>This looks like the format {framing}, with the schema {id}. Choose that schema's file as the format.</source>
+      <translation>스키마가 {id}인 {framing} 형식으로 보입니다. 그 스키마의 파일을 형식으로 선택하세요.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/records/reader_process.py</name>
     <message>
       <source>The list of records has changed. Select the records again.</source>
@@ -27,6 +353,10 @@
     <message>
       <source>It has no leader. Start one of its brokers.</source>
       <translation>리더가 없습니다. 이 파티션의 브로커 중 하나를 시작하세요.</translation>
+    </message>
+    <message>
+      <source>The next batch does not fit into this client's quota (consumer_byte_rate).</source>
+      <translation>다음 배치가 이 클라이언트의 쿼터(consumer_byte_rate)를 넘습니다.</translation>
     </message>
     <message>
       <source>At offset {offset} its log is damaged, or has a format from before Kafka 0.11.</source>
@@ -50,10 +380,21 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/records/search/fields.py</name>
+    <name>kafkalab/records/search/comparing.py</name>
+    <message>
+      <source>“{text}” is neither a number nor a time. Write it like 1000.5, -2h or 2026-03-01T13:50, or in quotes to compare texts.</source>
+      <translation>“{text}” 값은 숫자도 시각도 아닙니다. 1000.5, -2h, 2026-03-01T13:50처럼 쓰거나, 텍스트로 비교하려면 따옴표로 묶으세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/search/expressions.py</name>
     <message>
       <source>It could take too long. Build no lists or objects, and call at most four functions.</source>
       <translation>너무 오래 걸릴 수 있습니다. 목록이나 객체를 만들지 말고 함수는 4개까지만 호출하세요.</translation>
+    </message>
+    <message>
+      <source>The filter is nested too deeply.</source>
+      <translation>필터의 중첩이 너무 깊습니다.</translation>
     </message>
     <message>
       <source>The JMESPath expression “{field}” cannot be used: {reason}</source>

@@ -27,6 +27,10 @@
       <translation>{address}의 인증서는 알 수 없는 인증 기관에서 발급했습니다. ssl.truststore.location에 그 인증 기관을 추가하세요.</translation>
     </message>
     <message>
+      <source>The certificate of {address} is signed with SHA-1 or MD5, or has a short key. Unlike Java 17, KafkaLab needs SHA-256 and 2048 bits.</source>
+      <translation>{address}의 인증서가 SHA-1 또는 MD5로 서명되었거나 키가 짧습니다. Java 17과 달리 KafkaLab에는 SHA-256과 2048비트가 필요합니다.</translation>
+    </message>
+    <message>
       <source>{address} does not use TLS. Set security.protocol to PLAINTEXT or SASL_PLAINTEXT.</source>
       <translation>{address}에서는 TLS를 사용하지 않습니다. security.protocol을 PLAINTEXT 또는 SASL_PLAINTEXT로 설정하세요.</translation>
     </message>
@@ -43,8 +47,8 @@
       <translation>{address}의 인증서가 아직 유효하지 않습니다. 시계를 확인하세요.</translation>
     </message>
     <message>
-      <source>The certificate of {address} has expired. The broker needs a new one.</source>
-      <translation>{address}의 인증서가 만료되었습니다. 브로커에 새 인증서가 필요합니다.</translation>
+      <source>The certificate of {address} has expired, or that of its authority. Unlike Java, KafkaLab checks the trust store's dates too.</source>
+      <translation>{address}의 인증서 또는 그 인증 기관의 인증서가 만료되었습니다. Java와 달리 KafkaLab은 트러스트 스토어의 유효 기간도 확인합니다.</translation>
     </message>
     <message>
       <source>{address} requires a client certificate. Set ssl.keystore.location.</source>
@@ -88,95 +92,6 @@
     <message>
       <source>Copied</source>
       <translation>복사됨</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/model/timeline/handshakes.py</name>
-    <message>
-      <source>plaintext to a TLS port</source>
-      <translation>TLS 포트에 평문 연결</translation>
-    </message>
-    <message>
-      <source>TLS to a plaintext port</source>
-      <translation>평문 포트에 TLS 연결</translation>
-    </message>
-    <message>
-      <source>unknown authority</source>
-      <translation>알 수 없는 인증 기관</translation>
-    </message>
-    <message>
-      <source>wrong host name</source>
-      <translation>호스트 이름 불일치</translation>
-    </message>
-    <message>
-      <source>certificate expired</source>
-      <translation>인증서 만료</translation>
-    </message>
-    <message>
-      <source>certificate not valid yet</source>
-      <translation>아직 유효하지 않은 인증서</translation>
-    </message>
-    <message>
-      <source>no client certificate</source>
-      <translation>클라이언트 인증서 없음</translation>
-    </message>
-    <message>
-      <source>certificate refused</source>
-      <translation>인증서 거부됨</translation>
-    </message>
-    <message>
-      <source>no rule for its certificate</source>
-      <translation>인증서에 맞는 규칙 없음</translation>
-    </message>
-    <message>
-      <source>TLS handshake failed</source>
-      <translation>TLS 핸드셰이크 실패</translation>
-    </message>
-    <message>
-      <source>request without a login</source>
-      <translation>로그인 없이 요청</translation>
-    </message>
-    <message>
-      <source>login at a port without SASL</source>
-      <translation>SASL이 없는 포트에 로그인</translation>
-    </message>
-    <message>
-      <source>wrong SASL mechanism</source>
-      <translation>잘못된 SASL 메커니즘</translation>
-    </message>
-    <message>
-      <source>unknown user</source>
-      <translation>알 수 없는 사용자</translation>
-    </message>
-    <message>
-      <source>wrong password</source>
-      <translation>잘못된 비밀번호</translation>
-    </message>
-    <message>
-      <source>token refused</source>
-      <translation>토큰 거부됨</translation>
-    </message>
-    <message>
-      <source>login expired</source>
-      <translation>로그인 만료</translation>
-    </message>
-    <message>
-      <source>login failed</source>
-      <translation>로그인 실패</translation>
-    </message>
-    <message>
-      <source>handshake not completed</source>
-      <translation>핸드셰이크 미완료</translation>
-    </message>
-    <message>
-      <source>node {id}</source>
-      <translation>노드 {id}</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} attempts</source>
-      <translation>
-        <numerusform>{n}회 시도</numerusform>
-      </translation>
     </message>
   </context>
   <context>

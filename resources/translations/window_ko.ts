@@ -167,6 +167,18 @@
       <translation>내보내기</translation>
     </message>
     <message>
+      <source>{path} exists already. Replace it?</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Replace</source>
+      <translation>바꾸기</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
       <source>Could not write {path}.
 {error}
 Choose another folder, or free some disk space.</source>
@@ -177,10 +189,6 @@ Choose another folder, or free some disk space.</source>
     <message>
       <source>Reading the rows…</source>
       <translation>행을 읽는 중…</translation>
-    </message>
-    <message>
-      <source>Cancel</source>
-      <translation>취소</translation>
     </message>
   </context>
   <context>
@@ -520,6 +528,10 @@ Choose another folder, or free some disk space.</source>
       <source>Pause {node}</source>
       <translation>{node} 일시 정지</translation>
     </message>
+    <message>
+      <source>There is no topic {topic}.</source>
+      <translation type="unfinished" />
+    </message>
     <message numerus="yes">
       <source>{n} replicas</source>
       <translation>
@@ -814,12 +826,12 @@ Choose another folder, or free some disk space.</source>
       <translation>레이아웃을 다른 이름으로 저장…</translation>
     </message>
     <message>
-      <source>Delete layout</source>
-      <translation>레이아웃 삭제</translation>
-    </message>
-    <message>
       <source>Save layout</source>
       <translation>레이아웃 저장</translation>
+    </message>
+    <message>
+      <source>Delete layout</source>
+      <translation>레이아웃 삭제</translation>
     </message>
     <message>
       <source>Name</source>
@@ -1075,6 +1087,33 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/panels/saved_items.py</name>
+    <message>
+      <source>it is damaged in line {line}; correct it or move it away</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>a newer KafkaLab wrote it, in format {version}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>it is damaged; correct it or move it away</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>another window is writing it</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>its folder cannot be written</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{path} cannot be used: {reason}. The file is left as it is; what you save now lasts only while this window is open.</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/panels/stage.py</name>
     <message>
       <source>Views</source>
@@ -1190,10 +1229,6 @@ Choose another folder, or free some disk space.</source>
     <message>
       <source>Hide rows with this value</source>
       <translation>이 값이 있는 행 숨기기</translation>
-    </message>
-    <message>
-      <source>Export</source>
-      <translation>내보내기</translation>
     </message>
   </context>
   <context>
@@ -1449,6 +1484,10 @@ Choose another folder, or free some disk space.</source>
   </context>
   <context>
     <name>kafkalab/ui/widgets/basic.py</name>
+    <message>
+      <source>Copy</source>
+      <translation>복사</translation>
+    </message>
     <message>
       <source>Copy details</source>
       <translation>세부 정보 복사</translation>

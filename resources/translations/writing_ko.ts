@@ -4,16 +4,20 @@
   <context>
     <name>kafkalab/records/files/entries.py</name>
     <message>
-      <source>Line {line}: {reason}</source>
-      <translation>{line}번째 줄: {reason}</translation>
-    </message>
-    <message>
       <source>There is no file {path}.</source>
       <translation>{path} 파일이 없습니다.</translation>
     </message>
     <message>
+      <source>The file begins with a code fence of Markdown. Remove the lines with ```.</source>
+      <translation>파일이 Markdown 코드 블록 표시로 시작합니다. ```가 있는 줄을 지우세요.</translation>
+    </message>
+    <message>
       <source>{name} is not a text file. Unpack it, or save it as CSV or JSON Lines.</source>
       <translation>{name} 파일은 텍스트 파일이 아닙니다. 압축을 풀거나 CSV 또는 JSON Lines로 저장하세요.</translation>
+    </message>
+    <message>
+      <source>There is a zero byte, which a text file does not have. Remove it.</source>
+      <translation>텍스트 파일에는 없어야 할 0 바이트가 있습니다. 지우세요.</translation>
     </message>
     <message>
       <source>{name} is not text in {encoding}. Choose the encoding in which it was saved.</source>
@@ -31,24 +35,16 @@
       <source>Not JSON at line {line}, column {column}: {reason}</source>
       <translation>{line}번째 줄 {column}열의 JSON 오류: {reason}</translation>
     </message>
-    <message>
-      <source>Two columns have the same name. The first row must name the columns.</source>
-      <translation>이름이 같은 열이 두 개 있습니다. 첫 행에는 열 이름이 있어야 합니다.</translation>
-    </message>
-    <message>
-      <source>The row has {found} cells, the header {expected}. Check its quotes, and that the file is complete.</source>
-      <translation>이 행의 셀은 {found}개이고 머리글은 {expected}개입니다. 따옴표가 맞는지, 파일이 완전한지 확인하세요.</translation>
-    </message>
-    <message>
-      <source>The quotes of this row do not match ({reason}).</source>
-      <translation>이 행의 따옴표 짝이 맞지 않습니다({reason}).</translation>
-    </message>
   </context>
   <context>
     <name>kafkalab/records/files/exporting.py</name>
     <message>
       <source>{path} is not a file. Choose another name.</source>
       <translation>{path} 경로는 파일이 아닙니다. 다른 이름을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>{path} exists, and was not replaced.</source>
+      <translation>{path} 파일이 이미 있어 바꾸지 않았습니다.</translation>
     </message>
     <message>
       <source>{path} cannot be written ({reason}). Choose another place, or close the program that has it open.</source>
@@ -81,8 +77,44 @@
   <context>
     <name>kafkalab/records/files/importing.py</name>
     <message>
+      <source>A spreadsheet seems to have changed cells, as it does with 1.77234E+12. Lines: {lines}.</source>
+      <translation>스프레드시트가 셀을 1.77234E+12처럼 바꾼 것 같습니다. 줄: {lines}.</translation>
+    </message>
+    <message>
+      <source>Timestamps without a time zone are taken as this computer's time. Lines: {lines}.</source>
+      <translation>시간대가 없는 타임스탬프는 이 컴퓨터의 시간으로 읽습니다. 줄: {lines}.</translation>
+    </message>
+    <message>
+      <source>An empty value is no tombstone, unless a column value_encoding says null. Lines: {lines}.</source>
+      <translation>value_encoding 열이 null이 아니면 빈 값은 툼스톤이 아닙니다. 줄: {lines}.</translation>
+    </message>
+    <message>
+      <source>The export has changed the spacing or the numbers of JSON; raw data would be exact. Lines: {lines}.</source>
+      <translation>내보낼 때 JSON의 공백이나 숫자가 바뀌었습니다. 원본 데이터를 포함하면 정확합니다. 줄: {lines}.</translation>
+    </message>
+    <message>
+      <source>Some records fit the topic's max.message.bytes only when compressed. Lines: {lines}.</source>
+      <translation>일부 레코드는 압축해야만 토픽의 max.message.bytes에 맞습니다. 줄: {lines}.</translation>
+    </message>
+    <message>
+      <source>Records without a value are tombstones. Lines: {lines}.</source>
+      <translation>값이 없는 레코드는 툼스톤입니다. 줄: {lines}.</translation>
+    </message>
+    <message>
+      <source>The records are written in the order of their offsets, not in that of the file.</source>
+      <translation>레코드는 파일의 순서가 아니라 오프셋 순서로 씁니다.</translation>
+    </message>
+    <message>
+      <source>{program} saves what it shows: data that it has decoded with a schema arrives as JSON, unless you choose a format.</source>
+      <translation>{program}에서는 화면에 보이는 내용을 저장합니다. 형식을 고르지 않으면 스키마로 디코딩된 데이터는 JSON으로 들어갑니다.</translation>
+    </message>
+    <message>
       <source>{name} has no records.</source>
       <translation>{name} 파일에 레코드가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The topic's settings cannot be read, so the sizes of the records are not checked.</source>
+      <translation>토픽 설정을 읽을 수 없어 레코드 크기를 검사하지 않습니다.</translation>
     </message>
     <message>
       <source>{name} is an unfinished file. Export or download it again.</source>
@@ -97,6 +129,10 @@
       <translation>{name} 파일이 검사 후에 바뀌었습니다. 다시 읽으세요.</translation>
     </message>
     <message>
+      <source>A key can be taken from a field only if each object or row is a value.</source>
+      <translation>각 객체나 행이 값일 때만 필드에서 키를 가져올 수 있습니다.</translation>
+    </message>
+    <message>
       <source>The record has no field “value”. Add it, or import the content as values.</source>
       <translation>레코드에 “value” 필드가 없습니다. 필드를 추가하거나 내용을 값으로 가져오세요.</translation>
     </message>
@@ -104,24 +140,235 @@
       <source>There is no field “{name}” to take the key from.</source>
       <translation>키로 사용할 “{name}” 필드가 없습니다.</translation>
     </message>
+    <message>
+      <source>These fields are left out: {names}.</source>
+      <translation>다음 필드는 제외됩니다: {names}.</translation>
+    </message>
+    <message>
+      <source>The column “{name}” mixes numbers and text, or has numbers in a local spelling: “{cell}” in line {line}. Write numbers like 1234.5, or make it a text column.</source>
+      <translation>“{name}” 열에 숫자와 텍스트가 섞여 있거나 지역 표기의 숫자가 있습니다: {line}번째 줄의 “{cell}”. 숫자를 1234.5처럼 쓰거나 텍스트 열로 지정하세요.</translation>
+    </message>
+    <message>
+      <source>Line {line} looks like a row of totals, and would become a record.</source>
+      <translation>{line}번째 줄은 합계 행처럼 보이며, 그대로 레코드가 됩니다.</translation>
+    </message>
+    <message>
+      <source>The file has records of several topics: {names}.</source>
+      <translation>파일에 여러 토픽의 레코드가 있습니다: {names}.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/files/layouts.py</name>
+    <message>
+      <source>The fields are named like those of a record, but the key or the value is missing. Each entry is taken whole.</source>
+      <translation>필드 이름은 레코드와 같지만 키나 값이 없습니다. 각 항목 전체를 값으로 가져옵니다.</translation>
+    </message>
+    <message>
+      <source>The two columns are taken as key and value.</source>
+      <translation>두 열을 키와 값으로 읽습니다.</translation>
+    </message>
+    <message>
+      <source>Name the columns, like key, value, timestamp.</source>
+      <translation>key, value, timestamp처럼 열 이름을 지정하세요.</translation>
+    </message>
+    <message>
+      <source>The objects have only a field “value”, whose content is taken as the value.</source>
+      <translation>객체에 “value” 필드만 있어 그 내용을 값으로 가져옵니다.</translation>
+    </message>
+    <message>
+      <source>Line {line} looks like a record with key and value, but line {other} does not. Each entry is taken whole.</source>
+      <translation>{line}번째 줄은 키와 값이 있는 레코드처럼 보이지만 {other}번째 줄은 그렇지 않습니다. 각 항목 전체를 값으로 가져옵니다.</translation>
+    </message>
+    <message>
+      <source>Line {line} has a list of records inside, which is taken as one value.</source>
+      <translation>{line}번째 줄 안에 레코드 목록이 있으며, 전체를 값 하나로 가져옵니다.</translation>
+    </message>
+    <message>
+      <source>Line {line} looks like a record with key and value, but the file does not begin with JSON.</source>
+      <translation>{line}번째 줄은 키와 값이 있는 레코드처럼 보이지만 파일이 JSON으로 시작하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The lines could be the rows of a table.</source>
+      <translation>각 줄이 표의 행일 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/files/limits.py</name>
+    <message>
+      <source>{topic} is an internal topic, to which only brokers write.</source>
+      <translation>{topic} 토픽은 브로커만 쓰는 내부 토픽입니다.</translation>
+    </message>
+    <message>
+      <source>The file names partition {partition}, which {topic} does not have. Turn off Keep partitions, or add partitions.</source>
+      <translation>파일에 지정된 {partition}번 파티션이 {topic} 토픽에 없습니다. 파티션 유지를 끄거나 파티션을 추가하세요.</translation>
+    </message>
+    <message>
+      <source>The record has no key, which the compacted topic {topic} needs.</source>
+      <translation>컴팩션 토픽 {topic}에는 키가 필요한데 이 레코드에는 없습니다.</translation>
+    </message>
+    <message>
+      <source>The topic's {setting} does not allow the timestamp {time}. Change it, or do not keep the timestamps.</source>
+      <translation>토픽의 {setting} 설정이 타임스탬프 {time} 값을 허용하지 않습니다. 설정을 바꾸거나 타임스탬프를 유지하지 마세요.</translation>
+    </message>
+    <message>
+      <source>The record takes {size} bytes, and the topic's max.message.bytes is {limit}. Raise it, or compress.</source>
+      <translation>레코드는 {size}바이트이고 토픽의 max.message.bytes는 {limit}입니다. 설정을 높이거나 압축하세요.</translation>
+    </message>
+    <message>
+      <source>The record takes {size} bytes, and max.message.bytes is {limit} unless the topic sets it.</source>
+      <translation>레코드는 {size}바이트이고, 토픽에서 따로 정하지 않으면 max.message.bytes는 {limit}입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/files/options.py</name>
+    <message>
+      <source>Line {line}: {reason}</source>
+      <translation>{line}번째 줄: {reason}</translation>
+    </message>
+    <message>
+      <source>The file has the form of an export of {program}.</source>
+      <translation>{program}에서 내보낸 파일의 형태입니다.</translation>
+    </message>
+    <message>
+      <source>The delimiter is “{sign}”.</source>
+      <translation>구분자는 “{sign}”입니다.</translation>
+    </message>
+    <message>
+      <source>The header is in line {line}.</source>
+      <translation>머리글은 {line}번째 줄에 있습니다.</translation>
+    </message>
+    <message>
+      <source>There is no header.</source>
+      <translation>머리글이 없습니다.</translation>
+    </message>
+    <message>
+      <source>The file has records with key and value.</source>
+      <translation>파일에 키와 값이 있는 레코드가 있습니다.</translation>
+    </message>
+    <message>
+      <source>Each line is a value.</source>
+      <translation>각 줄이 값입니다.</translation>
+    </message>
+    <message>
+      <source>Each row becomes a JSON object, which is the value.</source>
+      <translation>각 행은 JSON 객체가 되어 값으로 들어갑니다.</translation>
+    </message>
+    <message>
+      <source>Each JSON document is a value.</source>
+      <translation>각 JSON 문서가 값입니다.</translation>
+    </message>
+    <message>
+      <source>The delimiter is a comma.</source>
+      <translation>구분자는 쉼표입니다.</translation>
+    </message>
+    <message>
+      <source>The delimiter is a semicolon.</source>
+      <translation>구분자는 세미콜론입니다.</translation>
+    </message>
+    <message>
+      <source>The delimiter is a tab.</source>
+      <translation>구분자는 탭입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/files/origins.py</name>
+    <message>
+      <source>This is CSV of {program}, from which the records cannot be restored exactly. Export them as JSON.</source>
+      <translation>{program}의 CSV이며, 여기서는 레코드를 정확히 복원할 수 없습니다. JSON으로 내보내세요.</translation>
+    </message>
+    <message>
+      <source>Redpanda Console has not saved all bytes of this record. Save it with “Include raw data”.</source>
+      <translation>Redpanda Console이 이 레코드의 바이트를 모두 저장하지 않았습니다. “Include raw data”를 켜고 저장하세요.</translation>
+    </message>
+    <message>
+      <source>{program} has not saved all bytes of this record. Export the topic with kafkalab export.</source>
+      <translation>{program}에서 이 레코드의 바이트를 모두 저장하지 않았습니다. kafkalab export로 토픽을 내보내세요.</translation>
+    </message>
+    <message>
+      <source>{program} has decoded this record from {encoding}. Choose the format to write it in, or export its raw bytes.</source>
+      <translation>{program}에서 이 레코드를 {encoding} 형식에서 디코딩했습니다. 쓸 형식을 고르거나 원본 바이트를 내보내세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/records/files/tables.py</name>
+    <message>
+      <source>Line {line} is no header: it is empty, or too far down.</source>
+      <translation>{line}번째 줄은 머리글이 아닙니다. 비어 있거나 너무 아래에 있습니다.</translation>
+    </message>
+    <message>
+      <source>The row has {found} cells, the table {expected}. Check the delimiter, the quotes, and that the file is complete.</source>
+      <translation>이 행의 셀은 {found}개, 표의 열은 {expected}개입니다. 구분자와 따옴표, 파일이 완전한지 확인하세요.</translation>
+    </message>
+    <message>
+      <source>The quotes of this row do not match. A quote inside quotes is written twice.</source>
+      <translation>이 행의 따옴표가 맞지 않습니다. 따옴표 안의 따옴표는 두 번 씁니다.</translation>
+    </message>
+    <message>
+      <source>Both “{sign}” and “{other}” could be the delimiter.</source>
+      <translation>“{sign}”, “{other}” 모두 구분자일 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>No delimiter was found, so the table has one column.</source>
+      <translation>구분자를 찾지 못해 열이 하나인 표로 읽습니다.</translation>
+    </message>
+    <message>
+      <source>Line {line} is read as data, but looks like a header: “{cells}”.</source>
+      <translation>{line}번째 줄을 데이터로 읽지만 머리글처럼 보입니다: “{cells}”.</translation>
+    </message>
+    <message>
+      <source>Line {line} is taken as the header, and the lines above it are skipped: “{cells}”.</source>
+      <translation>{line}번째 줄을 머리글로 읽고 그 위의 줄은 건너뜁니다: “{cells}”.</translation>
+    </message>
+    <message>
+      <source>Line {line} looks like data, so the table is read without a header: “{cells}”.</source>
+      <translation>{line}번째 줄이 데이터처럼 보여 머리글 없이 표를 읽습니다: “{cells}”.</translation>
+    </message>
+    <message>
+      <source>Line {line} is taken as the header, but could be data: “{cells}”.</source>
+      <translation>{line}번째 줄을 머리글로 읽지만 데이터일 수도 있습니다: “{cells}”.</translation>
+    </message>
+    <message>
+      <source>Two columns have the name “{name}”. One row must name the columns, or the table has no header.</source>
+      <translation>이름이 “{name}”인 열이 두 개입니다. 한 행에 열 이름이 있어야 하며, 없다면 머리글이 없는 표입니다.</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/records/formats/avro.py</name>
     <message>
-      <source>The attribute {name} is missing.</source>
-      <translation>{name} 속성이 없습니다.</translation>
+      <source>By the schema {name} these few bytes stand for more data than can be shown.</source>
+      <translation>{name} 스키마에 따르면 이 적은 바이트가 표시할 수 없을 만큼 많은 데이터를 나타냅니다.</translation>
+    </message>
+    <message>
+      <source>The bytes do not fit the schema {name}, or are nested too deeply.</source>
+      <translation>바이트가 {name} 스키마에 맞지 않거나 너무 깊게 중첩되어 있습니다.</translation>
     </message>
     <message>
       <source>The bytes do not fit the schema {name}.</source>
       <translation>바이트가 {name} 스키마와 맞지 않습니다.</translation>
     </message>
     <message>
-      <source>The type {name} is not defined.</source>
-      <translation>{name} 타입이 정의되지 않았습니다.</translation>
+      <source>The schema's defaults make this record too large, or its unions too ambiguous. Write more of it out.</source>
+      <translation>스키마의 기본값 때문에 레코드가 너무 커지거나 유니온이 너무 모호합니다. 레코드를 더 자세히 쓰세요.</translation>
+    </message>
+    <message>
+      <source>The record, with the defaults of its schema, is nested too deeply.</source>
+      <translation>스키마의 기본값을 채운 레코드가 너무 깊게 중첩되어 있습니다.</translation>
+    </message>
+    <message>
+      <source>it is nested too deeply</source>
+      <translation>너무 깊게 중첩되어 있습니다</translation>
+    </message>
+    <message>
+      <source>It was looked for in the .avsc files of the schema's folder and of the folders below.</source>
+      <translation>스키마가 있는 폴더와 그 하위 폴더의 .avsc 파일에서 찾아보았습니다.</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/records/formats/avro_types.py</name>
+    <message>
+      <source>A string of this record is not UTF-8. Its wrong bytes are shown as �, and editing loses them.</source>
+      <translation>이 레코드에 UTF-8이 아닌 문자열이 있습니다. 잘못된 바이트는 �로 표시되며, 편집하면 사라집니다.</translation>
+    </message>
     <message>
       <source>{field} must be {expected}, not {found}.</source>
       <translation>{field} 필드는 {expected} 타입이어야 합니다. 입력된 값: {found}</translation>
@@ -134,24 +381,28 @@
       <source>{field} is missing, and has no default.</source>
       <translation>{field} 필드가 빠졌고 기본값도 없습니다.</translation>
     </message>
-    <message>
-      <source>Arrays whose items take no bytes are not supported.</source>
-      <translation>항목 크기가 0바이트인 배열은 지원하지 않습니다.</translation>
-    </message>
   </context>
   <context>
     <name>kafkalab/records/formats/json_schema.py</name>
+    <message>
+      <source>The record was not checked: with this schema, that takes too long.</source>
+      <translation>레코드를 검사하지 않았습니다. 이 스키마로는 너무 오래 걸립니다.</translation>
+    </message>
+    <message>
+      <source>{field} violates the schema: {reason}</source>
+      <translation>{field} 필드가 스키마를 위반합니다: {reason}</translation>
+    </message>
     <message>
       <source>The reference {name} cannot be resolved. Nothing is downloaded: put that schema beside this one.</source>
       <translation>{name} 참조를 찾을 수 없습니다. 자동으로 내려받지 않으므로 해당 스키마를 같은 폴더에 두세요.</translation>
     </message>
     <message>
-      <source>The data cannot be checked, because the schema's pattern {pattern} takes too long. Simplify it.</source>
-      <translation>스키마의 패턴({pattern})을 검사하는 데 너무 오래 걸려 데이터를 확인할 수 없습니다. 패턴을 단순하게 바꾸세요.</translation>
+      <source>The record was not checked: it is nested too deeply, or the schema refers to itself without end.</source>
+      <translation>레코드를 검사하지 않았습니다. 너무 깊게 중첩되어 있거나 스키마가 자신을 끝없이 참조합니다.</translation>
     </message>
     <message>
-      <source>{field} violates the schema: {reason}</source>
-      <translation>{field} 필드가 스키마를 위반합니다: {reason}</translation>
+      <source>a keyword in it, or in a schema that it refers to, has a wrong value</source>
+      <translation>이 스키마나 참조된 스키마의 키워드에 잘못된 값이 있습니다</translation>
     </message>
   </context>
   <context>
@@ -163,6 +414,10 @@
   </context>
   <context>
     <name>kafkalab/records/formats/opening.py</name>
+    <message>
+      <source>The record was written with another schema (fingerprint {id}), so what is shown may be wrong.</source>
+      <translation>레코드가 다른 스키마(지문 {id})로 기록되어 표시된 내용이 틀릴 수 있습니다.</translation>
+    </message>
     <message>
       <source>Choose the subject to write with under Schema registry.</source>
       <translation>스키마 레지스트리에서 쓰기에 사용할 서브젝트를 선택하세요.</translation>
@@ -178,18 +433,6 @@
   </context>
   <context>
     <name>kafkalab/records/formats/plain.py</name>
-    <message>
-      <source>Not JSON at line {line}, column {column}: {reason}</source>
-      <translation>{line}번째 줄 {column}열의 JSON 오류: {reason}</translation>
-    </message>
-    <message>
-      <source>The JSON is nested too deeply, or has a number with thousands of digits.</source>
-      <translation>JSON이 너무 깊게 중첩되었거나 수천 자리의 숫자가 있습니다.</translation>
-    </message>
-    <message>
-      <source>JSON has no {name}. Put it in quotes, or write null.</source>
-      <translation>JSON에는 {name} 값이 없습니다. 따옴표로 감싸거나 null을 입력하세요.</translation>
-    </message>
     <message>
       <source>Not UTF-8 text at byte {position}.</source>
       <translation>바이트 위치 {position}에서 UTF-8 텍스트가 아닙니다.</translation>
@@ -212,21 +455,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/records/formats/proto_source.py</name>
-    <message>
-      <source>{name}, line {line}: {reason}</source>
-      <translation>{name}, {line}번째 줄: {reason}</translation>
-    </message>
-    <message>
-      <source>The type {name} is not defined, and these imports were not found: {files}</source>
-      <translation>{name} 타입이 정의되지 않았고 다음 import 파일을 찾지 못했습니다: {files}</translation>
-    </message>
-    <message>
-      <source>The type {name} is not defined.</source>
-      <translation>{name} 타입이 정의되지 않았습니다.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/records/formats/protobuf.py</name>
     <message>
       <source>The schema declares no message.</source>
@@ -237,20 +465,16 @@
       <translation>바이트가 {name} 스키마와 맞지 않습니다.</translation>
     </message>
     <message>
-      <source>The record has fields that the schema lacks. They are not shown, and are lost if it is edited.</source>
-      <translation>레코드에 스키마에 없는 필드가 있습니다. 이 필드는 표시되지 않으며 편집하면 사라집니다.</translation>
-    </message>
-    <message>
-      <source>Write a JSON object with the fields of {name}.</source>
-      <translation>{name}의 필드를 담은 JSON 객체를 입력하세요.</translation>
-    </message>
-    <message>
       <source>The schema has no message {name}. Choose the schema again.</source>
       <translation>스키마에 {name} 메시지가 없습니다. 스키마를 다시 선택하세요.</translation>
     </message>
     <message>
       <source>The files import each other: {files}</source>
       <translation>파일이 서로를 import합니다: {files}</translation>
+    </message>
+    <message>
+      <source>the name of a file is not UTF-8</source>
+      <translation>파일 이름이 UTF-8이 아닙니다</translation>
     </message>
   </context>
   <context>
@@ -264,8 +488,16 @@
       <translation>레지스트리에 없는 스키마 ID가 너무 많습니다. 이 레코드에는 다른 형식을 선택하세요.</translation>
     </message>
     <message>
+      <source>The schema with id {id} is of the type {type}, which is not supported.</source>
+      <translation>ID가 {id}인 스키마는 지원하지 않는 {type} 유형입니다.</translation>
+    </message>
+    <message>
       <source>The registry has no schema with id {id}.</source>
       <translation>레지스트리에 ID가 {id}인 스키마가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The schema's references are more than {count}, larger than {megabytes} MB, or take over {seconds} s.</source>
+      <translation>스키마의 참조가 {count}개 또는 {megabytes} MB를 넘거나, 읽는 데 {seconds}초 넘게 걸립니다.</translation>
     </message>
     <message>
       <source>The registry has no subject {subject} (version {version}).</source>
@@ -274,6 +506,18 @@
     <message>
       <source>The certificate of {url} is not trusted ({reason}). Check the address, or add its authority to the system's certificates.</source>
       <translation>{url}의 인증서를 신뢰할 수 없습니다({reason}). 주소를 확인하거나 해당 인증 기관을 시스템 인증서에 추가하세요.</translation>
+    </message>
+    <message>
+      <source>No TLS connection to {url} could be made ({reason}). Check whether the address begins with http://.</source>
+      <translation>{url}에 TLS로 연결하지 못했습니다({reason}). 주소가 http://로 시작해야 하는지 확인하세요.</translation>
+    </message>
+    <message>
+      <source>timed out</source>
+      <translation>시간 초과</translation>
+    </message>
+    <message>
+      <source>connection closed</source>
+      <translation>연결 닫힘</translation>
     </message>
     <message>
       <source>The registry at {url} does not answer ({reason}). Check its address, and that it runs.</source>
@@ -297,6 +541,10 @@
     <message>
       <source>The schema is not valid {language}: {reason}</source>
       <translation>올바른 {language} 스키마가 아닙니다: {reason}</translation>
+    </message>
+    <message>
+      <source>No example of moderate size was found that passes this schema. Write the record by hand.</source>
+      <translation>이 스키마를 통과하는 적당한 크기의 예시를 찾지 못했습니다. 레코드를 직접 작성하세요.</translation>
     </message>
     <message>
       <source>There is no file {path}. Choose the schema again.</source>
@@ -373,8 +621,16 @@
       <translation>같은 레코드의 키</translation>
     </message>
     <message>
+      <source>The generators of one record may give at most {count} characters.</source>
+      <translation>레코드 하나의 생성기는 최대 {count}자까지 만들 수 있습니다.</translation>
+    </message>
+    <message>
       <source>There is no generator {name}. There are: {names}</source>
       <translation>{name} 생성기가 없습니다. 사용할 수 있는 생성기: {names}</translation>
+    </message>
+    <message>
+      <source>The arguments of the generator {name} may have at most {count} characters.</source>
+      <translation>{name} 생성기의 인수는 최대 {count}자까지 쓸 수 있습니다.</translation>
     </message>
     <message>
       <source>Write the generator {name} like {example}.</source>
@@ -627,6 +883,42 @@
       <translation>한 줄이 값 하나</translation>
     </message>
     <message>
+      <source>Comma</source>
+      <translation>쉼표</translation>
+    </message>
+    <message>
+      <source>Semicolon</source>
+      <translation>세미콜론</translation>
+    </message>
+    <message>
+      <source>Tab character</source>
+      <translation>탭 문자</translation>
+    </message>
+    <message>
+      <source>Vertical bar</source>
+      <translation>세로줄</translation>
+    </message>
+    <message>
+      <source>Colon</source>
+      <translation>콜론</translation>
+    </message>
+    <message>
+      <source>Space character</source>
+      <translation>공백 문자</translation>
+    </message>
+    <message>
+      <source>Check the choice of Content.</source>
+      <translation>내용 선택을 확인하세요.</translation>
+    </message>
+    <message>
+      <source>Check the choice of Delimiter.</source>
+      <translation>구분자 선택을 확인하세요.</translation>
+    </message>
+    <message>
+      <source>Check the choice of Header row.</source>
+      <translation>머리글 행 선택을 확인하세요.</translation>
+    </message>
+    <message>
       <source>Import records</source>
       <translation>레코드 가져오기</translation>
     </message>
@@ -679,6 +971,30 @@
       <translation>텍스트 열</translation>
     </message>
     <message>
+      <source>Delimiter</source>
+      <translation>구분자</translation>
+    </message>
+    <message>
+      <source>Header row</source>
+      <translation>머리글 행</translation>
+    </message>
+    <message>
+      <source>No header</source>
+      <translation>머리글 없음</translation>
+    </message>
+    <message>
+      <source>Line {line}</source>
+      <translation>{line}번째 줄</translation>
+    </message>
+    <message>
+      <source>Like key, value</source>
+      <translation>예: key, value</translation>
+    </message>
+    <message>
+      <source>Column names</source>
+      <translation>열 이름</translation>
+    </message>
+    <message>
       <source>File</source>
       <translation>파일</translation>
     </message>
@@ -702,29 +1018,11 @@
       <source>Checking the file: {count} records so far…</source>
       <translation>파일 검사 중: 현재까지 레코드 {count}개…</translation>
     </message>
-    <message>
-      <source>The file names partition {partition}, which {topic} does not have. Turn off Keep partitions, or add partitions.</source>
-      <translation>파일에 지정된 {partition}번 파티션이 {topic} 토픽에 없습니다. 파티션 유지를 끄거나 파티션을 추가하세요.</translation>
-    </message>
     <message numerus="yes">
       <source>{n} records are ready to import.</source>
       <translation>
         <numerusform>레코드 {n}개를 가져올 수 있습니다.</numerusform>
       </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} lines above the header are skipped.</source>
-      <translation>
-        <numerusform>머리글 위의 {n}줄은 건너뜁니다.</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>These fields are left out: {names}.</source>
-      <translation>다음 필드는 제외됩니다: {names}.</translation>
-    </message>
-    <message>
-      <source>These columns mix numbers and text, or group digits: {names}. Write numbers like 1234.5, or name them as text columns.</source>
-      <translation>다음 열에는 숫자와 텍스트가 섞여 있거나 자릿수 구분 기호가 있습니다: {names}. 숫자를 1234.5처럼 쓰거나 텍스트 열로 지정하세요.</translation>
     </message>
     <message>
       <source>Retention counts from the timestamps, and the oldest is {time}.</source>
@@ -931,6 +1229,18 @@
       <translation>지금 나가면 남은 레코드는 전송되지 않고, 내보내기 파일도 만들어지지 않습니다.</translation>
     </message>
     <message>
+      <source>These programs use the cluster: {programs}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Leaving stops the cluster, and the programs lose their connections. Its records are kept.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Leaving stops these programs. Their settings are kept.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>Stop and leave</source>
       <translation>중지하고 나가기</translation>
     </message>
@@ -963,6 +1273,14 @@
     <message>
       <source>Hex</source>
       <translation>16진수</translation>
+    </message>
+    <message>
+      <source>Protobuf without schema</source>
+      <translation>스키마 없는 Protobuf</translation>
+    </message>
+    <message>
+      <source>Avro container</source>
+      <translation>Avro 컨테이너</translation>
     </message>
     <message>
       <source>Format of keys</source>
