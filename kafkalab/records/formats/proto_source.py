@@ -36,7 +36,7 @@ class Source:
             if found[1]:
                 self._starts.append(found.start())
                 self._tokens.append(found[1])
-        self._imports = [found for at in self._statements("import") if (found := self._import_at(at))]
+        self._imports = [one for at in self._statements("import") if (one := self._import_at(at))]
 
     @property
     def imports(self) -> list[str]:
