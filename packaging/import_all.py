@@ -4,6 +4,7 @@ import importlib
 import pkgutil
 
 import kafkalab
+from kafkalab.records.formats import protobuf
 
 LEFT_OUT = ("kafkalab.__main__", "kafkalab.testing.plugin")
 """The plugin needs pytest, which no bundle has."""
@@ -11,4 +12,8 @@ LEFT_OUT = ("kafkalab.__main__", "kafkalab.testing.plugin")
 names = [module.name for module in pkgutil.walk_packages(kafkalab.__path__, "kafkalab.") if module.name not in LEFT_OUT]
 for name in names:
     importlib.import_module(name)
+# The compiler runs as a process of its own, and reads the files that a schema imports from the bundle.
+protobuf.from_registry(
+    'import "google/type/date.proto"; import "google/protobuf/any.proto"; message M { optional google.type.Date d = 1; }', {}
+)
 print(f"{len(names)} modules were imported")

@@ -43,7 +43,7 @@ class Environment:
 
     def run(self, program: str, *words: str | Path, status: int = 0) -> str:
         """What an installed program prints."""
-        variables = {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "PYTEST"))}
+        variables = {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "PYTEST", "QT_", "DISPLAY"))}
         ended = subprocess.run(
             [self.scripts / program, *words], cwd=self.folder, env=variables, stdin=subprocess.DEVNULL, capture_output=True, text=True
         )
@@ -76,6 +76,7 @@ def test_headless_is_small_and_names_what_it_lacks(environment: Environment) -> 
     for words, status, remedy in (
         ((), 1, "needs the whole program"),
         (("app", "--attach", "localhost:1"), 1, "needs the whole program"),
+        (("export", "out.json", "--topic", "a", "--bootstrap-server", "localhost:1"), 1, "pip install"),
         (("console-consumer", "--help"), 1, "pip install confluent-kafka"),
         (("exec", "--secure", "--", sys.executable, "-V"), 125, "[secure]"),
     ):
