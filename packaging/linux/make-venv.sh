@@ -8,7 +8,11 @@ venv=${1:?name a folder for the environment}
 # By this file remove-venv.sh knows the environment as ours.
 mark=$venv/made-by-kafkalab
 if [ ! -f "$mark" ]; then
-    [ ! -f "$venv/pyvenv.cfg" ] || exit 0
+    if [ -f "$venv/pyvenv.cfg" ]; then
+        # uv makes environments without pip.
+        [ ! -x "$venv/bin/python" ] || "$venv/bin/python" -c 'import pip' 2>/dev/null || "$venv/bin/python" -m ensurepip >/dev/null
+        exit 0
+    fi
     if [ -e "$venv" ] && [ -n "$(ls -A -- "$venv")" ]; then
         echo "$venv is neither empty nor a virtual environment. Name another folder: make VENV=..." >&2
         exit 1

@@ -339,8 +339,8 @@ Section "un.KafkaLab"
   ; After a later setup into another folder, these two are that one's.
   ReadRegStr $0 HKCU "${KEY}" "InstallLocation"
   ${If} $0 == $INSTDIR
-    Delete "$SMPROGRAMS\KafkaLab.lnk"
     DeleteRegKey HKCU "${KEY}"
+    Delete "$SMPROGRAMS\KafkaLab.lnk"
   ${EndIf}
 SectionEnd
 

@@ -275,6 +275,16 @@ def try_processes(program: Path) -> None:
     done("a node in a process of its own was killed and restarted")
 
 
+def try_exec(program: Path) -> None:
+    """The variables of the user's own Python reach the user's command, and disturb no process of ours."""
+    theirs = {"PYTHONPATH": r"C:\mine", "PYTHONHOME": r"C:\nowhere"}
+    command = Program(program / "bin" / "kafkalab.exe", "exec", "--isolation", "process", "--", "cmd", "/c", "set", variables=theirs)
+    status = command.end()
+    lines = {f"{name}={value}" for name, value in theirs.items()}
+    require(status == 0 and lines <= set(command.said), f"exec ended with {status}; its command lacked {lines - set(command.said)}")
+    done("exec left PYTHONPATH and PYTHONHOME to its command")
+
+
 def try_console(program: Path) -> None:
     """Ctrl+C stops a cluster in order, and so does closing the console."""
     script = wine.DRIVE_C / "end_in_console.py"
@@ -429,6 +439,7 @@ def try_program() -> None:
         try_files(program, screen.display)
     try_secure(program)
     try_processes(program)
+    try_exec(program)
     try_console(program)
     unit_tests.run(program)
     try_window(program, wine.FOLDER / "window.png")
