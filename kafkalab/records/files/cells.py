@@ -23,14 +23,16 @@ class CellTypes:
     def __init__(self, text_columns: frozenset[str], delimiter: str) -> None:
         self._text_columns = text_columns
         self._may_have_decimal_comma = delimiter == ";"
-        self._has_literals: dict[str, bool] = {}
-        self._doubtful: dict[str, tuple[int, str]] = {}
+        self._with_literals: set[str] = set()
+        self._first_text: dict[str, tuple[int, str]] = {}
+        self._local: dict[str, tuple[int, str]] = {}
         self._grouped: dict[str, tuple[int, str] | None] = {}
         """The first number like 1.234 in a column, or None once another one has shown that the point is a decimal point."""
 
     def doubtful(self) -> dict[str, tuple[int, str]]:
         """Columns with numbers and text, or with numbers in a local spelling. Each has the line and the cell that showed it."""
-        return {column: place for column, place in self._grouped.items() if place} | self._doubtful
+        mixed = {column: place for column, place in self._first_text.items() if column in self._with_literals}
+        return {column: place for column, place in self._grouped.items() if place} | self._local | mixed
 
     def as_json(self, line: int, row: Mapping[str, str]) -> str:
         """A number is never parsed: its cell is copied."""
@@ -42,9 +44,12 @@ class CellTypes:
         if not cell:
             return "null"
         literal = cell if _NUMBER.fullmatch(cell) else _BOOLEANS.get(cell)
-        is_literal = literal is not None
-        if self._has_literals.setdefault(column, is_literal) != is_literal or (not is_literal and _LOCAL_NUMBER.fullmatch(cell)):
-            self._doubtful.setdefault(column, (line, cell))
-        if self._may_have_decimal_comma and is_literal and "." in cell:
+        if literal is None:
+            self._first_text.setdefault(column, (line, cell))
+            if _LOCAL_NUMBER.fullmatch(cell):
+                self._local.setdefault(column, (line, cell))
+            return write_json(cell)
+        self._with_literals.add(column)
+        if self._may_have_decimal_comma and "." in cell:
             self._grouped[column] = self._grouped.get(column, (line, cell)) if _MAYBE_THOUSANDS.fullmatch(cell) else None
-        return literal or write_json(cell)
+        return literal
