@@ -567,7 +567,7 @@ def remember_plan(data_dir: Path, cluster: ClusterPlan) -> None:
             entry["rack"] = node.rack
         nodes[str(node.node_id)] = entry
     data = {"version": FILE_VERSION, "cluster_id": cluster.cluster_id, "host": LOOPBACK, "nodes": nodes}
-    temporary = path.with_suffix(".tmp")
+    temporary = path.with_name(f".kafkalab-{path.name}.tmp")
     with temporary.open("w", encoding="utf-8") as file:
         json.dump(data, file, indent=2)
         file.write("\n")

@@ -240,3 +240,9 @@ def test_an_address_of_another_machine_is_refused_with_the_way_out(tmp_path: Pat
         HostError, match=r"No listener can be opened on 203\.0\.113\.7, port \d+: .*set another with --host, or in listeners"
     ):
         planned(tmp_path, port=None, config={"listeners": "PLAINTEXT://203.0.113.7:29092"})
+
+
+def test_writing_the_plan_leaves_a_users_file_of_a_similar_name(tmp_path: Path) -> None:
+    (tmp_path / "cluster.tmp").write_text("mine")
+    planned(tmp_path)
+    assert (tmp_path / "cluster.tmp").read_text() == "mine"
