@@ -14,16 +14,17 @@ import platformdirs
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.launchers import own_command
 
-POLL_S: Final = 0.05
+POLL_S: Final = 0.1
 _CREATION_FLAGS: Final = getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0) | getattr(subprocess, "CREATE_NO_WINDOW", 0)
 """On Windows the node gets a hidden console of its own, so that Ctrl+C and the closing of this one do not reach it."""
 
 
 def output_file(node_id: int) -> Path:
     """Where a node's output goes: as in Kafka if ``LOG_DIR`` is set, and otherwise to a file for each id."""
-    if folder := os.environ.get("LOG_DIR"):
-        return Path(folder) / "kafkaServer.out"
-    return Path(platformdirs.user_log_dir("kafkalab", appauthor=False)) / f"kafkaServer-{node_id}.out"
+    folder = os.environ.get("LOG_DIR")
+    # On Windows an inherited handle does not append, so nodes that shared a file would overwrite each other's lines.
+    name = "kafkaServer.out" if folder and os.name != "nt" else f"kafkaServer-{node_id}.out"
+    return Path(folder or platformdirs.user_log_dir("kafkalab", appauthor=False), name)
 
 
 def start_daemon(words: Sequence[str], output: Path, started: str) -> None:

@@ -109,7 +109,7 @@ def test_a_signal_stops_the_node_in_order(ports: Iterator[int]) -> None:
 def test_a_daemon_outlives_its_command_and_a_second_one_says_why_it_cannot_start(ports: Iterator[int]) -> None:
     file, port = standalone(ports)
     first = command("kafka-run-class.sh", "-daemon", "-name", "kafkaServer", "-loggc", "kafka.Kafka", file)
-    assert first.returncode == 0 and "kafkaServer.out" in first.stderr
+    assert first.returncode == 0 and str(Path("output", "kafkaServer")) in first.stderr
     wait_for(lambda: accepts_connections("127.0.0.1", port), "the broker")
     second = command("kafka-server-start.sh", "-daemon", file)
     assert second.returncode == 1 and "is in use by process" in second.stderr
