@@ -28,10 +28,10 @@ from kafkalab.engine.cluster.saved.entry import SavedCluster
 from kafkalab.engine.cluster.saved.library import Library
 from kafkalab.engine.cluster.signals import end_signals
 from kafkalab.ui.bridge.saved_clusters import Switcher
+from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import SYSTEM
 from kafkalab.ui.model.attachment import Attachment
-from kafkalab.ui.panels.appearance import use_saved_scale
-from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.shell.appearance import use_saved_scale
 from kafkalab.ui.theme.translator import apply_language
 
 _log = logging.getLogger(__name__)

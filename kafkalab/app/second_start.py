@@ -12,9 +12,9 @@ from kafkalab.app.places import folder_of
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.log.dir_lock import WINDOW, DirLock
 from kafkalab.ui.bridge.saved_clusters import tell_window
+from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.settings import WindowSettings
-from kafkalab.ui.panels.style import build_panel_sheet
+from kafkalab.ui.shell.style import build_panel_sheet
 from kafkalab.ui.theme.style import CHOICES, apply_theme, chosen_theme
 
 
@@ -24,7 +24,7 @@ def with_free_folder(app: QApplication, options: ClusterOptions, settings: QSett
     None if the user chose to show the other window or to quit.
     """
     while (holder := DirLock.holder(folder_of(options))) is not None:
-        from kafkalab.ui.dialogs.folder_in_use import Choice, FolderInUseDialog
+        from kafkalab.ui.shell.dialogs.folder_in_use import Choice, FolderInUseDialog
 
         theme = chosen_theme(WindowSettings(settings).text("theme", "system", CHOICES))
         apply_theme(app, theme)

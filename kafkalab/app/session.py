@@ -29,7 +29,7 @@ from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.clients import is_of_user
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.panels.leaving import ask_to_leave
+from kafkalab.ui.shell.leaving import ask_to_leave
 from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)

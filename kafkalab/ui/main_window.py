@@ -13,38 +13,36 @@ from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.fault_undo import FaultUndo
 from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.bridge.preloading import preload_next
-from kafkalab.ui.dialogs.palette import CommandPalette
+from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.features.installing import install_features
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.panels.closing import ClosingOverlay
-from kafkalab.ui.panels.commands import Commands
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.context_menus import context_menu
-from kafkalab.ui.panels.docks import EXPLORER, INSPECTOR, TIMELINE, Docks
-from kafkalab.ui.panels.drops import dropped_paths, take_drop
-from kafkalab.ui.panels.explorer import ExplorerPanel
-from kafkalab.ui.panels.exports import Exports
-from kafkalab.ui.panels.help import TITLE, Help
-from kafkalab.ui.panels.icon import window_icon
-from kafkalab.ui.panels.layouts import Layouts
-from kafkalab.ui.panels.leaving import ask_to_leave
-from kafkalab.ui.panels.menus import MenuBar
-from kafkalab.ui.panels.navigation import Navigation
-from kafkalab.ui.panels.row_table import RowTable
-from kafkalab.ui.panels.sample_traffic import SampleTraffic
-from kafkalab.ui.panels.settings import WindowSettings
-from kafkalab.ui.panels.stage import CLIENTS, TOPIC
-from kafkalab.ui.panels.standard_views import add_standard_views, facts_of
-from kafkalab.ui.panels.status import StatusLine
-from kafkalab.ui.panels.timeline import TimelinePanel
-from kafkalab.ui.panels.window_actions import add_window_actions
-from kafkalab.ui.scene.cluster_view import ClusterView
-from kafkalab.ui.scene.failover_view import FailoverView
+from kafkalab.ui.shell.closing import ClosingOverlay
+from kafkalab.ui.shell.commands import Commands
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.context_menus import context_menu
+from kafkalab.ui.shell.docks import EXPLORER, INSPECTOR, TIMELINE, Docks
+from kafkalab.ui.shell.drops import dropped_paths, take_drop
+from kafkalab.ui.shell.exports import Exports
+from kafkalab.ui.shell.facts import facts_of
+from kafkalab.ui.shell.help import TITLE, Help
+from kafkalab.ui.shell.icon import window_icon
+from kafkalab.ui.shell.layouts import Layouts
+from kafkalab.ui.shell.leaving import ask_to_leave
+from kafkalab.ui.shell.menus import MenuBar
+from kafkalab.ui.shell.navigation import Navigation
+from kafkalab.ui.shell.palette import CommandPalette
+from kafkalab.ui.shell.sample_traffic import SampleTraffic
+from kafkalab.ui.shell.sidebar import ExplorerPanel
+from kafkalab.ui.shell.stage import CLIENTS, CLUSTER, FAILOVER, GROUPS, TOPIC
+from kafkalab.ui.shell.status import StatusLine
+from kafkalab.ui.shell.timeline import TimelinePanel
+from kafkalab.ui.shell.window_actions import add_window_actions
 from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.row_table import RowTable
 
 WIDTH_MIN, HEIGHT_MIN = 820, 520
 SLOW_MS: Final = 120
@@ -121,7 +119,6 @@ class MainWindow(QMainWindow):
 
         self.selection.changed.connect(self._selection_changed)
         context.menu_requested.connect(self.show_context_menu)
-        context.link_shown.connect(self._link_shown)
         context.appearance.changed.connect(self._apply_motion)
         for panel in (self.top_bar, self.explorer, self.timeline):
             context.adopt(panel)
@@ -135,17 +132,16 @@ class MainWindow(QMainWindow):
     # --- building ------------------------------------------------------------------------------------
 
     def _build_views(self) -> None:
-        self.cluster_view = ClusterView(self.cluster)
-        self.failover_view = FailoverView(self.cluster)
-        add_standard_views(self.context, self.cluster_view, self.failover_view)
+        add = self.context.add_view
+        add(CLUSTER, tr("Cluster"), order=10)
+        add(TOPIC, tr("Topics"), order=20, help_page="topics.md")
+        add(GROUPS, tr("Groups"), order=40, help_page="groups.md")
+        add(FAILOVER, tr("Failover"), order=50)
+        add(CLIENTS, tr("Clients"), order=60, help_page="clients.md")
         self.stage.view_changed.connect(lambda _: self.registry.refresh())
         self.setCentralWidget(self.stage)
-        for painted in (self.cluster_view, self.failover_view):
-            painted.painted.connect(self._meter.add_paint)
-            painted.selected.connect(self.selection.select)
-            painted.activated.connect(self.show_link)
-            painted.context_requested.connect(self.show_context_menu)
-            painted.action_requested.connect(self.commands.take_notice_action)
+        self.context.painted.connect(self._meter.add_paint)
+        self.context.notice_chosen.connect(self.commands.take_notice_action)
 
     def _build_docks(self) -> None:
         self.explorer = ExplorerPanel(self.cluster, self.selection)
@@ -203,8 +199,7 @@ class MainWindow(QMainWindow):
 
     def apply(self, changes: ChangeSet) -> None:
         """Show what changed: painted views and events at once, texts and tables a moment later."""
-        self.cluster_view.apply_change(changes)
-        self.failover_view.apply_change(changes)
+        self.context.frame_changed.emit(changes)
         self.explorer.apply(changes, self.cluster.now_ms)
         self.timeline.apply(changes)
         self._pending.parts |= changes.parts
@@ -248,15 +243,10 @@ class MainWindow(QMainWindow):
         self._refresh_slowly()
 
     def _selection_changed(self, link: Link | None) -> None:
-        self.cluster_view.set_selection(link)
-        self.failover_view.set_selection(link)
         self.inspector.show_detail(None)
 
     def _apply_motion(self) -> None:
-        reduced = self.context.appearance.reduced_motion
-        self.setAnimated(not reduced)
-        self.cluster_view.set_reduce_motion(reduced)
-        self.failover_view.set_reduce_motion(reduced)
+        self.setAnimated(not self.context.appearance.reduced_motion)
 
     # --- for commands ------------------------------------------------------------------
 
@@ -267,10 +257,6 @@ class MainWindow(QMainWindow):
     def show_link(self, link: Link) -> None:
         """Select a thing, and switch to the view that shows most about it."""
         self.context.show_link(link)
-
-    def _link_shown(self, link: Link) -> None:
-        if link.kind is LinkKind.FAILOVER:
-            self.failover_view.show_trouble()
 
     def show_all_clients(self) -> None:
         """Switch to the table of all connections."""
@@ -320,7 +306,7 @@ class MainWindow(QMainWindow):
     # --- commands of the window ------------------------------------------------------------------------------------
 
     def _show_ways_in(self) -> None:
-        from kafkalab.ui.dialogs.connect import ConnectDialog
+        from kafkalab.ui.shell.dialogs.connect import ConnectDialog
 
         dialog = ConnectDialog(self, self.gateway.ways_in(), self.theme, is_open=self.gateway.is_open(), access=self.gateway.access())
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)

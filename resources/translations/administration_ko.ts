@@ -262,7 +262,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/administration/amounts.py</name>
+    <name>kafkalab/ui/shell/changes/amounts.py</name>
     <message>
       <source>“{text}” is not a whole number.</source>
       <translation>“{text}” 값은 정수가 아닙니다.</translation>
@@ -273,7 +273,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/administration/change_dialog.py</name>
+    <name>kafkalab/ui/shell/changes/change_dialog.py</name>
     <message>
       <source>Type {name} to confirm</source>
       <translation>확인하려면 {name} 입력</translation>
@@ -284,7 +284,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/administration/parts.py</name>
+    <name>kafkalab/ui/shell/changes/parts.py</name>
     <message>
       <source>The same with Kafka's tools</source>
       <translation>같은 작업을 하는 Kafka 도구 명령</translation>
@@ -1586,7 +1586,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/itemmodels/segments.py</name>
+    <name>kafkalab/ui/features/topics/segment_rows.py</name>
     <message>
       <source>active</source>
       <translation>활성</translation>
@@ -1767,7 +1767,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/groups.py</name>
+    <name>kafkalab/ui/features/groups/members_tab.py</name>
     <message>
       <source>Time</source>
       <translation>시각</translation>
@@ -1844,7 +1844,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/segments.py</name>
+    <name>kafkalab/ui/features/topics/segments.py</name>
     <message>
       <source>Segments of the leader</source>
       <translation>리더의 세그먼트</translation>
@@ -1889,7 +1889,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/topic.py</name>
+    <name>kafkalab/ui/features/topics/log_tab.py</name>
     <message>
       <source>Tail</source>
       <translation>끝부분</translation>
@@ -1954,7 +1954,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/plots/assignment_matrix.py</name>
+    <name>kafkalab/ui/features/groups/assignment_matrix.py</name>
     <message>
       <source>Members by partitions</source>
       <translation>멤버별 파티션</translation>
@@ -1989,14 +1989,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/plots/lag.py</name>
+    <name>kafkalab/ui/features/groups/lag_plot.py</name>
     <message>
       <source>Lag over the last two minutes</source>
       <translation>최근 2분의 랙</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/plots/replica_bars.py</name>
+    <name>kafkalab/ui/features/topics/replica_bars.py</name>
     <message>
       <source>Log ends and high watermark of each replica</source>
       <translation>복제본별 로그 끝과 하이 워터마크</translation>
@@ -2051,7 +2051,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/plots/segment_lane.py</name>
+    <name>kafkalab/ui/features/topics/segment_lane.py</name>
     <message>
       <source>Segments of each replica</source>
       <translation>복제본별 세그먼트</translation>

@@ -13,7 +13,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/connect.py</name>
+    <name>kafkalab/ui/shell/dialogs/connect.py</name>
     <message>
       <source>Connect a client</source>
       <translation>클라이언트 연결</translation>
@@ -44,7 +44,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/traffic.py</name>
+    <name>kafkalab/ui/shell/dialogs/traffic.py</name>
     <message>
       <source>Sample traffic</source>
       <translation>샘플 트래픽</translation>

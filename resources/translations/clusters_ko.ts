@@ -225,7 +225,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/any_command.py</name>
+    <name>kafkalab/ui/shell/dialogs/any_command.py</name>
     <message>
       <source>{text} is not a valid {field}.</source>
       <translation>{text} 값은 올바른 {field}이(가) 아닙니다.</translation>
@@ -264,7 +264,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/folder_in_use.py</name>
+    <name>kafkalab/ui/shell/dialogs/folder_in_use.py</name>
     <message>
       <source>Process {pid} is using this cluster's files</source>
       <translation>프로세스 {pid}이(가) 이 클러스터의 파일을 사용 중입니다</translation>
@@ -1144,7 +1144,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/fault_actions.py</name>
+    <name>kafkalab/ui/shell/fault_actions.py</name>
     <message>
       <source>Select a broker, a controller or a link first.</source>
       <translation>먼저 브로커, 컨트롤러 또는 링크를 선택하세요.</translation>
@@ -1331,7 +1331,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/broker_cards.py</name>
+    <name>kafkalab/ui/features/map/broker_cards.py</name>
     <message numerus="yes">
       <source>and {n} more topics</source>
       <translation>

@@ -56,7 +56,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/login_lines.py</name>
+    <name>kafkalab/ui/shell/dialogs/login_lines.py</name>
     <message>
       <source>Language</source>
       <translation>언어</translation>

@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/ui/dialogs/command_dialogs.py</name>
+    <name>kafkalab/ui/shell/dialogs/command_dialogs.py</name>
     <message>
       <source>full: writes fail</source>
       <translation>가득 참: 쓰기 실패</translation>
@@ -270,7 +270,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/create_topic.py</name>
+    <name>kafkalab/ui/shell/dialogs/create_topic.py</name>
     <message>
       <source>Topic {name} already exists.</source>
       <translation>{name} 토픽이 이미 있습니다.</translation>
@@ -339,7 +339,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/delete_topic.py</name>
+    <name>kafkalab/ui/shell/dialogs/delete_topic.py</name>
     <message>
       <source>Delete topic {topic}</source>
       <translation>{topic} 토픽 삭제</translation>
@@ -625,7 +625,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/closing.py</name>
+    <name>kafkalab/ui/shell/closing.py</name>
     <message>
       <source>Stopping the cluster</source>
       <translation>클러스터 중지 중</translation>
@@ -652,14 +652,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/pictures.py</name>
+    <name>kafkalab/ui/widgets/pictures.py</name>
     <message>
       <source>{path} could not be written as an image</source>
       <translation>이미지로 저장할 수 없습니다: {path}</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/transactions.py</name>
+    <name>kafkalab/ui/features/transactions/view.py</name>
     <message>
       <source>Transactional id</source>
       <translation>트랜잭션 ID</translation>
@@ -734,7 +734,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/plots/state_diagram.py</name>
+    <name>kafkalab/ui/widgets/state_diagram.py</name>
     <message>
       <source>State diagram: now {state}</source>
       <translation>상태 다이어그램: 현재 {state}</translation>
@@ -745,7 +745,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/client_cards.py</name>
+    <name>kafkalab/ui/features/map/client_cards.py</name>
     <message>
       <source>connected</source>
       <translation>연결됨</translation>
@@ -778,7 +778,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/cluster_facts.py</name>
+    <name>kafkalab/ui/features/map/cluster_facts.py</name>
     <message numerus="yes">
       <source>{n} brokers</source>
       <translation>
@@ -857,7 +857,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/cluster_regions.py</name>
+    <name>kafkalab/ui/features/map/cluster_regions.py</name>
     <message>
       <source>{node}, {state}, leads {leads} of {hosts}</source>
       <translation>{node}, {state}, {hosts}개 중 리더 {leads}개</translation>
@@ -872,7 +872,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/cluster_view.py</name>
+    <name>kafkalab/ui/features/map/cluster_view.py</name>
     <message>
       <source>Cluster</source>
       <translation>클러스터</translation>
@@ -887,7 +887,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/controller_hexagons.py</name>
+    <name>kafkalab/ui/features/map/controller_hexagons.py</name>
     <message>
       <source>leader ♛ epoch {epoch}</source>
       <translation>리더 ♛ 에포크 {epoch}</translation>
@@ -910,7 +910,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/failover_view.py</name>
+    <name>kafkalab/ui/features/failover/failover_view.py</name>
     <message>
       <source>Failover</source>
       <translation>장애 조치</translation>
@@ -1109,7 +1109,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/fault_lines.py</name>
+    <name>kafkalab/ui/features/map/fault_lines.py</name>
     <message>
       <source>clients</source>
       <translation>클라이언트</translation>
@@ -1120,7 +1120,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/leadership_bands.py</name>
+    <name>kafkalab/ui/features/failover/leadership_bands.py</name>
     <message>
       <source>acks=all waited on {count} {seconds} s</source>
       <translation>{count}개에서 acks=all {seconds}초 대기</translation>
@@ -1147,7 +1147,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/scene/tips.py</name>
+    <name>kafkalab/ui/features/map/tips.py</name>
     <message>
       <source>controller {id} · {state}</source>
       <translation>컨트롤러 {id} · {state}</translation>

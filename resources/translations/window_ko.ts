@@ -119,7 +119,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/manual.py</name>
+    <name>kafkalab/ui/shell/dialogs/manual.py</name>
     <message>
       <source>KafkaLab manual</source>
       <translation>KafkaLab 설명서</translation>
@@ -138,7 +138,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/palette.py</name>
+    <name>kafkalab/ui/shell/palette.py</name>
     <message>
       <source>Command palette</source>
       <translation>명령 팔레트</translation>
@@ -161,7 +161,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/dialogs/saving.py</name>
+    <name>kafkalab/ui/widgets/saving.py</name>
     <message>
       <source>Export</source>
       <translation>내보내기</translation>
@@ -192,7 +192,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/itemmodels/explorer.py</name>
+    <name>kafkalab/ui/itemmodels/sidebar.py</name>
     <message>
       <source>Controllers</source>
       <translation>컨트롤러</translation>
@@ -435,7 +435,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/commands.py</name>
+    <name>kafkalab/ui/shell/commands.py</name>
     <message>
       <source>Kill</source>
       <translation>강제 종료</translation>
@@ -608,7 +608,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/context_menus.py</name>
+    <name>kafkalab/ui/shell/context_menus.py</name>
     <message>
       <source>Copy “{name}”</source>
       <translation>“{name}” 복사</translation>
@@ -619,7 +619,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/docks.py</name>
+    <name>kafkalab/ui/shell/docks.py</name>
     <message>
       <source>Explorer</source>
       <translation>탐색기</translation>
@@ -634,7 +634,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/drops.py</name>
+    <name>kafkalab/ui/shell/drops.py</name>
     <message>
       <source>Could not read what was dropped: {error}</source>
       <translation>끌어다 놓은 항목을 읽을 수 없습니다: {error}</translation>
@@ -645,7 +645,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/explorer.py</name>
+    <name>kafkalab/ui/shell/sidebar.py</name>
     <message>
       <source>Explorer</source>
       <translation>탐색기</translation>
@@ -656,7 +656,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/exports.py</name>
+    <name>kafkalab/ui/shell/exports.py</name>
     <message>
       <source>Export view as image…</source>
       <translation>보기를 이미지로 내보내기…</translation>
@@ -687,7 +687,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/fact_row.py</name>
+    <name>kafkalab/ui/shell/fact_row.py</name>
     <message>
       <source>Copy value</source>
       <translation>값 복사</translation>
@@ -702,7 +702,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/help.py</name>
+    <name>kafkalab/ui/shell/help.py</name>
     <message>
       <source>Help on the selection</source>
       <translation>선택 항목 도움말</translation>
@@ -761,7 +761,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/inspector.py</name>
+    <name>kafkalab/ui/shell/inspector.py</name>
     <message>
       <source>Select a broker, partition, topic, group or client to see its facts and actions.</source>
       <translation>정보와 동작을 보려면 브로커, 파티션, 토픽, 그룹 또는 클라이언트를 선택하세요.</translation>
@@ -784,7 +784,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/layouts.py</name>
+    <name>kafkalab/ui/shell/layouts.py</name>
     <message>
       <source>Layout</source>
       <translation>레이아웃</translation>
@@ -839,7 +839,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/menus.py</name>
+    <name>kafkalab/ui/shell/menus.py</name>
     <message>
       <source>File</source>
       <translation>파일</translation>
@@ -894,7 +894,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/navigation.py</name>
+    <name>kafkalab/ui/shell/navigation.py</name>
     <message>
       <source>Back</source>
       <translation>뒤로</translation>
@@ -957,7 +957,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/preferences.py</name>
+    <name>kafkalab/ui/shell/preferences.py</name>
     <message>
       <source>Action</source>
       <translation>동작</translation>
@@ -1045,7 +1045,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/row_table.py</name>
+    <name>kafkalab/ui/widgets/row_table.py</name>
     <message>
       <source>Shows rows with all these words. Also: !word, column:part, column=text, column!=text, column&gt;1.5k</source>
       <translation>모든 단어가 들어 있는 행을 표시합니다. 그 밖에: !단어, 열:일부, 열=텍스트, 열!=텍스트, 열&gt;1.5k</translation>
@@ -1076,7 +1076,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/sample_traffic.py</name>
+    <name>kafkalab/ui/shell/sample_traffic.py</name>
     <message>
       <source>Sample traffic…</source>
       <translation>샘플 트래픽…</translation>
@@ -1087,7 +1087,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/saved_items.py</name>
+    <name>kafkalab/ui/bridge/saved_items.py</name>
     <message>
       <source>it is damaged in line {line}; correct it or move it away</source>
       <translation type="unfinished" />
@@ -1114,14 +1114,14 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/stage.py</name>
+    <name>kafkalab/ui/shell/stage.py</name>
     <message>
       <source>Views</source>
       <translation>보기</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/standard_views.py</name>
+    <name>kafkalab/ui/shell/facts.py</name>
     <message>
       <source>Cluster</source>
       <translation>클러스터</translation>
@@ -1156,7 +1156,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/status.py</name>
+    <name>kafkalab/ui/shell/status.py</name>
     <message>
       <source>Events that arrived faster than the window could take them. Rates and offsets are never dropped.</source>
       <translation>창이 처리할 수 있는 것보다 빨리 도착한 이벤트입니다. 속도와 오프셋은 누락되지 않습니다.</translation>
@@ -1197,7 +1197,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/table_menu.py</name>
+    <name>kafkalab/ui/widgets/table_menu.py</name>
     <message>
       <source>Copy table as</source>
       <translation>표 복사</translation>
@@ -1232,7 +1232,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/table_panel.py</name>
+    <name>kafkalab/ui/shell/table_panel.py</name>
     <message numerus="yes">
       <source>{n} rows</source>
       <translation>
@@ -1245,7 +1245,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/timeline.py</name>
+    <name>kafkalab/ui/shell/timeline.py</name>
     <message>
       <source>Timeline</source>
       <translation>타임라인</translation>
@@ -1300,7 +1300,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/top_bar.py</name>
+    <name>kafkalab/ui/shell/top_bar.py</name>
     <message>
       <source>Starting</source>
       <translation>시작 중</translation>
@@ -1393,7 +1393,7 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/window_actions.py</name>
+    <name>kafkalab/ui/shell/window_actions.py</name>
     <message>
       <source>Quit</source>
       <translation>종료</translation>

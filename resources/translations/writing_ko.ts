@@ -1219,7 +1219,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/panels/leaving.py</name>
+    <name>kafkalab/ui/shell/leaving.py</name>
     <message>
       <source>This work is not finished:</source>
       <translation>끝나지 않은 작업이 있습니다:</translation>

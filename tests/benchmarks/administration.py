@@ -19,8 +19,8 @@ from kafkalab.engine.client.groups import Committed, set_offsets
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.ui.bridge.preloading import preload_next
-from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
-from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.shell.stage import GROUPS, OVERVIEW, TOPIC
+from kafkalab.ui.shell.stage_view import StageView
 from tests.support.administration import CONFIG, client_of
 from tests.support.live_window import LiveWindow, open_window
 

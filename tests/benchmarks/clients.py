@@ -18,7 +18,7 @@ from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.ui.panels.stage import CLIENTS, OVERVIEW
+from kafkalab.ui.shell.stage import CLIENTS, OVERVIEW
 from tests.support.live_window import open_window
 from tests.support.raw_client import RawClient
 

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING
 import psutil
 
 from tests.benchmarks.window_figures import Steps, run_program, until, until_ready
+from tests.support.pictures import map_of
 
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp
@@ -35,11 +36,11 @@ def watch(program: DesktopApp, name: str, seconds: float) -> Iterator[float]:
         return time.monotonic(), time.process_time(), sum(sum(child.cpu_times()[:2]) for child in children), records
 
     frames: list[float] = []
-    counting = program.window.cluster_view.painted.connect(frames.append)
+    counting = map_of(program.window).painted.connect(frames.append)
     before = counters()
     yield seconds
     span_s, window_s, engine_s, records = (now - then for now, then in zip(counters(), before, strict=True))
-    program.window.cluster_view.disconnect(counting)
+    map_of(program.window).disconnect(counting)
     print(
         f"{name:15} window {100 * window_s / span_s:4.1f} % {window.memory_info().rss / 1e6:4.0f} MB"
         f"   engine {100 * engine_s / span_s:4.1f} % {sum(child.memory_info().rss for child in children) / 1e6:4.0f} MB"

@@ -20,9 +20,9 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.ui.bridge.record_reader import RecordReader
-from kafkalab.ui.features.records.focus import show_records
 from kafkalab.ui.features.records.view import RecordsView
-from kafkalab.ui.panels.stage import RECORDS
+from kafkalab.ui.shell.records_focus import show_records
+from kafkalab.ui.shell.stage import RECORDS
 from tests.support.live_window import LiveWindow, open_window
 from tests.support.sample_records import produce
 

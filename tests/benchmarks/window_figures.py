@@ -22,6 +22,8 @@ from itertools import pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from tests.support.pictures import map_of
+
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp
     from kafkalab.ui.main_window import MainWindow
@@ -174,7 +176,7 @@ def scale(program: DesktopApp) -> Steps:
 
 def tell_paint(program: DesktopApp) -> Steps:
     frames: list[float] = []
-    program.window.cluster_view.painted.connect(frames.append)
+    map_of(program.window).painted.connect(frames.append)
     yield from until(lambda: frames)
     print(time.process_time(), flush=True)
 

@@ -16,11 +16,11 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.records.sources import topic_source
-from kafkalab.ui.features.records.focus import show_records
 from kafkalab.ui.features.writing.export_dialog import ExportDialog
 from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
 from kafkalab.ui.features.writing.import_dialog import ImportDialog
 from kafkalab.ui.features.writing.job_dialog import JobDialog
+from kafkalab.ui.shell.records_focus import show_records
 from tests.support.live_window import LiveWindow, open_window
 
 REPAINT_EVERY_S = 0.1

@@ -21,7 +21,7 @@ from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.workload.traffic import Workload
 
 

@@ -10,7 +10,12 @@ import importlib
 import sys
 from typing import Final
 
-_SLOW_MODULES: Final = ("numpy", "kafkalab.ui.plots.lag", "kafkalab.engine.client.client", "kafkalab.engine.coordinator.group")
+_SLOW_MODULES: Final = (
+    "numpy",
+    "kafkalab.ui.features.groups.lag_plot",
+    "kafkalab.engine.client.client",
+    "kafkalab.engine.coordinator.group",
+)
 
 
 def preload_next() -> None:

@@ -7,7 +7,7 @@ import importlib.util
 import pkgutil
 
 from kafkalab.ui import features
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 
 
 def install_features(context: WindowContext) -> None:

@@ -18,7 +18,7 @@ from kafkalab import Lab
 from kafkalab.ui.features.clients.snippet_dialog import SnippetDialog
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.stage import CLIENTS, OVERVIEW
+from kafkalab.ui.shell.stage import CLIENTS, OVERVIEW
 from tests.support.live_window import LiveWindow, live
 from tests.support.waiting import wait_for
 

@@ -13,7 +13,7 @@ from kafkalab import Lab
 from kafkalab.ui.bridge.programs import ProgramState
 from kafkalab.ui.features.programs.dialog import ProgramDialog
 from kafkalab.ui.model.attachment import Attachment
-from kafkalab.ui.panels.stage import PROGRAMS
+from kafkalab.ui.shell.stage import PROGRAMS
 from tests.support.live_window import LiveWindow, live, open_window
 
 __all__ = ["live"]

@@ -6,14 +6,14 @@ from dataclasses import replace
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.ui.itemmodels.explorer import CLIENTS, GROUPS, ExplorerModel
+from kafkalab.ui.features.groups.members_tab import group_line
 from kafkalab.ui.itemmodels.inspection import inspect
+from kafkalab.ui.itemmodels.sidebar import CLIENTS, GROUPS, ExplorerModel
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.outlook import write_outlook
 from kafkalab.ui.model.states import HealthLevel
-from kafkalab.ui.panels.groups import group_line
 from tests.support import telemetry_samples as samples
 
 

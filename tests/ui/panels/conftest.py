@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.panels.selection import Selection
+from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.widgets.actions import ActionRegistry
 from tests.support import telemetry_samples as samples
 

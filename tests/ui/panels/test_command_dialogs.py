@@ -6,10 +6,10 @@ import pytest
 from pytestqt.qtbot import QtBot
 
 from kafkalab.ui.bridge.calls import COMMANDS, Call, call, link_of, party
-from kafkalab.ui.dialogs.any_command import AnyCommandDialog
-from kafkalab.ui.dialogs.command_dialogs import ALL_OTHERS, CommandDialog, JumpClockDialog, LinkFaultDialog, ReassignDialog
 from kafkalab.ui.model.faults import CLIENTS
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.dialogs.any_command import AnyCommandDialog
+from kafkalab.ui.shell.dialogs.command_dialogs import ALL_OTHERS, CommandDialog, JumpClockDialog, LinkFaultDialog, ReassignDialog
 from tests.ui.window.fakes import NotingHost
 
 PARTIES = [(101, "controller 101"), (1, "broker 1"), (2, "broker 2")]

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 import pytest
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.dialogs.create_topic import CreateTopicDialog, name_fault, parse_configs
-from kafkalab.ui.dialogs.delete_topic import DeleteTopicDialog
+from kafkalab.ui.shell.dialogs.create_topic import CreateTopicDialog, name_fault, parse_configs
+from kafkalab.ui.shell.dialogs.delete_topic import DeleteTopicDialog
 
 
 @pytest.mark.parametrize("name", ["orders", "a.b-c_d", "x" * 249])

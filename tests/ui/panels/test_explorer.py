@@ -7,13 +7,13 @@ from PySide6.QtTest import QAbstractItemModelTester
 from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.ui.itemmodels.explorer import BROKERS, CLIENTS, CONTROLLERS, GROUPS, TOPICS, ExplorerModel
 from kafkalab.ui.itemmodels.inspection import inspect
 from kafkalab.ui.itemmodels.roles import LinkRole, RemarkRole, ToneRole
+from kafkalab.ui.itemmodels.sidebar import BROKERS, CLIENTS, CONTROLLERS, GROUPS, TOPICS, ExplorerModel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.explorer import ExplorerPanel
-from kafkalab.ui.panels.selection import Selection
+from kafkalab.ui.shell.selection import Selection
+from kafkalab.ui.shell.sidebar import ExplorerPanel
 from tests.support.telemetry_samples import SampleCluster, TopicSpec
 
 

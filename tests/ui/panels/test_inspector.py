@@ -14,9 +14,9 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.fact_row import FactRow
-from kafkalab.ui.panels.inspector import InspectorPanel
-from kafkalab.ui.panels.selection import Selection
+from kafkalab.ui.shell.fact_row import FactRow
+from kafkalab.ui.shell.inspector import InspectorPanel
+from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.widgets.actions import ActionRegistry
 from tests.support import telemetry_samples as samples
 

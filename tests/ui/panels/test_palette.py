@@ -7,9 +7,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.dialogs.palette import CommandPalette
 from kafkalab.ui.itemmodels.fuzzy import NO_MATCH, score
 from kafkalab.ui.itemmodels.palette import PaletteEntry, PaletteModel, ReasonRole
+from kafkalab.ui.shell.palette import CommandPalette
 
 
 @pytest.mark.parametrize(

@@ -8,9 +8,9 @@ import pytest
 from PySide6.QtWidgets import QFileDialog, QMessageBox, QWidget
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.dialogs.saving import ask_path
 from kafkalab.ui.itemmodels.export import TABLE_FILTERS, plain
-from kafkalab.ui.panels.pictures import write_picture
+from kafkalab.ui.widgets.pictures import write_picture
+from kafkalab.ui.widgets.saving import ask_path
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 

@@ -8,13 +8,13 @@ from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.ui.itemmodels.segments import SEGMENT_COLUMNS, segment_rows, segment_state
+from kafkalab.ui.features.topics.log_tab import TopicView
+from kafkalab.ui.features.topics.segment_rows import SEGMENT_COLUMNS, segment_rows, segment_state
+from kafkalab.ui.features.topics.segments import SegmentsPanel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Replica
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.segments import SegmentsPanel
-from kafkalab.ui.panels.selection import Selection
-from kafkalab.ui.panels.topic import TopicView
+from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.tokens import LIGHT
 from kafkalab.ui.widgets.actions import ActionRegistry

@@ -16,15 +16,15 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog, QFileDialog, QLabel, QMenu, QMessageBox
 from pytestqt.qtbot import QtBot
 
+from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.itemmodels.export import as_csv, as_json, as_markdown
 from kafkalab.ui.itemmodels.row_filter import parse_filter, term_for
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.panels.row_table import SPARE_WIDTH_MAX, RowTable
-from kafkalab.ui.panels.selection import Selection
-from kafkalab.ui.panels.settings import WindowSettings
-from kafkalab.ui.panels.table_selection import TableSelection
+from kafkalab.ui.shell.selection import Selection
+from kafkalab.ui.shell.table_selection import TableSelection
 from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.widgets.row_table import SPARE_WIDTH_MAX, RowTable
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 

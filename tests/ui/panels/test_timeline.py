@@ -11,8 +11,8 @@ from kafkalab.ui.itemmodels.timeline import HEADLINE, TimelineModel, row_test
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.timeline import rows as timeline_rows
-from kafkalab.ui.panels.selection import Selection
-from kafkalab.ui.panels.timeline import TimelinePanel
+from kafkalab.ui.shell.selection import Selection
+from kafkalab.ui.shell.timeline import TimelinePanel
 from tests.support.telemetry_samples import SampleCluster
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")

@@ -17,6 +17,10 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupMemberLevel
+from kafkalab.ui.features.groups.members_tab import GroupsView, group_line, rebalances
+from kafkalab.ui.features.topics.log_tab import TopicView
+from kafkalab.ui.features.topics.replica_bars import FIGURES_HEIGHT, _row_height, round_up, tail_span
+from kafkalab.ui.features.transactions.view import TransactionsView
 from kafkalab.ui.itemmodels.export import as_csv, as_json, table_of, write_table
 from kafkalab.ui.itemmodels.facts import band_table, group_table, replica_table
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
@@ -24,17 +28,13 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.transactions import HELD_LONG_MS
-from kafkalab.ui.panels.groups import GroupsView, group_line, rebalances
-from kafkalab.ui.panels.pictures import write_picture
-from kafkalab.ui.panels.row_table import RowTable
-from kafkalab.ui.panels.selection import Selection
-from kafkalab.ui.panels.topic import TopicView
-from kafkalab.ui.panels.transactions import TransactionsView
-from kafkalab.ui.plots.replica_bars import FIGURES_HEIGHT, _row_height, round_up, tail_span
-from kafkalab.ui.plots.state_diagram import StateDiagram, in_order, spaced
+from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.theme.tokens import DARK, LIGHT
 from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.basic import ElidedLabel
+from kafkalab.ui.widgets.pictures import write_picture
+from kafkalab.ui.widgets.row_table import RowTable
+from kafkalab.ui.widgets.state_diagram import StateDiagram, in_order, spaced
 from kafkalab.ui.widgets.traffic import RATE_MAX, TrafficControls, rate_of, step_of
 from tests.support.telemetry_samples import SampleCluster
 

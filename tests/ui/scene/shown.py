@@ -6,8 +6,8 @@ from typing import TypeVar
 
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.scene.cluster_view import ClusterView
-from kafkalab.ui.scene.failover_view import FailoverView
+from kafkalab.ui.features.failover.failover_view import FailoverView
+from kafkalab.ui.features.map.cluster_view import ClusterView
 from kafkalab.ui.theme.tokens import DARK, Theme
 
 View = TypeVar("View", ClusterView, FailoverView)

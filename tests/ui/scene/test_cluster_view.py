@@ -11,17 +11,17 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.ui.features.map.cluster_view import ClusterView
+from kafkalab.ui.features.map.fault_lines import vote_course
+from kafkalab.ui.features.map.layout import NOTICE_FOOT, NOTICE_LINE, RowMode, lay_out
+from kafkalab.ui.features.map.traffic_wires import client_wires, peer_wires
+from kafkalab.ui.features.map.wires import POINT_STEP_PX, Wire, curve, wire_width
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.scene.cluster_view import ClusterView
-from kafkalab.ui.scene.fault_lines import vote_course
-from kafkalab.ui.scene.layout import NOTICE_FOOT, NOTICE_LINE, RowMode, lay_out
-from kafkalab.ui.scene.painting import text_width, two_lines
-from kafkalab.ui.scene.traffic_wires import client_wires, peer_wires
-from kafkalab.ui.scene.wires import POINT_STEP_PX, Wire, curve, wire_width
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import DARK, LIGHT, TOPIC_COLOURS, Theme
+from kafkalab.ui.widgets.painting import text_width, two_lines
 from tests.support import telemetry_samples as samples
 from tests.ui.scene.shown import shown
 

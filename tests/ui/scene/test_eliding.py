@@ -7,9 +7,9 @@ from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFontMetrics, QImage, QPainter
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.scene.painting import draw_name
 from kafkalab.ui.theme.eliding import fit_facts, fit_name, fit_remarked_name, fit_sentence
 from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.widgets.painting import draw_name
 
 TOPIC = "shop.checkout.order-events.v2"
 

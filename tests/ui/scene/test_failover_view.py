@@ -7,10 +7,10 @@ from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QColor, QImage, QKeyEvent
 from pytestqt.qtbot import QtBot
 
+from kafkalab.ui.features.failover.failover_view import FailoverView
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.scene.failover_view import FailoverView
 from kafkalab.ui.theme.tokens import DARK, LIGHT, Theme
 from tests.support import telemetry_samples as samples
 from tests.ui.scene.shown import shown

@@ -8,17 +8,17 @@ import pytest
 from PySide6.QtCore import QPointF
 from pytestqt.qtbot import QtBot
 
+from kafkalab.ui.features.failover.failover_view import FailoverView
+from kafkalab.ui.features.map.cluster_view import ClusterView
+from kafkalab.ui.features.map.fault_lines import lay_fault_lines
+from kafkalab.ui.features.map.layout import lay_out
+from kafkalab.ui.features.map.tips import controller_tip, partition_tip
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.faults import CLIENTS
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import ReplicaRole
-from kafkalab.ui.scene.cluster_view import ClusterView
-from kafkalab.ui.scene.failover_view import FailoverView
-from kafkalab.ui.scene.fault_lines import lay_fault_lines
-from kafkalab.ui.scene.layout import lay_out
-from kafkalab.ui.scene.painting import ChipPainter
-from kafkalab.ui.scene.tips import controller_tip, partition_tip
 from kafkalab.ui.theme.tokens import DARK
+from kafkalab.ui.widgets.painting import ChipPainter
 from tests.support import telemetry_samples as samples
 
 

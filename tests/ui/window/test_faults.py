@@ -15,15 +15,15 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.bridge.calls import COMMANDS
 from kafkalab.ui.bridge.command_gateway import CommandGateway
-from kafkalab.ui.dialogs.any_command import AnyCommandDialog
-from kafkalab.ui.dialogs.command_dialogs import DiskDialog, LinkFaultDialog
-from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.faults import CLIENTS
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
-from kafkalab.ui.panels.fault_actions import OFFERED
+from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
+from kafkalab.ui.shell.dialogs.any_command import AnyCommandDialog
+from kafkalab.ui.shell.dialogs.command_dialogs import DiskDialog, LinkFaultDialog
+from kafkalab.ui.shell.fault_actions import OFFERED
 from tests.support import telemetry_samples as samples
 from tests.ui.window.fakes import NotingHost, NotingTraffic
 

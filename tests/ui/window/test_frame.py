@@ -13,16 +13,17 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.dialogs.manual import ManualDialog
+from kafkalab.ui.features.topics.log_tab import TopicView
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.appearance import use_saved_scale
-from kafkalab.ui.panels.docks import EXPLORER, INSPECTOR, TIMELINE
-from kafkalab.ui.panels.preferences import PreferencesDialog
-from kafkalab.ui.panels.stage import FAILOVER, GROUPS, TOPIC
-from kafkalab.ui.panels.topic import TopicView
+from kafkalab.ui.shell.appearance import use_saved_scale
+from kafkalab.ui.shell.dialogs.manual import ManualDialog
+from kafkalab.ui.shell.docks import EXPLORER, INSPECTOR, TIMELINE
+from kafkalab.ui.shell.preferences import PreferencesDialog
+from kafkalab.ui.shell.stage import FAILOVER, GROUPS, TOPIC
 from kafkalab.ui.theme.tokens import CONTRAST_DARK
 from kafkalab.ui.widgets.basic import EmptyState
+from tests.support.pictures import map_of
 from tests.ui.window.fakes import NotingHost
 from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
 
@@ -37,7 +38,7 @@ def _preferences(window: MainWindow, action: str) -> PreferencesDialog:
 
 def test_a_tab_is_built_when_it_is_shown_unless_it_is_withheld(window: MainWindow) -> None:
     context = window.context
-    assert [page.built for page in window.stage.pages() if page.built] == [window.cluster_view]
+    assert [page.built for page in window.stage.pages() if page.built] == [map_of(window)]
     page = context.add_tab(FAILOVER, "more", "More", QLabel, order=1)
     context.restrict(pages=lambda view, tab: "Not here." if tab == "more" else "", actions=lambda name: "Not now.")
     context.show_view(FAILOVER, "more")
@@ -53,16 +54,16 @@ def test_preferences_are_kept_and_restored(window: MainWindow, make_window: Make
     dialog.language.setCurrentText("한국어")
     dialog.scale.setCurrentText("150 %")
     dialog.motion.click()
-    assert window.cluster_view.theme is CONTRAST_DARK and window.registry["theme.contrast-dark"].isChecked()
+    assert map_of(window).theme is CONTRAST_DARK and window.registry["theme.contrast-dark"].isChecked()
     again = make_window()
-    assert again.theme is CONTRAST_DARK and again.cluster_view.reduce_motion and again.settings.text("language", "") == "ko"
+    assert again.theme is CONTRAST_DARK and map_of(again).reduce_motion and again.settings.text("language", "") == "ko"
     with monkeypatch.context() as patch:
         patch.setattr(os, "environ", {})
         use_saved_scale(again.settings)
         assert os.environ["QT_SCALE_FACTOR"] == "1.5"
     dialog.restore.click()
     assert [window.settings.text(key, "") for key in ("theme", "language", "scale")] == ["system", "system", "100"]
-    assert not window.cluster_view.reduce_motion
+    assert not map_of(window).reduce_motion
 
 
 def test_shortcuts_are_changed_without_collisions(window: MainWindow, make_window: MakeWindow) -> None:

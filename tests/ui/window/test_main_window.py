@@ -16,16 +16,17 @@ from pytestqt.qtbot import QtBot
 from kafkalab import __version__
 from kafkalab.engine.telemetry.levels import ConnectionKey
 from kafkalab.ui.bridge.command_gateway import CommandGateway
-from kafkalab.ui.dialogs.connect import ConnectDialog
 from kafkalab.ui.itemmodels.export import write_table
 from kafkalab.ui.itemmodels.palette import ReasonRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
-from kafkalab.ui.panels.stage import CLIENTS, CLUSTER, FAILOVER, GROUPS, TOPIC, VIEWS
+from kafkalab.ui.shell.dialogs.connect import ConnectDialog
+from kafkalab.ui.shell.stage import CLIENTS, CLUSTER, FAILOVER, GROUPS, TOPIC, VIEWS
 from kafkalab.ui.theme.tokens import DARK, LIGHT
 from tests.support import telemetry_samples as samples
+from tests.support.pictures import failover_of, map_of
 from tests.ui.window.fakes import NotingHost, NotingTraffic
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
@@ -116,7 +117,7 @@ def test_help_opens_the_folders_that_there_are(window: MainWindow, monkeypatch: 
         opened.append(url.toLocalFile())
         return True
 
-    monkeypatch.setattr("kafkalab.ui.panels.help.QDesktopServices.openUrl", open_url)
+    monkeypatch.setattr("kafkalab.ui.shell.help.QDesktopServices.openUrl", open_url)
     window.data_folder = tmp_path
     window.registry.refresh()
     assert not window.registry["help.log"].isEnabled() and "terminal" in window.registry["help.log"].toolTip()
@@ -178,9 +179,9 @@ def test_it_follows_the_cluster(qtbot: QtBot, window: MainWindow, model: Cluster
 
 def test_a_selection_is_the_same_everywhere(window: MainWindow) -> None:
     link = Link.of_partition("orders", 1)
-    window.cluster_view.selected.emit(link)
+    map_of(window).selected.emit(link)
     assert window.selection.link == link
-    assert window.failover_view.selection == link
+    assert failover_of(window).selection == link
     assert window.explorer.tree.currentIndex().data().startswith("1 ★3")
     assert window.inspector.shown is not None and window.inspector.shown.title == "orders-1"
     row = window.timeline.model.row_at(window.timeline.table.currentIndex().row())
@@ -264,9 +265,9 @@ def test_the_notice_restarts_the_broker_and_tells_why(
 ) -> None:
     assert model.notice is not None
     actions = {action.action: action for action in model.notice.actions}
-    _asked(qtbot, gateway, lambda: window.cluster_view.action_requested.emit(actions["restart"]))
+    _asked(qtbot, gateway, lambda: map_of(window).action_requested.emit(actions["restart"]))
     assert host.asked == [("restart", 2)]
-    window.cluster_view.action_requested.emit(NoticeAction("Why?", "why", Link.node(2)))
+    map_of(window).action_requested.emit(NoticeAction("Why?", "why", Link.node(2)))
     row = window.timeline.model.row_at(window.timeline.table.currentIndex().row())
     assert row is not None and row.link == Link.node(2)
 

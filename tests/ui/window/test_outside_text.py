@@ -36,13 +36,13 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.features.clusters.switching import install_switching
-from kafkalab.ui.features.records.focus import show_records
 from kafkalab.ui.features.records.saved_filters import SavedFilters
 from kafkalab.ui.features.writing.import_dialog import ImportDialog
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.stage import GROUPS, RECORDS
-from kafkalab.ui.scene.painted_view import PaintedView
+from kafkalab.ui.shell.records_focus import show_records
+from kafkalab.ui.shell.stage import GROUPS, RECORDS
 from kafkalab.ui.theme.painter import TextDelegate
+from kafkalab.ui.widgets.painted_view import PaintedView
 from tests.support.live_window import LiveWindow, open_window
 from tests.support.raw_client import RawClient
 from tests.support.shown_texts import painted_texts, tour

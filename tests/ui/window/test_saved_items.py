@@ -12,12 +12,12 @@ from PySide6.QtCore import QSettings
 from PySide6.QtWidgets import QLineEdit
 
 from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
+from kafkalab.ui.bridge.saved_items import FILE_NAME, SavedItems
+from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.features.records.saved_filters import SavedFilters
 from kafkalab.ui.main_window import MainWindow
-from kafkalab.ui.panels.docks import TIMELINE
-from kafkalab.ui.panels.formats import formats_of
-from kafkalab.ui.panels.saved_items import FILE_NAME, SavedItems
-from kafkalab.ui.panels.settings import WindowSettings
+from kafkalab.ui.shell.docks import TIMELINE
+from kafkalab.ui.shell.formats import formats_of
 from kafkalab.ui.widgets.format_store import FormatStore
 from tests.ui.window.test_main_window import MakeWindow, gateway, host, make_window, model
 
@@ -100,7 +100,7 @@ def test_a_file_that_cannot_be_used_is_never_replaced(make_window: MakeWindow, t
 
 
 def test_windows_that_save_at_once_lose_nothing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("kafkalab.ui.panels.saved_items.LOCK_TIMEOUT_MS", 60_000)
+    monkeypatch.setattr("kafkalab.ui.bridge.saved_items.LOCK_TIMEOUT_MS", 60_000)
     watcher = SavedItems(tmp_path / FILE_NAME)
     watcher.put("filters/first", "한\ud800")
 

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QFileDialog
 
-from kafkalab.ui.dialogs.manual import manual_dir
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.dialogs.manual import manual_dir
 from tests.support.accessibility import obstacles
 from tests.support.live_window import LiveWindow, live, window_lab
 

@@ -13,11 +13,11 @@ from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.features.access.changes import AclChange
 from kafkalab.ui.features.access.listing import AclListing
 from kafkalab.ui.features.access.verdicts import acl_words
-from kafkalab.ui.features.administration.change_dialog import ChangeDialog, confirm
-from kafkalab.ui.features.administration.parts import text_field
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.questions import Order
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog, confirm
+from kafkalab.ui.shell.changes.parts import text_field
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
 from kafkalab.ui.widgets.basic import Chooser, completer
 
 FIELD_WIDTH: Final = 320

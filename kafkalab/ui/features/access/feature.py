@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Final
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.ui.features.administration.actions import add_change
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.questions import Order
+from kafkalab.ui.shell.changes.actions import add_change
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
 
 if TYPE_CHECKING:
     from kafkalab.ui.features.access.listing import AclListing

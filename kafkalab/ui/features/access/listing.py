@@ -13,9 +13,9 @@ from kafkalab.engine.common.acl_index import AclIndex
 from kafkalab.engine.common.acls import Acl
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.common.errors import Errors
-from kafkalab.ui.features.administration.query import Query
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
 
 ASK_INTERVAL_S: Final = 2.0
 

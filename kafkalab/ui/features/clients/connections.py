@@ -13,8 +13,8 @@ from kafkalab.ui.model.clients import is_of_user
 from kafkalab.ui.model.entities import Connection
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import UNKNOWN, format_byte_rate, format_bytes, format_count
 from kafkalab.ui.widgets.basic import EmptyState
 

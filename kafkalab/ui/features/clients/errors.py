@@ -14,9 +14,9 @@ from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.client_entries import ErrorRow, by_urgency
 from kafkalab.ui.model.error_rules import advice_of, error_words, reason_of
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage import CLIENTS, OVERVIEW
-from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import CLIENTS, OVERVIEW
+from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label
 

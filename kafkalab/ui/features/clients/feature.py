@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import LinkKind
-from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
-from kafkalab.ui.panels.stage import CLIENTS, OVERVIEW
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.stage import CLIENTS, OVERVIEW
 
 if TYPE_CHECKING:
     from kafkalab.ui.features.clients.roster import Roster

@@ -12,8 +12,8 @@ from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.client_entries import ClientEntry
 from kafkalab.ui.model.error_rules import error_words
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_ago, format_byte_rate, format_count, join_names
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import EmptyState

@@ -13,8 +13,8 @@ from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.client_entries import RequestRow
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_clock
 from kafkalab.ui.widgets.basic import EmptyState
 

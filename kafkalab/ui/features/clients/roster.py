@@ -8,8 +8,8 @@ from PySide6.QtWidgets import QVBoxLayout
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.client_entries import ClientEntry, EntryKey, client_entries
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
 
 
 class Roster(QObject):

@@ -15,7 +15,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.client_entries import ClientEntry
 from kafkalab.ui.model.connecting import OWN_SECURITY_TIP
 from kafkalab.ui.model.links import LinkKind
-from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.widgets.basic import Chooser, label, segment_button
 from kafkalab.ui.widgets.code_view import CodeView
 

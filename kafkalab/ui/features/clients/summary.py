@@ -15,10 +15,10 @@ from kafkalab.ui.model.client_entries import ClientEntry
 from kafkalab.ui.model.clients import acks_words
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.row_table import RowTable
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_ms, format_offset, join_names
 from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
+from kafkalab.ui.widgets.row_table import RowTable
 
 NAMES_SHOWN_MAX: Final = 24
 _SERVED: Final = {spec.name: f"{spec.min_version}–{spec.max_version}" for spec in API_SPECS.values()}

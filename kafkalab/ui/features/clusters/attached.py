@@ -10,8 +10,8 @@ from kafkalab.ui.bridge.saved_clusters import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.attachment import why_read_only
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage import CLIENTS, FAILOVER
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import CLIENTS, FAILOVER
 from kafkalab.ui.theme.formats import format_clock
 
 _NO_PAGE: Final = {

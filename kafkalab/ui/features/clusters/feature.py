@@ -6,8 +6,8 @@ from kafkalab.ui.bridge.calls import COMMANDS, PYTHON_PREFIX, call
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import LinkKind
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.questions import Order
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
 
 
 def install(context: WindowContext) -> None:
@@ -36,8 +36,8 @@ def install(context: WindowContext) -> None:
             RemoveBrokerDialog(context, node).open()
 
     def ask_about_removal(order: Order) -> None:
-        from kafkalab.ui.features.administration.change_dialog import confirm
         from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
+        from kafkalab.ui.shell.changes.change_dialog import confirm
 
         if (node := cluster.nodes.get(order.asked.values["node_id"])) is not None and not node.is_controller:
             RemoveBrokerDialog(context, node).open()

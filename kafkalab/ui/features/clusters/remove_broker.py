@@ -5,10 +5,10 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 
 from kafkalab.ui.bridge.calls import COMMANDS, Call, Several, call
-from kafkalab.ui.dialogs.command_dialogs import CommandDialog
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Node
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.dialogs.command_dialogs import CommandDialog
 from kafkalab.ui.theme.formats import format_bytes, format_count
 from kafkalab.ui.widgets.basic import label
 

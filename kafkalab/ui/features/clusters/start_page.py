@@ -16,8 +16,8 @@ from kafkalab.ui.bridge.saved_clusters import PRESETS, Listed, SavedCluster, Swi
 from kafkalab.ui.features.clusters.columns import COLUMNS, WIDTHS
 from kafkalab.ui.features.clusters.forms import AttachForm, ClusterForm, DeleteForm, DuplicateForm, NewClusterForm, RenameForm
 from kafkalab.ui.language import tr, tr_message
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import Banner, label
 

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QPushButton
 
 from kafkalab.ui.bridge.saved_clusters import Switcher, holds_cluster
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.eliding import fit_name
 from kafkalab.ui.theme.plain_text import caption, visible_lines, window_title
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 
 
 class ChosenGroup:

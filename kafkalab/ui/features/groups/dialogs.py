@@ -5,16 +5,16 @@ from __future__ import annotations
 from pathlib import Path
 
 from kafkalab.ui.bridge.calls import Call, call
-from kafkalab.ui.dialogs.saving import ask_path
-from kafkalab.ui.features.administration import tool_lines
-from kafkalab.ui.features.administration.change_dialog import ChangeDialog, confirm
 from kafkalab.ui.features.groups.lanes import member_names, partition_words
 from kafkalab.ui.features.groups.offset_files import write_offsets
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Group
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.changes import tool_lines
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog, confirm
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.saving import ask_path
 
 
 class RemoveMembersDialog(ChangeDialog):

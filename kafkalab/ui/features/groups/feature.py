@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.ui.features.administration.actions import add_change, focus_on_click
 from kafkalab.ui.features.groups.chosen import ChosenGroup
+from kafkalab.ui.itemmodels.facts import group_table, text_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.links import LinkKind
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.questions import Order
-from kafkalab.ui.panels.stage import GROUPS
+from kafkalab.ui.shell.changes.actions import add_change, focus_on_click
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.shell.stage import GROUPS
 
 
 def install(context: WindowContext) -> None:
@@ -22,6 +23,13 @@ def install(context: WindowContext) -> None:
         from kafkalab.ui.features.groups.overview import GroupsOverview
 
         return GroupsOverview(context)
+
+    def members() -> QWidget:
+        from kafkalab.ui.features.groups.members_tab import GroupsView
+
+        view = GroupsView(context.cluster, context.selection, context.registry)
+        view.follow(context.selection.latest(LinkKind.GROUP))
+        return view
 
     def offsets() -> QWidget:
         from kafkalab.ui.features.groups.offsets_tab import OffsetsTab
@@ -41,6 +49,8 @@ def install(context: WindowContext) -> None:
     for command in ("reset_offsets", "set_offsets", "remove_members", "delete_group"):
         context.questions.add(command, ask)
     context.set_overview(GROUPS, overview, help_page="groups.md")
+    page = context.add_tab(GROUPS, "members", tr("Members"), members, order=10)
+    page.facts = lambda: text_table((), ()) if (group := chosen()) is None else group_table(group)
     context.add_tab(GROUPS, "offsets", tr("Offsets"), offsets, order=20, help_page="groups.md#offsets")
     context.add_tab(GROUPS, "rebalances", tr("Rebalances"), rebalances, order=30, help_page="groups.md#rebalances")
     _GroupActions(context, chosen).register()

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.features.groups.lanes import Span
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.eliding import fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.formats import format_clock, format_ms

@@ -14,20 +14,20 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.times import format_time
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandResult
-from kafkalab.ui.features.administration.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column
-from kafkalab.ui.features.administration.query import Query
 from kafkalab.ui.features.groups.chosen import ChosenGroup
 from kafkalab.ui.features.groups.reset_form import Reset, ResetForm
 from kafkalab.ui.features.groups.rows import signed
-from kafkalab.ui.features.records.focus import show_records
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.shell.changes.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.records_focus import show_records
+from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import set_role

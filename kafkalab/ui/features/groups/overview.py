@@ -13,8 +13,6 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, Unreachable
 from kafkalab.engine.client.offsets import timestamp_at
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.ui.features.administration.parts import stage_column
-from kafkalab.ui.features.administration.query import Query
 from kafkalab.ui.features.groups.rows import COLUMNS, CURVE_COLUMN, LAG_COLUMN, WIDTHS
 from kafkalab.ui.itemmodels.roles import Index
 from kafkalab.ui.language import tr, trn
@@ -22,9 +20,11 @@ from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.model.rates import HISTORY_POINTS_MAX
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage_view import StageView
-from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.shell.changes.parts import stage_column
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.painter import TextDelegate
 
 ASK_INTERVAL_S: Final = 1.0

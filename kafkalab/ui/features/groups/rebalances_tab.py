@@ -7,7 +7,6 @@ from math import isfinite
 from PySide6.QtCore import QAbstractItemModel
 from PySide6.QtWidgets import QFrame, QPushButton, QScrollArea
 
-from kafkalab.ui.features.administration.parts import padded_row, stage_column
 from kafkalab.ui.features.groups.chosen import ChosenGroup
 from kafkalab.ui.features.groups.lanes import Span, cause_of, spans_of
 from kafkalab.ui.features.groups.lanes_plot import LanesPlot, lane_name, span_words
@@ -16,8 +15,9 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.rebalances import Rebalance
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.shell.changes.parts import padded_row, stage_column
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import format_ago, format_clock
 from kafkalab.ui.widgets.basic import ElidedLabel
 

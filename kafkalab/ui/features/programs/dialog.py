@@ -20,8 +20,8 @@ from PySide6.QtWidgets import (
 
 from kafkalab.ui.bridge.programs import PARTITIONS, SECTIONS, SETTINGS, Program, Programs, ProgramSpec, Setting
 from kafkalab.ui.language import tr, tr_message, translatable
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage import PROGRAMS
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import PROGRAMS
 from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.basic import Chooser, completer, hairline, label, set_role
 

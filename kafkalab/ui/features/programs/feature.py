@@ -11,8 +11,8 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.programs import PRESETS, Kind, Preset, Program, Programs, ProgramSpec, ProgramState
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
-from kafkalab.ui.panels.stage import PROGRAMS
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.stage import PROGRAMS
 
 _ACTIVE: Final = (ProgramState.STARTING, ProgramState.RUNNING)
 

@@ -14,13 +14,13 @@ from kafkalab.ui.bridge.programs import HISTORY_MAX, ProgramStatus
 from kafkalab.ui.features.programs.words import batch_words
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.scene.painting import RIGHT, colour, draw_text, line_rect, pen, rounded, text_width
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_ms
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_CAPITALS_PX, FONT_SECONDARY_PX, RADIUS_CARD
+from kafkalab.ui.widgets.painting import RIGHT, colour, draw_text, line_rect, pen, rounded, text_width
 
 HEIGHT: Final = 88
 GAP: Final = 10

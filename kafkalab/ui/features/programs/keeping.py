@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalab.ui.bridge.programs import PROGRAMS_MAX, Programs, ProgramSpec
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 
 
 def keep_programs(context: WindowContext, cluster_key: str) -> None:

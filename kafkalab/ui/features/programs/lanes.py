@@ -10,12 +10,12 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.programs import PartitionReport, ProgramStatus, RecentRecord
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.scene.painting import RIGHT, colour, draw_name, draw_text
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_count, join_names
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_CAPITALS_PX, FONT_SECONDARY_PX, ink_on, topic_colour
+from kafkalab.ui.widgets.painting import RIGHT, colour, draw_name, draw_text
 
 LANE_HEIGHT: Final = 22
 NAME_WIDTH: Final = 130

@@ -14,9 +14,9 @@ from kafkalab.ui.features.programs.words import batch_words, note_on, state_word
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage_view import StageView
-from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_count, join_names
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label, set_role

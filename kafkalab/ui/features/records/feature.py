@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.ui.features.records.focus import pages_of, show_records, visible_page
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
-from kafkalab.ui.panels.stage import RECORDS, TOPIC
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.records_focus import pages_of, show_records, visible_page
+from kafkalab.ui.shell.stage import RECORDS, TOPIC
 
 
 def install(context: WindowContext) -> None:

@@ -15,8 +15,8 @@ from kafkalab.records.search.syntax import member_path
 from kafkalab.ui.features.records.wording import plain_tip
 from kafkalab.ui.itemmodels.roles import Index, MonoRole, ToneRole
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.panels.delegates import RowDelegate
 from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.delegates import RowDelegate
 
 PathRole: Final = Qt.ItemDataRole.UserRole
 

@@ -8,9 +8,9 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QInputDialog, QLineEdit, QMenu, QPushButton
 
+from kafkalab.ui.bridge.saved_items import FILTERS
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.saved_items import FILTERS
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.plain_text import caption, visible_lines
 
 EXAMPLES: Final = (

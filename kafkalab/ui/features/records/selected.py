@@ -15,15 +15,15 @@ from PySide6.QtWidgets import QDialog, QMenu, QPushButton, QVBoxLayout
 from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail
 from kafkalab.records.search.syntax import quote
 from kafkalab.ui.bridge.files import replace_file
-from kafkalab.ui.dialogs.saving import ask_path, write_failure
 from kafkalab.ui.features.records.detail import RecordDetail
-from kafkalab.ui.features.records.focus import show_records
 from kafkalab.ui.features.records.model import RecordsModel
 from kafkalab.ui.features.records.table import RecordsTable
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.records_focus import show_records
 from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.saving import ask_path, write_failure
 
 RESEND: Final = "records.resend"
 COPIED_ROWS_MAX: Final = 5000

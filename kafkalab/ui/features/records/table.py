@@ -10,11 +10,11 @@ from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu
 
 from kafkalab.ui.features.records.model import FIGURES, HEADERS, KEY, MARGIN_ROWS, OFFSET, TIME, TITLES, VALUE, Line, RecordsModel, Run
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
+from kafkalab.ui.widgets.row_table import RowTable
 
 PADDING: Final = 8
 HOLD_MS: Final = 100

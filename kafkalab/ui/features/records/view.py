@@ -19,7 +19,6 @@ from kafkalab.records.times import TimeError
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import wording
 from kafkalab.ui.features.records.completion import FieldCompleter
-from kafkalab.ui.features.records.focus import RecordsFocus
 from kafkalab.ui.features.records.model import ALL_ROWS, OFFSET, TIME, RecordsModel
 from kafkalab.ui.features.records.query_bar import QueryBar
 from kafkalab.ui.features.records.selected import SelectedRecord
@@ -27,8 +26,9 @@ from kafkalab.ui.features.records.table import RecordsTable
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.records_focus import RecordsFocus
+from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, hairline, label, set_role
 

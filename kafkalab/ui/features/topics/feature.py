@@ -5,14 +5,15 @@ from __future__ import annotations
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.calls import call
-from kafkalab.ui.features.administration.actions import add_change, focus_on_click
+from kafkalab.ui.itemmodels.facts import replica_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.entities import Partition
 from kafkalab.ui.model.links import LinkKind
-from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
-from kafkalab.ui.panels.questions import Order
-from kafkalab.ui.panels.stage import TOPIC
+from kafkalab.ui.shell.changes.actions import add_change, focus_on_click
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.shell.stage import TOPIC
 
 
 def install(context: WindowContext) -> None:
@@ -43,6 +44,13 @@ def _add_pages(context: WindowContext) -> None:
 
         return TopicsOverview(context)
 
+    def log() -> QWidget:
+        from kafkalab.ui.features.topics.log_tab import TopicView
+
+        view = TopicView(context.cluster, context.selection, context.registry)
+        view.follow(context.selection.latest(*TOPIC_KINDS))
+        return view
+
     def settings() -> QWidget:
         from kafkalab.ui.features.topics.settings_tab import SettingsTab
 
@@ -54,6 +62,7 @@ def _add_pages(context: WindowContext) -> None:
         return ReplicasTab(context)
 
     context.set_overview(TOPIC, overview, help_page="topics.md")
+    context.add_tab(TOPIC, "partitions", tr("Partitions"), log, order=10).facts = lambda: replica_table(context.cluster, context.topic)
     context.add_tab(TOPIC, "settings", tr("Settings"), settings, order=30, help_page="topics.md#settings")
     context.add_tab(TOPIC, "replicas", tr("Replicas"), replicas, order=40, help_page="topics.md#replicas")
 

@@ -13,14 +13,14 @@ from kafkalab.engine.client.placement import Plan
 from kafkalab.engine.client.reassignments import propose_plan
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.bridge.calls import Call, call
-from kafkalab.ui.features.administration.amounts import parse_integer, parse_size
-from kafkalab.ui.features.administration.change_dialog import ChangeDialog
-from kafkalab.ui.features.administration.parts import PlainTable, text_field
-from kafkalab.ui.features.administration.query import Query
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.retention import plain_span
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.changes.amounts import parse_integer, parse_size
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
+from kafkalab.ui.shell.changes.parts import PlainTable, text_field
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import format_byte_rate, format_bytes
 from kafkalab.ui.widgets.basic import Chooser
 

@@ -13,16 +13,16 @@ from kafkalab.engine.client.offsets import MAX_TIMESTAMP, MAX_TIMESTAMP_FROM, li
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import RetentionFacts
-from kafkalab.ui.features.administration.parts import stage_column
-from kafkalab.ui.features.administration.query import Query
 from kafkalab.ui.features.topics.forecast import RETENTION_SETTINGS, retention_of
 from kafkalab.ui.features.topics.rows import COLUMNS, WIDTHS, TopicRow, topic_row
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.links import LinkKind
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage_view import StageView
-from kafkalab.ui.panels.table_panel import TablePanel
+from kafkalab.ui.shell.changes.parts import stage_column
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_bytes
 from kafkalab.ui.widgets.actions import ActionButton
 

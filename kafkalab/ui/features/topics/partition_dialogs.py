@@ -11,15 +11,15 @@ from kafkalab.engine.client.offsets import list_offsets, log_ranges, partitions_
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.times import parse_time
 from kafkalab.ui.bridge.calls import Call, call
-from kafkalab.ui.features.administration import tool_lines
-from kafkalab.ui.features.administration.amounts import is_integer, parse_integer
-from kafkalab.ui.features.administration.change_dialog import ChangeDialog
-from kafkalab.ui.features.administration.parts import PlainTable, text_field
-from kafkalab.ui.features.administration.query import Query
 from kafkalab.ui.features.topics.forecast import unread_words
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable, trn
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.changes import tool_lines
+from kafkalab.ui.shell.changes.amounts import is_integer, parse_integer
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
+from kafkalab.ui.shell.changes.parts import PlainTable, text_field
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.basic import Chooser
 

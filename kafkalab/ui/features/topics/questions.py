@@ -9,14 +9,14 @@ from typing import Final
 from kafkalab.engine.client.configs import Changes, Setting, describe_topic
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.undo import Change
-from kafkalab.ui.features.administration import tool_lines
-from kafkalab.ui.features.administration.change_dialog import ConfirmDialog, confirm
-from kafkalab.ui.features.administration.query import Query
 from kafkalab.ui.features.topics.forecast import RETENTION_SETTINGS, forecast, loss_words, risk_words, unread_words
 from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
 from kafkalab.ui.language import tr, tr_message, trn
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.questions import Order
+from kafkalab.ui.shell.changes import tool_lines
+from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog, confirm
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
 
 
 def ask_to_alter(context: WindowContext, order: Order) -> None:

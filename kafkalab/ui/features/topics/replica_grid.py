@@ -10,13 +10,13 @@ from PySide6.QtCore import QModelIndex, QPoint, QRectF, Qt, Signal
 from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QMenu
 
-from kafkalab.ui.features.administration.parts import PlainTable
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.entities import Partition
 from kafkalab.ui.model.states import REPLICA_SIGNS, Tone
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.changes.parts import PlainTable
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import RADIUS_CHIP, STROKE_HAIRLINE, STROKE_RING, topic_colour

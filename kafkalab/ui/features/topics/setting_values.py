@@ -7,8 +7,8 @@ from typing import Final
 from kafkalab.engine.common.config.definition import ConfigError, ConfigType, ListOf, OneOf, to_text
 from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS
 from kafkalab.records.times import parse_duration
-from kafkalab.ui.features.administration.amounts import is_integer, parse_integer, parse_size
 from kafkalab.ui.language import tr
+from kafkalab.ui.shell.changes.amounts import is_integer, parse_integer, parse_size
 from kafkalab.ui.theme.formats import UNKNOWN, format_count
 
 _LONG_MAX: Final = str(2**63 - 1)

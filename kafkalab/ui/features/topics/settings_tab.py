@@ -14,9 +14,6 @@ from kafkalab.engine.common.config.definition import ConfigSource
 from kafkalab.records.times import format_time
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandResult
-from kafkalab.ui.features.administration import tool_lines
-from kafkalab.ui.features.administration.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column, text_field
-from kafkalab.ui.features.administration.query import Query
 from kafkalab.ui.features.topics.forecast import SegmentForecast, forecast, loss_words
 from kafkalab.ui.features.topics.questions import confirm_settings, loss_by, push_undo
 from kafkalab.ui.features.topics.setting_values import choices_of, exact_words, read_value, show_value
@@ -25,8 +22,11 @@ from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.stage_view import StageView
+from kafkalab.ui.shell.changes import tool_lines
+from kafkalab.ui.shell.changes.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column, text_field
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset
 from kafkalab.ui.widgets.basic import completer, label, set_role
 

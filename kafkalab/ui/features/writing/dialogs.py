@@ -7,14 +7,14 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.records.sources import topic_source
-from kafkalab.ui.features.records.focus import RecordsFocus, focus_of
 from kafkalab.ui.features.writing.export_dialog import ExportDialog
 from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
 from kafkalab.ui.features.writing.import_dialog import ImportDialog
 from kafkalab.ui.features.writing.job_dialog import JobDialog
 from kafkalab.ui.features.writing.write_dialog import ResendDialog, WriteDialog
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.formats import formats_of
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.formats import formats_of
+from kafkalab.ui.shell.records_focus import RecordsFocus, focus_of
 
 KEPT_MAX: Final = 8
 

@@ -18,7 +18,7 @@ from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.job_dialog import JobDialog
 from kafkalab.ui.features.writing.sending_dialog import explain
 from kafkalab.ui.language import tr, tr_message, trn
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.basic import Chooser
 from kafkalab.ui.widgets.file_field import FileField
 

@@ -6,10 +6,10 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.ui.features.records.focus import focus_of
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import why_read_only
-from kafkalab.ui.panels.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.records_focus import focus_of
 
 if TYPE_CHECKING:
     from kafkalab.ui.features.writing.dialogs import Dialogs

@@ -17,7 +17,7 @@ from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_row
 from kafkalab.ui.features.writing.record_form import RecordForm
 from kafkalab.ui.features.writing.sending_dialog import BulkDialog
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.widgets.basic import hairline, label
 from kafkalab.ui.widgets.work_dialog import LatestCheck

@@ -19,8 +19,8 @@ from kafkalab.ui.features.writing.job_dialog import row_of
 from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
 from kafkalab.ui.features.writing.sending_dialog import CLIENT_ID, BulkDialog
 from kafkalab.ui.language import tr, tr_message, translatable, trn
-from kafkalab.ui.panels.context import WindowContext
-from kafkalab.ui.panels.formats import formats_of
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.formats import formats_of
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.basic import Chooser, label
 from kafkalab.ui.widgets.file_field import FileField

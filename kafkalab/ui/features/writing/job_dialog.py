@@ -12,7 +12,7 @@ from kafkalab.engine.client.errors import Cancelled
 from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.work_dialog import WorkDialog

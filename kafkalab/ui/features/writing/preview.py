@@ -12,8 +12,8 @@ from kafkalab.records.times import format_time
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.ui.itemmodels.tables import Column, TableModel
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.row_table import RowTable
 from kafkalab.ui.theme.formats import format_bytes
+from kafkalab.ui.widgets.row_table import RowTable
 
 _DECODED_BYTES_MAX: Final = 100_000
 

@@ -13,11 +13,11 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.writing.sending import RETRY_S, Records, Sending
 from kafkalab.ui.bridge.jobs import Job
-from kafkalab.ui.features.records.focus import show_written
 from kafkalab.ui.features.writing.job_dialog import JobDialog, row_of
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.attachment import why_read_only
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.records_focus import show_written
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.basic import Chooser
 from kafkalab.ui.widgets.work_dialog import reason_of

@@ -14,7 +14,7 @@ from kafkalab.records.writing.sending import Sending
 from kafkalab.ui.features.writing.record_form import RecordForm
 from kafkalab.ui.features.writing.sending_dialog import SendingDialog
 from kafkalab.ui.language import tr
-from kafkalab.ui.panels.context import WindowContext
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.plain_text import visible_lines
 

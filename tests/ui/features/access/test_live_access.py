@@ -18,8 +18,8 @@ from kafkalab.ui.features.access.acls_page import AclsPage
 from kafkalab.ui.features.access.dialogs import AddAclDialog
 from kafkalab.ui.features.access.refusals_page import RefusalsPage
 from kafkalab.ui.features.access.verdicts import verdicts_of
-from kafkalab.ui.features.administration.change_dialog import ChangeDialog
-from kafkalab.ui.scene.tips import client_tip
+from kafkalab.ui.features.map.tips import client_tip
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
 from tests.support.live_window import LiveWindow, live
 from tests.support.raw_client import RawClient
 

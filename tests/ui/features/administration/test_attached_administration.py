@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from kafkalab import Lab
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
+from kafkalab.ui.shell.stage import GROUPS, OVERVIEW, TOPIC
 from tests.support.administration import CONFIG, HOUR_MS, hourly_topic, offsets_of
 from tests.support.whole_program import Steps, User, use_program
 

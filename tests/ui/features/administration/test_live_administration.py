@@ -16,14 +16,14 @@ from PySide6.QtWidgets import QApplication, QDialog, QTableView, QTabWidget, QWi
 from kafkalab import Lab
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
-from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
 from kafkalab.ui.features.groups.dialogs import RemoveMembersDialog
 from kafkalab.ui.features.topics.move_dialogs import MoveDialog, PlanDialog, ThrottleDialog
 from kafkalab.ui.features.topics.partition_dialogs import AddPartitionsDialog, DeleteRecordsDialog
+from kafkalab.ui.features.topics.replica_bars import tail_span
 from kafkalab.ui.model.groups import group_words
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.stage import GROUPS, OVERVIEW, TOPIC
-from kafkalab.ui.plots.replica_bars import tail_span
+from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
+from kafkalab.ui.shell.stage import GROUPS, OVERVIEW, TOPIC
 from tests.support.administration import CONFIG, HOUR_MS, client_of, consumer, hourly_topic, offsets_of, write
 from tests.support.live_window import LiveWindow, open_window
 

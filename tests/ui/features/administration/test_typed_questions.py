@@ -9,11 +9,11 @@ from PySide6.QtWidgets import QDialog
 
 from kafkalab.engine.client.configs import describe_topic
 from kafkalab.ui.bridge.calls import COMMANDS
-from kafkalab.ui.dialogs.delete_topic import DeleteTopicDialog
-from kafkalab.ui.features.administration.change_dialog import ConfirmDialog
 from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
 from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
+from kafkalab.ui.shell.dialogs.delete_topic import DeleteTopicDialog
 from tests.support.administration import client_of, hourly_topic, offsets_of
 from tests.support.live_window import LiveWindow
 from tests.ui.features.administration.test_live_administration import lab, live, settle

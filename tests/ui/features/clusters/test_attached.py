@@ -17,7 +17,7 @@ from kafkalab.ui.features.clusters.forms import AttachForm
 from kafkalab.ui.features.records.view import RecordsView
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.states import HealthLevel, NodeState
-from kafkalab.ui.panels.stage import CLIENTS, RECORDS
+from kafkalab.ui.shell.stage import CLIENTS, RECORDS
 from tests.support import apache_kafka
 from tests.support.whole_program import Steps, User, use_program
 

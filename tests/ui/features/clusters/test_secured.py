@@ -19,11 +19,11 @@ from kafkalab.engine.security.failures import Reason
 from kafkalab.engine.telemetry.wording.clients import HANDSHAKE_CAUSES
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
-from kafkalab.ui.dialogs.connect import ConnectDialog
-from kafkalab.ui.dialogs.login_lines import LoginLines
 from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
 from kafkalab.ui.features.clusters.forms import AttachForm
-from kafkalab.ui.panels.stage import RECORDS
+from kafkalab.ui.shell.dialogs.connect import ConnectDialog
+from kafkalab.ui.shell.dialogs.login_lines import LoginLines
+from kafkalab.ui.shell.stage import RECORDS
 from tests.support.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300), pytest.mark.expects_warnings]

@@ -14,10 +14,10 @@ from kafkalab.records.formats import FormatChoice, Kind
 from kafkalab.records.reading.shown import TEXT_CHARACTERS
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import detail
-from kafkalab.ui.features.records.focus import focus_of, show_records
 from kafkalab.ui.features.records.model import FIRST_ROWS, KEY, VALUE
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.stage import CLUSTER, RECORDS, TOPIC
+from kafkalab.ui.shell.records_focus import focus_of, show_records
+from kafkalab.ui.shell.stage import CLUSTER, RECORDS, TOPIC
 from tests.support.live_window import open_window
 from tests.support.sample_records import orders, produce
 

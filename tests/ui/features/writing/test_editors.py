@@ -7,9 +7,9 @@ from PySide6.QtTest import QTest
 from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
 from kafkalab.records.writing.drafts import Draft
 from kafkalab.ui.bridge.jobs import Jobs
+from kafkalab.ui.bridge.saved_items import SavedItems
 from kafkalab.ui.features.writing.content_editor import ContentEditor
 from kafkalab.ui.features.writing.headers_editor import HeadersEditor
-from kafkalab.ui.panels.saved_items import SavedItems
 from kafkalab.ui.widgets.format_chooser import ASK_FILE, FormatChooser
 from kafkalab.ui.widgets.format_store import FormatStore
 from kafkalab.ui.widgets.schema_dialogs import SchemaFileDialog

@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QApplication, QMessageBox, QPushButton
 
 from kafkalab import Lab
 from kafkalab.records.formats import FormatChoice, Kind
-from kafkalab.ui.features.records.focus import focus_of, show_records
 from kafkalab.ui.features.writing import sending_dialog
 from kafkalab.ui.features.writing.export_dialog import ExportDialog
 from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
@@ -20,7 +19,8 @@ from kafkalab.ui.features.writing.import_dialog import ImportDialog
 from kafkalab.ui.features.writing.write_dialog import ResendDialog, WriteDialog
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.panels.stage import RECORDS
+from kafkalab.ui.shell.records_focus import focus_of, show_records
+from kafkalab.ui.shell.stage import RECORDS
 from kafkalab.ui.widgets.format_chooser import ASK_REGISTRY
 from kafkalab.ui.widgets.schema_dialogs import RegistryDialog
 from tests.support.consuming import read_to_end, take

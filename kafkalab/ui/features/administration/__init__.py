@@ -1,1 +1,0 @@
-"""What the features for topics and groups share."""

@@ -1,0 +1,1 @@
+"""Leadership over time."""

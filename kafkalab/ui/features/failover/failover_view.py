@@ -1,0 +1,509 @@
+"""The failover view: leadership over time, with a row for the quorum and for each partition, and a band for each leader.
+
+A leaderless gap begins when the leader's node goes down. If there is no room for all partitions, those that lost their leader
+have rows, and the others are summed up by leader.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtGui import (
+    QPainter,
+    QPixmap,
+)
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.features.failover.leadership_bands import LeadershipBands
+from kafkalab.ui.features.failover.time_view import LABELS_WIDTH, RIGHT_MARGIN, TimeView
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.failover import Band, Mark, Wait
+from kafkalab.ui.model.failover_rows import Rest, Section, affected_first, sections
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count, format_ms, format_seconds, format_span
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.tokens import DARK_INK, broker_colour
+from kafkalab.ui.widgets.painting import CENTRE, LEFT, RIGHT, colour, draw_name, draw_text, line_rect, pen, text_width
+from kafkalab.ui.widgets.regions import HitRegion, Shape
+
+LABELS_MARGIN: Final = 34.0
+LABELS_SHARE: Final = 0.3
+"""Of the width, at most, for long names."""
+TOP: Final = 54.0
+AXIS_HEIGHT: Final = 34.0
+ARRANGED_EVERY_MS: Final = 1_000.0
+"""The choice of rows is kept this long: making it for each frame would take longer than painting."""
+ROOMY: Final = (30.0, 50.0)  # band height, row pitch
+DENSE: Final = (18.0, 22.0)
+SMALL_BELOW: Final = 36.0
+"""Rows closer together than this have small text."""
+TROUBLE_AT: Final = 0.25
+"""Where on the time axis :meth:`FailoverView.show_trouble` puts the beginning of the trouble."""
+TICKS_S: Final = (0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300)
+TICK_WIDTH_MIN: Final = 96.0
+LABEL_WIDTH_MIN: Final = 40.0
+
+
+class FailoverView(TimeView):
+    """Paints the rows, the marks of events, and links that move through time."""
+
+    def __init__(self, model: ClusterModel, parent: QWidget | None = None) -> None:
+        super().__init__(model, parent)
+        self.setAccessibleName(tr("Failover"))
+        self.setMinimumSize(420, 240)
+        self.show_internal = False
+        self._first_row = 0
+        self._partitions: list[TopicPartition] = []
+        self._rows: list[TopicPartition] = []  # those with a row of their own
+        self._rests: list[Rest] = []  # the others, summed up by leader
+        self._arranged_for: object = None
+        self._shows_all = False
+        self._reveals: TopicPartition | None = None  # to be scrolled into view by the next picture
+        self._dense = False
+        self._pitch = ROOMY[1]
+        self._labels: tuple[object, QPixmap] | None = None
+
+    # --- for the window ------------------------------------------------------------------------
+
+    def show_trouble(self) -> None:
+        """Move to where the latest trouble began, unless it is still in view."""
+        moments = self._trouble()
+        if not moments or moments[-1] >= self.model.now_ms - self.span_ms * (1 - TROUBLE_AT / 2):
+            self.follow()
+            return
+        # Include what led to it: a kill, then the fencing, then the end of the gap.
+        begun = next(at_ms for at_ms in moments if at_ms >= moments[-1] - self.span_ms / 2)
+        self.show_until(begun + self.span_ms * (1 - TROUBLE_AT))
+
+    def _trouble(self) -> list[float]:
+        """The times of failures and the beginnings of leaderless gaps, in order."""
+        history = self.model.failover
+        moments = [mark.at_ms for mark in history.marks if mark.tone in (Tone.ERROR, Tone.WARN)]
+        rows = [history.quorum, *(history.bands.get(tp, []) for tp in self._partitions)]
+        return sorted([*moments, *(band.start_ms for row in rows for band in row if band.is_gap)])
+
+    def set_show_internal(self, show: bool) -> None:
+        """Show or hide partitions of internal topics."""
+        self.show_internal = show
+        self.invalidate()
+
+    def apply_change(self, change: ChangeSet) -> None:
+        """Redraw if leadership or topics changed."""
+        if change.touches(Part.FAILOVER, Part.TOPICS):
+            self._arranged_for = None
+            self.setAccessibleDescription(self._words())
+            self.invalidate()
+
+    def selection_changed(self) -> None:
+        """Highlight the selected partition, and scroll to it."""
+        self._reveals = self.selection.topic_partition if self.selection is not None else None
+        self.invalidate()
+
+    def _words(self) -> str:
+        words, _ = self._gap_words()
+        return f"{words[:1].upper()}{words[1:]}."
+
+    # --- the picture ---------------------------------------------------------------------------
+
+    def _room(self) -> float:
+        return self.height() - TOP - AXIS_HEIGHT
+
+    def _sizes(self) -> tuple[float, float]:
+        share = (self._pitch - DENSE[1]) / (ROOMY[1] - DENSE[1])
+        return round(DENSE[0] + (ROOMY[0] - DENSE[0]) * share), self._pitch
+
+    def rows_shown(self) -> int:
+        """The number of rows that fit."""
+        return max(int(self._room() // self._sizes()[1]), 1)
+
+    def _collect_rows(self) -> None:
+        chosen = self.selection.topic_partition if self.selection is not None else None
+        right = self.right_ms
+        key = (right // ARRANGED_EVERY_MS, self.span_ms, self._room(), self.show_internal, self._shows_all, chosen)
+        if key != self._arranged_for:
+            self._arranged_for = key
+            self._partitions = [
+                partition.topic_partition
+                for topic in self.model.sorted_topics
+                if self.show_internal or not topic.internal
+                for partition in topic.sorted_partitions
+            ]
+            self._rows, self._rests = self._partitions, []
+            if not self._shows_all and len(self._partitions) >= self._room() // DENSE[1]:
+                self._rows, self._rests = affected_first(self.model.failover, self._partitions, right - self.span_ms, right, chosen)
+        # Rows share the height, up to the roomy pitch.
+        lines = 1 + len(self._rows) + len(self._rests)
+        self._pitch = min(max(self._room() // lines, DENSE[1]), ROOMY[1])
+        self._dense = self._pitch < SMALL_BELOW
+        if self._reveals is not None and self._reveals in self._rows:
+            at, shown = self._rows.index(self._reveals) + 1, self.rows_shown() - len(self._rests)
+            self._first_row = at - 1 if at <= self._first_row else max(self._first_row, at - shown + 1)
+        self._reveals = None
+        self._first_row = min(self._first_row, self._first_row_max())
+        longest = max((str(tp) for tp in self._rows), key=len, default="")
+        wanted = text_width(longest, ui_font(semibold=True)) + LABELS_MARGIN
+        self.labels_width = round(min(max(wanted, LABELS_WIDTH), max(self.width() * LABELS_SHARE, LABELS_WIDTH)))
+
+    def scroll_rows(self, rows: int) -> None:
+        """Scroll by this many rows, within the list."""
+        self._first_row = min(max(self._first_row + rows, 0), self._first_row_max())
+        self.invalidate()
+
+    def _first_row_max(self) -> int:
+        return max(1 + len(self._rows) + len(self._rests) - self.rows_shown(), 0)
+
+    def _longest_gap(self) -> tuple[float, TopicPartition | None]:
+        right = self.right_ms
+        return self.model.failover.longest_gap(right - self.span_ms, right, self._partitions)
+
+    def draw_picture(self, painter: QPainter, ratio: float) -> None:
+        """Draw everything, for all of it moves with time."""
+        theme = self.theme
+        painter.fillRect(self.rect(), colour(theme.bg))
+        self.regions.clear()
+        self._collect_rows()
+        self._draw_head(painter)
+        if not self._partitions and not self.model.failover.quorum:
+            middle = QRectF(0, self.height() / 2 - 12, self.width(), 24)
+            draw_text(
+                painter,
+                middle,
+                tr("Leaders and leaderless gaps appear here once there is a topic."),
+                ui_font(),
+                theme.muted,
+                CENTRE,
+            )
+            return
+        self._draw_grid(painter)
+        self._draw_rows(painter, ratio)
+        self._draw_marks(painter)
+
+    def _draw_head(self, painter: QPainter) -> None:
+        theme = self.theme
+        span = format_span(self.span_ms)
+        title = (
+            tr("Partition leadership, last {span}").format(span=span)
+            if self.follows
+            else tr("Partition leadership, {span} until {time}").format(span=span, time=format_clock_second(self.right_ms))
+        )
+        words, is_bad = self._gap_words()
+        font = ui_font(semibold=is_bad)
+        width = text_width(words, font) + 2
+        right = self.width() - RIGHT_MARGIN + 2
+        draw_text(painter, line_rect(right - width, 20, width), words, font, theme.error if is_bad else theme.muted, RIGHT)
+        title_font = ui_font(13, semibold=True)
+        draw_text(painter, line_rect(23, 20, right - width - 40), title, title_font, theme.text)
+        self._draw_links(painter, 23 + text_width(title, title_font) + 20, right - width - 16)
+
+    def _draw_links(self, painter: QPainter, left: float, right: float) -> None:
+        """Links that move through time, as many as fit."""
+        font = ui_font(tokens.FONT_SECONDARY_PX)
+        links = [(tr("Latest trouble"), "latest")] if self._trouble() else []
+        if self._rests:
+            links.append((tr("All partitions"), "all"))
+        elif self._shows_all:
+            links.append((tr("Affected first"), "affected"))
+        links += [] if self.follows else [(tr("Now"), "now")]
+        links += [(tr("Earlier"), "earlier"), (tr("Zoom out"), "wider"), (tr("Zoom in"), "closer")]
+        for words, action in links:
+            width = text_width(words, font) + 1
+            if left + width > right:
+                return
+            rect = line_rect(left, 20, width, 18)
+            draw_text(painter, rect, words, font, self.theme.accent, elide=False)
+            self.regions.add(HitRegion(rect, Link.failover(), Shape.TEXT, words, action=NoticeAction(words, action, Link.failover())))
+            left += width + 14
+
+    def _act(self, action: NoticeAction) -> None:
+        match action.action:
+            case "latest":
+                self.show_trouble()
+            case "earlier":
+                self._move_in_time(self.span_ms / 2)
+            case "now":
+                self.follow()
+            case "wider":
+                self.set_span(self.span_ms * 2)
+            case "closer":
+                self.set_span(self.span_ms / 2)
+            case "all" | "affected":
+                self._shows_all = action.action == "all"
+                self._first_row = 0
+                self.invalidate()
+            case _:
+                super()._act(action)
+
+    def _gap_words(self) -> tuple[str, bool]:
+        """The worst interruption in view, and whether there was one."""
+        gap, where = self._longest_gap()
+        if where is not None:
+            return tr("longest leaderless gap {span}").format(span=format_seconds(gap)), True
+        right = self.right_ms
+        gap = self.model.failover.longest_quorum_gap(right - self.span_ms, right)
+        if gap > 0:
+            return tr("no active controller for {span}").format(span=format_seconds(gap)), True
+        wait = self.model.failover.longest_wait(right - self.span_ms, right, self._partitions)
+        return (tr("acks=all waited {span}").format(span=format_seconds(wait)), True) if wait > 0 else (tr("no leaderless gap"), False)
+
+    def _draw_grid(self, painter: QPainter) -> None:
+        theme = self.theme
+        left_ms, right_ms = self.right_ms - self.span_ms, self.right_ms
+        per_ms = self.bands_width() / self.span_ms
+        step_ms = next((step * 1000 for step in TICKS_S if step * 1000 * per_ms >= TICK_WIDTH_MIN), TICKS_S[-1] * 1000)
+        bottom = self.height() - AXIS_HEIGHT
+        at_ms = (left_ms // step_ms + 1) * step_ms
+        lines: list[QPointF] = []
+        font = mono_font(tokens.FONT_SECONDARY_PX)
+        while at_ms <= right_ms:
+            x = round(self.x_of(at_ms)) + 0.5
+            lines += [QPointF(x, TOP - 14), QPointF(x, bottom)]
+            if x < self.width() - 30:
+                text = format_clock_second(at_ms) if step_ms >= 1000 else format_clock(at_ms)[:-2]
+                draw_text(painter, line_rect(x - 40, bottom + 15, 80), text, font, theme.muted, CENTRE, elide=False)
+            at_ms += step_ms
+        painter.setPen(pen(theme.line))
+        painter.drawLines(lines)
+
+    def _draw_rows(self, painter: QPainter, ratio: float) -> None:
+        height, pitch = self._sizes()
+        left = self.labels_width
+        sheet = LeadershipBands(self.theme, self.x_of, (left, left + self.bands_width()), height, dense=self._dense)
+        y = TOP + (pitch - height) / 2 - 10.0 * (pitch - DENSE[1]) / (ROOMY[1] - DENSE[1])
+        labels: list[tuple[float, str, bool]] = []
+        room = self.rows_shown() - len(self._rests)
+        if self._first_row == 0:
+            room -= 1
+            self._note_row(QRectF(0, y, self.width(), height), Link.quorum(), tr("quorum"))
+            labels.append((y, tr("quorum"), False))
+            self._lay_quorum(sheet, y)
+            y += pitch
+        first = max(self._first_row - 1, 0)
+        shown = self._rows[first : first + max(room, 0)]
+        if len(shown) < len(self._rows):
+            where = line_rect(23, self.height() - AXIS_HEIGHT + 15, self.labels_width - 31)
+            words = tr("{first} – {last} of {total}").format(
+                first=format_count(first + 1), last=format_count(first + len(shown)), total=format_count(len(self._rows))
+            )
+            draw_text(painter, where, words, ui_font(tokens.FONT_SECONDARY_PX), self.theme.muted)
+            self.regions.add(
+                HitRegion(where, Link.failover(), Shape.TEXT, words, partial(str, tr("Scroll, or press Page Down, for more.")))
+            )
+        for tp in shown:
+            chosen = self._is_chosen(tp)
+            if chosen:
+                self._light_row(painter, y, height)
+            self._note_row(QRectF(0, y, self.width(), height), Link.of_partition(tp.topic, tp.partition), str(tp))
+            labels.append((y, str(tp), chosen))
+            self._lay_partition(sheet, tp, y)
+            y += pitch
+        for rest in self._rests:
+            name = (
+                tr("{count} others").format(count=format_count(len(rest.partitions)))
+                if self._rows
+                else trn("{n} partition", "{n} partitions", len(rest.partitions))
+            )
+            labels.append((y, name, False))
+            self._lay_rest(sheet, rest, y, height)
+            y += pitch
+        painter.drawPixmap(QPointF(0, 0), self._labels_picture(tuple(labels), height, ratio))
+        sheet.paint(painter)
+
+    def _light_row(self, painter: QPainter, y: float, height: float) -> None:
+        edge = 8.0 if not self._dense else 2.0
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(colour(self.theme.selection, 150 if self.theme.is_dark else 255))
+        painter.drawRoundedRect(QRectF(13, y - edge, self.width() - 24, height + 2 * edge), 4, 4)
+
+    def _labels_picture(self, labels: tuple[tuple[float, str, bool], ...], height: float, ratio: float) -> QPixmap:
+        """The names of the rows, kept as a pixmap: they do not move with time."""
+        width = self.labels_width
+        key = (labels, height, width, ratio, self.theme.name, self.height())
+        if self._labels is None or self._labels[0] != key:
+            pixmap = QPixmap(int(width * ratio), int(self.height() * ratio))
+            pixmap.setDevicePixelRatio(ratio)
+            pixmap.fill(Qt.GlobalColor.transparent)
+            size = tokens.FONT_UI_PX if not self._dense else tokens.FONT_SECONDARY_PX
+            with Painter(pixmap) as painter:
+                for y, name, chosen in labels:
+                    draw_name(painter, QRectF(23, y, width - 31, height), name, ui_font(size, semibold=chosen), self.theme.text)
+            self._labels = (key, pixmap)
+        return self._labels[1]
+
+    def _is_chosen(self, tp: TopicPartition) -> bool:
+        link = self.selection
+        return link is not None and link.kind in (LinkKind.PARTITION, LinkKind.REPLICA) and link.topic_partition == tp
+
+    def _lay_quorum(self, sheet: LeadershipBands, y: float) -> None:
+        now = self.model.now_ms
+        for band in self.model.failover.quorum:
+            rect = sheet.place(band.start_ms, band.until(now), y)
+            if rect is None:
+                continue
+            if band.is_gap:
+                sheet.add_gap(rect, band.length_ms(now))
+            else:
+                texts = (tr("♛ {leader} · epoch {epoch}").format(leader=band.leader, epoch=band.epoch), str(band.leader))
+                sheet.add_led(rect, self.theme.accent, self.theme.text, texts, is_quorum=True)
+            self._note_band(rect, band, None)
+
+    def _lay_partition(self, sheet: LeadershipBands, tp: TopicPartition, y: float) -> None:
+        now = self.model.now_ms
+        waits = self.model.failover.waits.get(tp, ())
+        for band in self.model.failover.bands.get(tp, ()):
+            rect = sheet.place(band.start_ms, band.until(now), y)
+            if rect is None:
+                continue
+            self._note_band(rect, band, tp)
+            if band.is_gap:
+                sheet.add_gap(rect, band.length_ms(now))
+                continue
+            for part in sections(band.start_ms, band.until(now), waits, now):
+                rect = self._lay_section(sheet, band.leader, part, y)
+                if rect is not None and part.wait is not None:
+                    tip = partial(wait_tip, part.wait, str(tp), now)
+                    self.regions.add(HitRegion(rect, Link.of_partition(*tp), Shape.TEXT, tr("{tp}: acks=all waits").format(tp=tp), tip))
+
+    def _lay_rest(self, sheet: LeadershipBands, rest: Rest, y: float, height: float) -> None:
+        """Sum up many partitions in one row. A click gives each its own."""
+        now = self.model.now_ms
+        start_ms = min(self.model.failover.bands[tp][0].start_ms for tp in rest.partitions)
+        affected = rest.waiting if rest.waiting < len(rest.partitions) else 0
+        for part in sections(start_ms, now, rest.waits, now):
+            self._lay_section(sheet, rest.leader, part, y, affected)
+        name = trn(
+            "{n} partition led by broker {id} throughout",
+            "{n} partitions led by broker {id} throughout",
+            len(rest.partitions),
+            id=rest.leader,
+        )
+        lines = [
+            name,
+            *(trn("acks=all waited on {n} partition", "acks=all waited on {n} partitions", rest.waiting) for _ in rest.waits[:1]),
+            tr("Click to give each its own row."),
+        ]
+        action = NoticeAction(tr("All partitions"), "all", Link.failover())
+        self.regions.add(
+            HitRegion(QRectF(0, y, self.width(), height), Link.failover(), Shape.TEXT, name, partial(str, "\n".join(lines)), action=action)
+        )
+
+    def _lay_section(self, sheet: LeadershipBands, leader: int, part: Section, y: float, affected: int = 0) -> QRectF | None:
+        """Add a section of a band, in which acks=all writes were either acknowledged or waiting."""
+        rect = sheet.place(part.start_ms, part.end_ms, y)
+        if rect is not None:
+            place = next((at for at, node in enumerate(self.model.brokers) if node.node_id == leader), 0)
+            if part.wait is None:
+                sheet.add_led(rect, broker_colour(place), DARK_INK, (tr("★ broker {id}").format(id=leader), str(leader)))
+            else:
+                length_ms = part.end_ms - part.start_ms
+                sheet.add_held(rect, broker_colour(place), length_ms, affected, is_over=part.wait.end_ms >= 0)
+        return rect
+
+    def _note_row(self, rect: QRectF, link: Link, name: str) -> None:
+        self.regions.add(HitRegion(rect, link, Shape.TEXT, name))
+
+    def _note_band(self, rect: QRectF, band: Band, tp: TopicPartition | None) -> None:
+        link = Link.quorum() if tp is None else Link.of_partition(tp.topic, tp.partition)
+        what = tr("the quorum") if tp is None else str(tp)
+        leader = tr("Controller {id}").format(id=band.leader) if tp is None else tr("Broker {id}").format(id=band.leader)
+        state = tr("{what}: no leader").format(what=what) if band.is_gap else tr("{what}: {leader} leads").format(what=what, leader=leader)
+
+        def tip() -> str:
+            now = self.model.now_ms
+            text = (
+                tr("No leader for {what} from {start} until {end}") if band.is_gap else tr("{leader} led {what} from {start} until {end}")
+            )
+            headline = text.format(leader=leader, what=what, start=format_clock(band.start_ms), end=_end(band))
+            return f"{headline}\n{format_ms(band.length_ms(now))} · " + tr("epoch {epoch}").format(epoch=band.epoch)
+
+        self.regions.add(HitRegion(rect, link, Shape.TEXT, state, tip))
+
+    # --- marks ---------------------------------------------------------------------------------
+
+    def _draw_marks(self, painter: QPainter) -> None:
+        left_ms, right_ms = self.right_ms - self.span_ms, self.right_ms
+        marks = [mark for mark in self.model.failover.marks if left_ms <= mark.at_ms <= right_ms]
+        # Failures get room for their labels first.
+        marks.sort(key=lambda mark: mark.tone is not Tone.ERROR)
+        taken: list[QRectF] = []
+        for mark in marks:
+            self._draw_mark(painter, mark, taken)
+
+    def _draw_mark(self, painter: QPainter, mark: Mark, taken: list[QRectF]) -> None:
+        theme = self.theme
+        x = round(self.x_of(mark.at_ms)) + 0.5
+        tone = theme.tone(mark.tone)
+        solid = mark.tone is Tone.ERROR
+        painter.setPen(pen(tone, tokens.STROKE_CARD if solid else 1.2, () if solid else (4.0, 3.0)))
+        painter.drawLine(QPointF(x, TOP - 15), QPointF(x, self.height() - AXIS_HEIGHT))
+        font = ui_font(tokens.FONT_SECONDARY_PX)
+        tip = partial(_mark_tip, mark)
+        self.regions.add(HitRegion(QRectF(x - 3, TOP - 24, 6, self.height() - TOP), mark.link, Shape.TEXT, mark.label, tip))
+        width = text_width(mark.label, font) + 4
+        room_before = x - 6 - max((rect.right() + 8 for rect in taken if rect.left() < x), default=4.0)
+        room_after = min((rect.left() - 8 for rect in taken if rect.right() > x), default=self.width() - 4.0) - x - 6
+        before = (line_rect(x - 6 - min(width, room_before), TOP - 12, min(width, room_before), 14), RIGHT)
+        after = (line_rect(x + 6, TOP - 12, min(width, room_after), 14), LEFT)
+        sides = [(room_before, before), (room_after, after)] if solid else [(room_after, after), (room_before, before)]
+        # The preferred side if the label fits, else the other, else the one with more room, shortened.
+        room, (rect, align) = next((side for side in sides if side[0] >= width), max(sides, key=lambda side: side[0]))
+        if room >= LABEL_WIDTH_MIN:
+            taken.append(rect)
+            draw_text(painter, rect, mark.label, font, tone, align)
+            self.regions.add(HitRegion(rect, mark.link, Shape.TEXT, mark.label, tip))
+
+    # --- facts ---------------------------------------------------------------------------------
+
+    def facts(self) -> tuple[list[str], list[list[str]]]:
+        """A row for each band, and for each time in which acks=all writes waited."""
+        now = self.model.now_ms
+        rows: list[list[str]] = []
+        everything: list[tuple[str, list[Band]]] = [(tr("quorum"), self.model.failover.quorum)]
+        everything += [(str(tp), bands) for tp, bands in sorted(self.model.failover.bands.items())]
+        for name, bands in everything:
+            for band in bands:
+                rows.append(
+                    [
+                        name,
+                        tr("none") if band.is_gap else str(band.leader),
+                        str(band.epoch),
+                        format_clock(band.start_ms),
+                        _end(band),
+                        format_ms(band.length_ms(now)),
+                    ]
+                )
+        for tp, waits in sorted(self.model.failover.waits.items()):
+            for wait in waits:
+                until = _end(wait)
+                length = format_ms(wait.until(now) - wait.start_ms)
+                rows.append(
+                    [str(tp), tr("acks=all waits for {ids}").format(ids=_ids(wait)), "", format_clock(wait.start_ms), until, length]
+                )
+        return [tr("row"), tr("leader"), tr("epoch"), tr("from", "time"), tr("to", "time"), tr("length")], rows
+
+
+def _mark_tip(mark: Mark) -> str:
+    return f"{mark.label}\n{format_clock(mark.at_ms)}"
+
+
+def _ids(wait: Wait) -> str:
+    return ", ".join(map(str, wait.silent)) or tr("followers")
+
+
+def _end(span: Band | Wait) -> str:
+    return tr("now") if span.end_ms < 0 else format_clock(span.end_ms)
+
+
+def wait_tip(wait: Wait, name: str, now_ms: float) -> str:
+    """Why acks=all writes were not acknowledged, and for how long."""
+    headline = tr("acks=all waited on {name} from {time} until {end}").format(name=name, time=format_clock(wait.start_ms), end=_end(wait))
+    why = tr("in the ISR but not fetching: broker {ids}").format(ids=_ids(wait)) if wait.silent else tr("its followers did not keep up")
+    return f"{headline}\n{format_ms(wait.until(now_ms) - wait.start_ms)} · {why}"

@@ -1,0 +1,25 @@
+"""Adds the picture of leadership over time."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.itemmodels.facts import band_table
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import FAILOVER
+
+
+def install(context: WindowContext) -> None:
+    """Add the tab."""
+
+    def build() -> QWidget:
+        from kafkalab.ui.features.failover.failover_view import FailoverView
+
+        view = FailoverView(context.cluster)
+        context.link_shown.connect(lambda link: view.show_trouble() if link.kind is LinkKind.FAILOVER else None)
+        return view
+
+    page = context.add_tab(FAILOVER, "main", tr("Failover"), build, order=20, help_page="window.md#failover")
+    page.facts = lambda: band_table(context.cluster)

@@ -1,0 +1,126 @@
+"""Paints the bands of the failover view. Bands that look alike are painted by one call."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import QLineF, QRectF, Qt
+from PySide6.QtGui import QBrush, QFont, QPainter, QPainterPath
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painting import CENTRE, LEFT, colour, draw_text, pen, text_width
+
+RADIUS: Final = 3.0
+LED_ALPHA: Final = 235
+QUORUM_ALPHA: Final = 105
+HELD_ALPHA: Final = 75
+"""The leader's colour under the hatching, while acks=all writes wait."""
+
+
+class _Words(NamedTuple):
+    rect: QRectF
+    text: str
+    tone: str
+    font: QFont
+    align: Qt.AlignmentFlag
+
+
+class LeadershipBands:
+    """Collects all bands in view, then paints them.
+
+    :param x: the x coordinate of a time in ms.
+    :param edges: the x coordinates where the time axis begins and ends.
+    :param dense: small text, for rows close together.
+    """
+
+    def __init__(self, theme: Theme, x: Callable[[float], float], edges: tuple[float, float], height: float, *, dense: bool) -> None:
+        self._theme = theme
+        self._x = x
+        self._edges = edges
+        self._height = height
+        self._font = ui_font(tokens.FONT_SECONDARY_PX) if dense else ui_font()
+        self._figures = mono_font(10 if dense else tokens.FONT_SECONDARY_PX, bold=True)
+        self._small = ui_font(tokens.FONT_SECONDARY_PX, semibold=True)
+        self._led: dict[tuple[str, int], QPainterPath] = {}
+        self._held: dict[str, list[QRectF]] = {}
+        self._gaps: list[QRectF] = []
+        self._words: list[_Words] = []
+
+    def place(self, start_ms: float, end_ms: float, y: float) -> QRectF | None:
+        """The rectangle of a time span in a row; None if it is out of view."""
+        left, right = self._edges
+        start, end = max(self._x(start_ms), left), min(self._x(end_ms), right)
+        return None if end <= left or start >= right else QRectF(start, y, max(end - start, 1.0), self._height)
+
+    def add_led(self, rect: QRectF, fill: str, ink: str, texts: Sequence[str], *, is_quorum: bool = False) -> None:
+        """Add a time with a leader, labelled with the first of ``texts`` that fits."""
+        alpha = QUORUM_ALPHA if is_quorum else LED_ALPHA
+        self._led.setdefault((fill, alpha), QPainterPath()).addRoundedRect(rect, RADIUS, RADIUS)
+        text = next((text for text in texts if text_width(text, self._font) <= rect.width() - 12), "")
+        if text:
+            self._words.append(_Words(rect.adjusted(8, 0, -4, 0), text, ink, self._font, LEFT))
+
+    def add_held(self, rect: QRectF, fill: str, length_ms: float, affected: int, *, is_over: bool) -> None:
+        """Add a time with a leader in which acks=all writes waited, on ``affected`` partitions of its row (0: on all)."""
+        self._held.setdefault(fill, []).append(rect)
+        if affected:
+            long = tr("acks=all waited on {count} {seconds} s") if is_over else tr("acks=all waits on {count} {seconds} s")
+        else:
+            long = tr("acks=all waited {seconds} s") if is_over else tr("acks=all waits {seconds} s")
+        short = tr("waited {seconds} s") if is_over else tr("waits {seconds} s")
+        seconds = _seconds(length_ms)
+        texts = (long.format(count=format_count(affected), seconds=seconds), short.format(seconds=seconds), seconds)
+        self._add_figures(rect, texts, self._theme.warn, self._small)
+
+    def add_gap(self, rect: QRectF, length_ms: float) -> None:
+        """Add a leaderless gap."""
+        self._gaps.append(rect.adjusted(0.75, 0.75, -0.75, -0.75))
+        self._add_figures(rect, (_seconds(length_ms),), self._theme.error, self._figures)
+
+    def _add_figures(self, rect: QRectF, texts: Sequence[str], tone: str, font: QFont) -> None:
+        text = next((text for text in texts if text_width(text, font) + 4 <= rect.width()), "")
+        if text:
+            self._words.append(_Words(rect, text, tone, font, CENTRE))
+
+    def paint(self, painter: QPainter) -> None:
+        """Paint all bands."""
+        theme = self._theme
+        painter.setPen(Qt.PenStyle.NoPen)
+        for (fill, alpha), path in self._led.items():
+            painter.setBrush(colour(fill, alpha))
+            painter.drawPath(path)
+        for fill, rects in self._held.items():
+            for brush in (colour(fill, HELD_ALPHA), QBrush(colour(theme.warn, 110), Qt.BrushStyle.BDiagPattern)):
+                painter.setBrush(brush)
+                painter.drawRects(rects)
+        if self._gaps:
+            painter.setBrush(colour(theme.bg))
+            painter.drawRects(self._gaps)
+            painter.setPen(pen(theme.error, tokens.STROKE_CARD, (3.0, 2.5)))
+            # As lines: dashed rectangles take eight times as long.
+            painter.drawLines([side for rect in self._gaps for side in _sides(rect)])
+        for words in self._words:
+            if words.tone == theme.warn:
+                # Text on hatching would be unreadable.
+                width = text_width(words.text, words.font) + 8
+                plate = QRectF(words.rect.center().x() - width / 2, words.rect.top() + 2, width, words.rect.height() - 4)
+                painter.fillRect(plate, colour(theme.bg))
+            draw_text(painter, words.rect, words.text, words.font, words.tone, words.align, elide=False)
+
+
+def _sides(rect: QRectF) -> tuple[QLineF, QLineF, QLineF, QLineF]:
+    return (
+        QLineF(rect.topLeft(), rect.topRight()),
+        QLineF(rect.bottomLeft(), rect.bottomRight()),
+        QLineF(rect.topLeft(), rect.bottomLeft()),
+        QLineF(rect.topRight(), rect.bottomRight()),
+    )
+
+
+def _seconds(length_ms: float) -> str:
+    return f"{length_ms / 1000:.2f}"

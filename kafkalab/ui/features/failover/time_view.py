@@ -1,0 +1,170 @@
+"""The base of painted views with a time axis, which can be dragged and zoomed.
+
+The right edge is now until the user drags the axis back. Home, or dragging it to the present, makes it follow again.
+"""
+
+from __future__ import annotations
+
+from time import perf_counter
+from typing import Final
+
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtGui import QHideEvent, QKeyEvent, QMouseEvent, QPaintEvent, QResizeEvent, QShowEvent, QWheelEvent
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.widgets.painted_view import PaintedView
+
+SPAN_MS: Final = 30_000.0
+SPAN_MIN_MS: Final = 2_000.0
+SPAN_MAX_MS: Final = 600_000.0
+REDRAW_INTERVAL_MS: Final = 125
+LABELS_WIDTH: Final = 127.0
+RIGHT_MARGIN: Final = 22.0
+
+
+class TimeView(PaintedView):
+    """Labelled rows with time from left to right. Subclasses draw and scroll the rows."""
+
+    def __init__(self, model: ClusterModel, parent: QWidget | None = None) -> None:
+        super().__init__(model, parent)
+        self.span_ms = SPAN_MS
+        self.labels_width = LABELS_WIDTH
+        self._end_ms = -1.0  # the time at the right edge, -1: now
+        self._grip: tuple[float, float] | None = None  # where a drag began: x, right edge
+        self._timer = QTimer(self)
+        self._timer.setInterval(REDRAW_INTERVAL_MS)
+        self._timer.timeout.connect(self.invalidate)
+
+    # --- for subclasses ------------------------------------------------------------------------
+
+    def scroll_rows(self, rows: int) -> None:
+        """Scroll down by this many rows; up if negative."""
+        raise NotImplementedError
+
+    def rows_shown(self) -> int:
+        """The number of rows in view."""
+        raise NotImplementedError
+
+    @property
+    def follows(self) -> bool:
+        """Whether the right edge is now."""
+        return self._end_ms < 0
+
+    def follow(self) -> None:
+        """Keep the right edge at now."""
+        self._end_ms = -1.0
+        self._pace()
+        self.invalidate()
+
+    def set_span(self, span_ms: float) -> None:
+        """Set how much time the view shows."""
+        self.span_ms = min(max(span_ms, SPAN_MIN_MS), SPAN_MAX_MS)
+        self._pace()
+        self.invalidate()
+
+    def show_until(self, end_ms: float) -> None:
+        """Put this time at the right edge. For a time in the future, follow the clock."""
+        self._end_ms = -1.0 if end_ms >= self.model.now_ms else end_ms
+        self._pace()
+        self.invalidate()
+
+    # --- time ----------------------------------------------------------------------------------
+
+    @property
+    def right_ms(self) -> float:
+        """The time at the right edge."""
+        return self.model.now_ms if self._end_ms < 0 else self._end_ms
+
+    def x_of(self, at_ms: float) -> float:
+        """The x coordinate of a time."""
+        share = (at_ms - (self.right_ms - self.span_ms)) / self.span_ms
+        return self.labels_width + share * self.bands_width()
+
+    def bands_width(self) -> float:
+        """The width of the time axis."""
+        return max(self.width() - self.labels_width - RIGHT_MARGIN, 50.0)
+
+    def _pace(self) -> None:
+        if self.isVisible() and self.follows:
+            # Two pixels' worth of time: more frames would look the same.
+            self._timer.setInterval(int(min(max(self.span_ms / self.bands_width() * 2, REDRAW_INTERVAL_MS), 1_000)))
+            if not self._timer.isActive():
+                self._timer.start()
+        else:
+            self._timer.stop()
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Follow the clock again."""
+        super().showEvent(event)
+        self._pace()
+        self.invalidate()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        """Stop the timer."""
+        self._timer.stop()
+        super().hideEvent(event)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Adapt the frame rate to the new width."""
+        super().resizeEvent(event)
+        self._pace()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint, and tell how long it took."""
+        begun = perf_counter()
+        super().paintEvent(event)
+        self.painted.emit((perf_counter() - begun) * 1000)
+
+    # --- mouse and keyboard --------------------------------------------------------------------
+
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        """Scroll the rows. With Ctrl zoom, with Shift or a horizontal wheel move through time."""
+        steps = event.angleDelta().y() / 120
+        sideways = event.angleDelta().x() / 120
+        if event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            self.set_span(self.span_ms * 0.8**steps)
+        elif event.modifiers() & Qt.KeyboardModifier.ShiftModifier or sideways:
+            self._move_in_time((sideways or steps) * self.span_ms / 10)
+        else:
+            self.scroll_rows(-int(steps * 3) or (-1 if steps > 0 else 1))
+        event.accept()
+
+    def _move_in_time(self, span_ms: float) -> None:
+        self.show_until(self.right_ms - span_ms)
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Select a row, and begin a drag of the time axis."""
+        super().mousePressEvent(event)
+        if event.button() is Qt.MouseButton.LeftButton and event.position().x() > self.labels_width:
+            self._grip = (event.position().x(), self.right_ms)
+
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """Drag the time axis."""
+        if self._grip is not None and event.buttons() & Qt.MouseButton.LeftButton:
+            moved = event.position().x() - self._grip[0]
+            if abs(moved) > 3 or not self.follows:
+                self.show_until(self._grip[1] - moved / self.bands_width() * self.span_ms)
+            return
+        super().mouseMoveEvent(event)
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """End the drag."""
+        self._grip = None
+        super().mouseReleaseEvent(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Plus and minus zoom, Home follows the clock, Page Up and Page Down scroll."""
+        match event.key():
+            case Qt.Key.Key_Plus | Qt.Key.Key_Equal:
+                self.set_span(self.span_ms * 0.8)
+            case Qt.Key.Key_Minus:
+                self.set_span(self.span_ms / 0.8)
+            case Qt.Key.Key_Home:
+                self.follow()
+            case Qt.Key.Key_PageDown:
+                self.scroll_rows(self.rows_shown() - 1)
+            case Qt.Key.Key_PageUp:
+                self.scroll_rows(1 - self.rows_shown())
+            case _:
+                super().keyPressEvent(event)

@@ -1,0 +1,1 @@
+"""The map: nodes, replicas, clients and their connections."""

@@ -1,0 +1,160 @@
+"""Paints the brokers: a card for each, with a row of replicas for each topic."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QRectF, Qt
+from PySide6.QtGui import QPainter, QPen
+
+from kafkalab.ui.features.map.layout import CARD_LABEL, CARD_PADDING, CardPlace, RowMode, RowPlace
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.entities import Node, Partition
+from kafkalab.ui.model.faults import describe_offset
+from kafkalab.ui.model.progress import logs_words
+from kafkalab.ui.model.states import NODE_SIGNS, REPLICA_SIGNS, NodeState, ReplicaRole
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.formats import format_clock, format_count
+from kafkalab.ui.theme.tokens import Theme, topic_colour
+from kafkalab.ui.widgets.painting import RIGHT, ChipPainter, colour, draw_name, draw_text, line_rect, pen, rounded, text_width
+
+
+def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter) -> None:
+    """One broker with its replicas, in the theme of ``chips``."""
+    theme, node, rect = chips.theme, card.node, card.rect
+    painter.fillRect(rect, colour(theme.bg))
+    fill = theme.panel
+    if node.is_down:
+        fill = theme.bg if theme.is_dark else theme.raised
+    rounded(painter, rect, tokens.RADIUS_CARD, fill, _outline(node, theme))
+    _draw_head(painter, card, theme)
+    for row in card.rows:
+        _draw_row(painter, card, row, chips)
+    if card.hidden_topics:
+        words, place = hidden_topics_label(card)
+        draw_text(painter, place, words, ui_font(tokens.FONT_SECONDARY_PX), theme.accent)
+
+
+def hidden_topics_label(card: CardPlace) -> tuple[str, QRectF]:
+    """The text below the rows that stands for the topics without room, and its place."""
+    words = trn("and {n} more topic", "and {n} more topics", card.hidden_topics)
+    width = text_width(words, ui_font(tokens.FONT_SECONDARY_PX)) + 1
+    return words, line_rect(card.rect.left() + CARD_PADDING, card.rect.bottom() - 14, width, 16)
+
+
+def _outline(node: Node, theme: Theme) -> QPen:
+    if node.is_down:
+        return pen(theme.off if node.state is NodeState.STOPPED else theme.error, tokens.STROKE_CARD, (4.0, 3.0))
+    if node.state in (NodeState.PAUSED, NodeState.FENCED, NodeState.STOPPING, NodeState.UNREACHED):
+        return pen(theme.warn, tokens.STROKE_CARD)
+    return pen(theme.line, tokens.STROKE_CARD)
+
+
+def _draw_head(painter: QPainter, card: CardPlace, theme: Theme) -> None:
+    """Name and state; below them the address and one more fact."""
+    node, rect = card.node, card.rect
+    left, right = rect.left() + CARD_PADDING, rect.right() - CARD_PADDING
+    inner = right - left
+    small, figures = ui_font(tokens.FONT_SECONDARY_PX), mono_font(tokens.FONT_SECONDARY_PX)
+
+    sign = NODE_SIGNS[node.state]
+    state = f"{sign.glyph} {sign.word}"
+    state_width = text_width(state, small) + 2
+    name = node.name.capitalize()
+    name_rect = line_rect(left, rect.top() + 19, inner - state_width - 6)
+    draw_text(painter, name_rect, name, ui_font(tokens.FONT_NAME_PX, semibold=True), theme.muted if node.is_down else theme.text)
+    state_rect = line_rect(right - state_width, rect.top() + 19, state_width)
+    draw_text(painter, state_rect, state, ui_font(), theme.tone(sign.tone), RIGHT, elide=False)
+
+    fact, tone = _fact(node), theme.muted
+    if node.clock_offset_s and not node.is_down:
+        # Records and leases are stamped with this clock, so its offset matters more than the fact it replaces.
+        fact, tone = "▲ " + tr("clock {offset}").format(offset=describe_offset(node.clock_offset_s)), theme.warn
+    fact_width = min(text_width(fact, small) + 2, inner)
+    draw_text(painter, line_rect(right - fact_width, rect.top() + 37.5, fact_width), fact, small, tone, RIGHT)
+    room = inner - fact_width - 8
+    address = node.address
+    if text_width(address, figures) > room:
+        address = ":" + address.rpartition(":")[2]
+    if address and text_width(address, figures) <= room:
+        draw_text(painter, line_rect(left, rect.top() + 37.5, room), address, figures, theme.muted)
+    if node.logs is not None and node.logs.total:
+        bar = QRectF(left, rect.top() + 47, inner, 2)
+        painter.fillRect(bar, colour(theme.line))
+        bar.setWidth(inner * node.logs.done / node.logs.total)
+        painter.fillRect(bar, colour(theme.accent))
+
+
+def _fact(node: Node) -> str:
+    if node.logs is not None and node.logs.total:
+        return logs_words(node.logs)
+    if node.fenced and node.fenced_at_ms >= 0:
+        return tr("fenced {time}").format(time=format_clock(node.fenced_at_ms))
+    if node.is_down or node.state is NodeState.PAUSED:
+        return tr("not fenced yet")
+    if not node.hosts:
+        return tr("no replicas yet")
+    return tr("leads {count} of {total}").format(count=format_count(node.leads), total=format_count(node.hosts))
+
+
+def _draw_row(painter: QPainter, card: CardPlace, row: RowPlace, chips: ChipPainter) -> None:
+    """A topic's name and this broker's replicas of it."""
+    if row.mode is RowMode.COUNTS:
+        _draw_counts(painter, card, row, chips.theme)
+        return
+    left = card.rect.left() + CARD_PADDING
+    if row.mode is not RowMode.CHIPS:
+        left -= 4
+    name_width = row.chips[0][1].left() - left - 4 if row.chips else CARD_LABEL
+    name_height = row.chips[0][1].height() if row.chips and row.mode is not RowMode.SQUARES else row.height
+    name_rect = QRectF(left, row.top, name_width, name_height)
+    draw_name(painter, name_rect, row.topic.name, ui_font(tokens.FONT_SECONDARY_PX), chips.theme.muted)
+    if row.mode is RowMode.SQUARES:
+        _draw_squares(painter, row, card.node.node_id, chips)
+    else:
+        _draw_chips(painter, row, card.node.node_id, chips)
+
+
+def _draw_chips(painter: QPainter, row: RowPlace, node_id: int, chips: ChipPainter) -> None:
+    for partition, rect in row.chips:
+        replica = partition.replicas[node_id]
+        pixmap = chips.chip(replica.role, row.topic.colour, partition.partition, rect.width(), rect.height(), partition.tag_of(node_id))
+        painter.drawPixmap(rect.topLeft(), pixmap)
+        if replica.role is ReplicaRole.BEHIND and replica.lag > 0:
+            records = max(partition.log_end_offset - partition.log_start_offset, 1)
+            # The square root keeps a small lag visible beside a large one.
+            share = min((replica.lag / records) ** 0.5, 1.0)
+            bar = QRectF(rect.left() + 4, rect.bottom() - 4.5, max((rect.width() - 8) * share, 2.0), 2.0)
+            painter.fillRect(bar, colour(chips.theme.warn))
+
+
+def _draw_squares(painter: QPainter, row: RowPlace, node_id: int, chips: ChipPainter) -> None:
+    groups: dict[tuple[ReplicaRole, int], list[QRectF]] = {}
+    for partition, rect in row.chips:
+        groups.setdefault((partition.replicas[node_id].role, row.topic.colour), []).append(rect)
+    chips.squares(painter, groups)
+
+
+def _draw_counts(painter: QPainter, card: CardPlace, row: RowPlace, theme: Theme) -> None:
+    """Replicas by role, where there is no room for one chip each."""
+    left, right = card.rect.left() + CARD_PADDING, card.rect.right() - CARD_PADDING
+    counts = _count_roles(row.partitions, card.node.node_id)
+    words = " ".join(f"{REPLICA_SIGNS[role].glyph} {format_count(count)}" for role, count in counts.items() if count)
+    figures = mono_font(tokens.FONT_SECONDARY_PX)
+    width = text_width(words, figures) + 2
+    draw_text(painter, QRectF(right - width, row.top, width, row.height), words, figures, theme.muted, RIGHT, elide=False)
+    name_rect = QRectF(left, row.top, right - width - left - 8, row.height)
+    if row.topic.colour >= 0:
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(colour(topic_colour(row.topic.colour, theme)))
+        painter.drawRoundedRect(QRectF(left, row.top + row.height / 2 - 4, 8, 8), 2, 2)
+        name_rect.setLeft(left + 14)
+    draw_name(painter, name_rect, row.topic.name, ui_font(tokens.FONT_SECONDARY_PX), theme.muted)
+
+
+def _count_roles(partitions: Sequence[Partition], node_id: int) -> dict[ReplicaRole, int]:
+    counts = dict.fromkeys((ReplicaRole.LEADER, ReplicaRole.IN_SYNC, ReplicaRole.BEHIND, ReplicaRole.OFFLINE), 0)
+    for partition in partitions:
+        counts[partition.replicas[node_id].role] += 1
+    return counts

@@ -1,0 +1,69 @@
+"""Paints the clients: a card for each, and replacements when there are too many or none."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QRectF
+from PySide6.QtGui import QPainter
+
+from kafkalab.ui.features.map.layout import CARD_PADDING, CLIENT, ClientPlace, StageLayout
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.eliding import FACT_SEPARATOR
+from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painting import CENTRE, draw_name, draw_text, line_rect, pen, rounded, text_width
+from kafkalab.ui.widgets.regions import HitRegion, Shape
+
+_GLYPHS = {"producer": "▸ ", "group": "◂ ", "consumer": "◂ "}
+
+
+def draw_client(painter: QPainter, place: ClientPlace, theme: Theme) -> None:
+    """A client's or group's name, and the facts below it for which there is room."""
+    rect, client = place.rect, place.client
+    rounded(painter, rect, tokens.RADIUS_CARD, theme.panel, pen(theme.line, tokens.STROKE_CARD))
+    inner = rect.width() - 2 * CARD_PADDING
+    title = f"{_GLYPHS.get(client.kind, '')}{client.title}"
+    title_rect = line_rect(rect.left() + CARD_PADDING, rect.top() + 18, inner)
+    tone = theme.text if client.connections else theme.muted
+    draw_name(painter, title_rect, title, ui_font(tokens.FONT_UI_PX, semibold=True), tone)
+    if rect.height() < CLIENT[1]:
+        return
+    facts = (client.subtitle or client.software or tr("connected")) if client.connections else tr("✕ not connected")
+    if client.connections:
+        access = (client.principal, client.exceeded_quota)
+        # The last facts are dropped first, and a group's state and lag matter more than its principal.
+        ranked = (facts, *access) if client.kind == "group" else (*access, facts)
+        facts = FACT_SEPARATOR.join(filter(None, (client.exceeded_quota and tr("▲ throttled"), *ranked)))
+    font = ui_font(tokens.FONT_SECONDARY_PX)
+    # A fact is shown whole or not at all; the tooltip has them all.
+    while text_width(facts, font) > inner and FACT_SEPARATOR in facts:
+        facts = facts.rpartition(FACT_SEPARATOR)[0]
+    draw_text(
+        painter,
+        line_rect(rect.left() + CARD_PADDING, rect.top() + 38, inner),
+        facts,
+        font,
+        theme.warn if client.exceeded_quota else theme.muted,
+    )
+
+
+def draw_more_clients(painter: QPainter, layout: StageLayout, theme: Theme) -> HitRegion:
+    """In place of the last card: how many clients have none. A click leads to the table of all."""
+    rounded(painter, layout.more_rect, tokens.RADIUS_CARD, None, pen(theme.line, tokens.STROKE_CARD, (4.0, 3.0)))
+    action = NoticeAction(trn("and {n} more client", "and {n} more clients", layout.more_clients), "clients", Link.cluster())
+    draw_text(painter, layout.more_rect, action.label, ui_font(), theme.accent, CENTRE)
+    return HitRegion(layout.more_rect, action.link, Shape.CARD, action.label, lambda: tr("Click to see all connections."), action)
+
+
+def draw_no_clients(painter: QPainter, zone: QRectF, theme: Theme) -> HitRegion:
+    """In place of the cards: what appears here, and a button for the sample traffic."""
+    sentence = QRectF(zone.left(), zone.top() + 4, zone.width(), 20)
+    draw_text(painter, sentence, tr("Clients appear here when they connect."), ui_font(), theme.muted, CENTRE)
+    action = NoticeAction(tr("Start sample traffic"), "start_workload", Link.cluster())
+    width = text_width(action.label, ui_font()) + 28
+    button = QRectF(round(zone.center().x() - width / 2), sentence.bottom() + 6, round(width), tokens.BUTTON_HEIGHT)
+    rounded(painter, button, tokens.RADIUS_FIELD, theme.raised, pen(theme.line))
+    draw_text(painter, button, action.label, ui_font(), theme.text, CENTRE)
+    return HitRegion(button, action.link, Shape.TEXT, action.label, action=action)

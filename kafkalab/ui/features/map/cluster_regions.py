@@ -1,0 +1,77 @@
+"""The regions of the cluster view's nodes, replicas and clients, with their tooltips."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QPointF, QRectF
+
+from kafkalab.ui.features.map.broker_cards import hidden_topics_label
+from kafkalab.ui.features.map.fault_lines import FaultLine
+from kafkalab.ui.features.map.layout import CardPlace, ClientPlace, HexPlace, RowMode, RowPlace
+from kafkalab.ui.features.map.tips import broker_tip, client_tip, controller_tip, partition_tip, topic_tip
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import NODE_SIGNS, REPLICA_SIGNS
+from kafkalab.ui.widgets.regions import HitRegion, Shape
+
+TOPICS_IN_TIP_MAX: Final = 20
+
+
+def hexagon_region(place: HexPlace, model: ClusterModel) -> HitRegion:
+    """A controller, with the text below it."""
+    node, reach = place.node, QPointF(place.radius, place.radius)
+    rect = QRectF(place.centre - reach, place.centre + reach + QPointF(0, 18))
+    name = f"{node.name}, {NODE_SIGNS[node.state].word}"
+    return HitRegion(rect, node.link, Shape.HEXAGON, name, partial(controller_tip, model, node.node_id))
+
+
+def card_regions(card: CardPlace, model: ClusterModel) -> Iterator[HitRegion]:
+    """A broker, and the replicas and topics on its card."""
+    node = card.node
+    name = tr("{node}, {state}, leads {leads} of {hosts}").format(
+        node=node.name, state=NODE_SIGNS[node.state].word, leads=node.leads, hosts=node.hosts
+    )
+    yield HitRegion(card.rect, node.link, Shape.CARD, name, partial(broker_tip, model, node.node_id))
+    for row in card.rows:
+        if row.mode is RowMode.COUNTS:
+            rect = QRectF(card.rect.left() + 8, row.top, card.rect.width() - 16, row.height)
+            yield HitRegion(
+                rect, row.topic.link, Shape.TEXT, tr("topic {topic}").format(topic=row.topic.name), partial(topic_tip, row.topic)
+            )
+        else:
+            yield from _replica_regions(card, row)
+    if card.hidden_topics:
+        hidden = model.sorted_topics[-card.hidden_topics :]
+        label, rect = hidden_topics_label(card)
+        action = NoticeAction(label, "show", hidden[0].link)
+        names = "\n".join(topic.name for topic in hidden[:TOPICS_IN_TIP_MAX])
+        yield HitRegion(rect, action.link, Shape.TEXT, action.label, partial(str, names), action=action)
+
+
+def _replica_regions(card: CardPlace, row: RowPlace) -> Iterator[HitRegion]:
+    node, shape = card.node, Shape.SQUARE if row.mode is RowMode.SQUARES else Shape.CHIP
+    for partition, rect in row.chips:
+        link = Link.replica(partition.topic, partition.partition, node.node_id)
+        role = REPLICA_SIGNS[partition.replicas[node.node_id].role].word
+        name = tr("{topic}-{partition} on {node}, {role}").format(
+            topic=partition.topic, partition=partition.partition, node=node.name, role=role
+        )
+        yield HitRegion(rect, link, shape, name, partial(partition_tip, partition))
+
+
+def client_region(place: ClientPlace, model: ClusterModel) -> HitRegion:
+    """A client or group."""
+    client = place.client
+    return HitRegion(place.rect, client.link, Shape.CARD, f"{client.kind} {client.title}", partial(client_tip, model, client.key))
+
+
+def fault_region(line: FaultLine, model: ClusterModel) -> HitRegion:
+    """The label on a faulty link."""
+    link = line.trouble.link
+    name = f"{model.name_of(link)}: {line.trouble.words(model.node_name)}"
+    return HitRegion(line.box.adjusted(-2, -3, 2, 3), link, Shape.TEXT, name, partial(str, name))

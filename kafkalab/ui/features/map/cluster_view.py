@@ -1,0 +1,333 @@
+"""The cluster view: controllers, brokers with their replicas, clients, and the traffic between them.
+
+The widget decides what is drawn when. Each kind of thing has a module of its own that draws it.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from time import perf_counter
+from typing import Final
+
+from PySide6.QtCore import QPointF, QRectF, Qt, QTimer, Signal
+from PySide6.QtGui import QHideEvent, QPainter, QPaintEvent, QPixmap, QShowEvent
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.features.map.broker_cards import draw_card
+from kafkalab.ui.features.map.client_cards import draw_client, draw_more_clients, draw_no_clients
+from kafkalab.ui.features.map.cluster_facts import cluster_facts, cluster_summary
+from kafkalab.ui.features.map.cluster_regions import card_regions, client_region, fault_region, hexagon_region
+from kafkalab.ui.features.map.controller_hexagons import (
+    draw_hexagon,
+    draw_quorum_lines,
+    hexagon_figures,
+    high_watermark_area,
+    redraw_high_watermark,
+)
+from kafkalab.ui.features.map.fault_lines import FaultLine, draw_fault_lines, lay_fault_lines
+from kafkalab.ui.features.map.layout import StageLayout, lay_out
+from kafkalab.ui.features.map.notice_card import draw_notice
+from kafkalab.ui.features.map.selection_ring import draw_selection_ring
+from kafkalab.ui.features.map.traffic_wires import TrafficWires, redraw_wires
+from kafkalab.ui.features.map.votes import draw_votes, has_fresh_votes
+from kafkalab.ui.features.map.wires import DOT_PX, draw_arrows, draw_dots, draw_wire
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.states import ReplicaRole
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painted_view import PaintedView
+from kafkalab.ui.widgets.painting import CENTRE, ChipPainter, colour, draw_text, pen, ring
+from kafkalab.ui.widgets.regions import Shape
+
+ANIMATION_INTERVAL_MS: Final = 25
+CALM_INTERVAL_MS: Final = 40
+CALM_STEP_PX: Final = DOT_PX / 2
+"""Dots that move at most this far from frame to frame look smooth at the longer interval."""
+SLOW_REFRESH_MS: Final = 250
+"""Figures that change all the time, such as lag and high watermarks, are redrawn this often."""
+_REBUILD: Final = (Part.NODES, Part.TOPICS, Part.PARTITIONS, Part.NOTICE, Part.QUORUM, Part.FAULTS)
+
+
+@dataclass(slots=True)
+class _Stale:
+    """Parts of the prepared picture that are out of date and can be redrawn alone."""
+
+    clients: set[str] = field(default_factory=set)
+    rates: bool = False  # wires must be laid again; only then is it known whether they look different
+    wires: bool = False
+    offsets: bool = False  # of the quorum
+    lags: bool = False  # of replicas
+
+    @property
+    def needs_paint(self) -> bool:
+        return bool(self.clients) or self.wires or self.offsets or self.lags
+
+
+class ClusterView(PaintedView):
+    """Paints what stands still on a picture that is kept, and what moves on top of it."""
+
+    frame_due = Signal()
+    """Something moves, and its next frame is due now; ``painted`` tells when it is done."""
+
+    def __init__(self, model: ClusterModel, parent: QWidget | None = None) -> None:
+        super().__init__(model, parent)
+        self.setAccessibleName(tr("Cluster"))
+        self.setMinimumSize(420, 320)
+        self.places = StageLayout((0, 0))
+        self.traffic = TrafficWires()
+        self._fault_lines: list[FaultLine] = []
+        self._chips: ChipPainter | None = None
+        self._stale = _Stale()
+        self._figures: dict[int, tuple[int, str]] = {}  # of each hexagon in the picture
+        self._moved_at = 0.0
+        self.interval_ms = 0  # of the animation; 0 while nothing moves
+        self._timer = QTimer(self)
+        self._timer.setTimerType(Qt.TimerType.PreciseTimer)
+        self._timer.timeout.connect(self._move)
+        self._slow = QTimer(self)
+        self._slow.setSingleShot(True)
+        self._slow.setInterval(SLOW_REFRESH_MS)
+        self._slow.timeout.connect(self._refresh_slowly)
+
+    def facts(self) -> tuple[list[str], list[list[str]]]:
+        """Nodes, replicas and clients as a table."""
+        return cluster_facts(self.model)
+
+    # --- changes -------------------------------------------------------------------------------
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self._chips = None
+        super().set_theme(theme)
+
+    def apply_change(self, change: ChangeSet) -> None:
+        """Redraw the whole picture at the next frame, or parts of it a little later."""
+        if change.touches(*_REBUILD):
+            self.setAccessibleDescription(cluster_summary(self.model))
+            self.invalidate()
+        elif Part.CLIENTS in change:
+            self.invalidate()
+        else:
+            stale = self._stale
+            stale.rates |= Part.RATES in change and not self.traffic.are_current(self.places, self.model)
+            stale.clients |= change.clients
+            stale.offsets |= Part.QUORUM_OFFSETS in change
+            stale.lags |= Part.REPLICAS in change and bool(self.model.under_replicated)
+            if Part.RATES in change and self.isVisible():
+                # Samples come as often as the timer would, so the thread need not wake again.
+                self._slow.stop()
+                self._refresh_slowly()
+            elif stale.needs_paint and not self._slow.isActive() and self.isVisible():
+                self._slow.start()
+        self._animate_if_needed()
+
+    def _refresh_slowly(self) -> None:
+        if self._picture is not None and self._stale.rates:
+            self._take_rates()
+        if self._picture is not None and self._stale.needs_paint:
+            self._refresh_picture(self._picture)
+
+    def _take_rates(self) -> None:
+        """Dots take their new speed at once; wires are redrawn only if one of them looks different."""
+        before = self.traffic.looks()
+        self.traffic.lay(self.places, self.model)
+        self._stale.rates = False
+        if self.traffic.looks() == before:
+            return
+        if len({card.rect.top() for card in self.places.cards}) > 1:
+            # With two rows of cards, wires run behind and between them.
+            self.invalidate()
+        else:
+            self._stale.wires = True
+
+    # --- motion --------------------------------------------------------------------------------
+
+    def _animate_if_needed(self) -> None:
+        interval_ms = self._wanted_interval_ms()
+        if interval_ms == self.interval_ms:
+            return
+        if not self.interval_ms:
+            self._moved_at = perf_counter()
+        self.interval_ms = interval_ms
+        if interval_ms:
+            self._timer.start(interval_ms)
+        else:
+            self._timer.stop()
+        self.update()
+
+    def _wanted_interval_ms(self) -> int:
+        if self.reduce_motion or not self.isVisible() or self.window().isMinimized():
+            return 0
+        if self._has_votes() or self.traffic.top_speed * CALM_INTERVAL_MS / 1000 > CALM_STEP_PX:
+            return ANIMATION_INTERVAL_MS
+        return CALM_INTERVAL_MS if self.traffic.moves else 0
+
+    def _has_votes(self) -> bool:
+        return has_fresh_votes(self.model.quorum, self.model.now_ms)
+
+    def _move(self) -> None:
+        self.frame_due.emit()
+        now = perf_counter()
+        span_s, self._moved_at = min(now - self._moved_at, 0.1), now
+        self.traffic.advance(span_s)
+        if self._has_votes():
+            self.update()
+        else:
+            self.update(self.traffic.dot_region)
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Resume the animation."""
+        super().showEvent(event)
+        self._refresh_slowly()
+        self._animate_if_needed()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        """Stop the animation."""
+        self.interval_ms = 0
+        self._timer.stop()
+        self._slow.stop()
+        super().hideEvent(event)
+
+    def set_reduce_motion(self, reduce: bool) -> None:
+        """Show arrowheads in place of dots."""
+        super().set_reduce_motion(reduce)
+        self._animate_if_needed()
+
+    # --- painting ------------------------------------------------------------------------------
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint, and tell how long it took."""
+        begun = perf_counter()
+        is_new = self._picture is None
+        super().paintEvent(event)
+        if is_new:
+            self._animate_if_needed()
+        self.painted.emit((perf_counter() - begun) * 1000)
+
+    def draw_picture(self, painter: QPainter, ratio: float) -> None:
+        """Draw all that does not move, from back to front."""
+        model, theme = self.model, self.theme
+        painter.fillRect(self.rect(), colour(theme.bg))
+        if self._chips is None or self._chips.ratio != ratio:
+            self._chips = ChipPainter(theme, ratio)
+        self.places = places = lay_out(model, self.width(), self.height())
+        self.regions.clear()
+        self._stale = _Stale()
+        self._figures = {hexagon.node.node_id: hexagon_figures(hexagon, model) for hexagon in places.hexes}
+        self.traffic.lay(places, model)
+        if not model.nodes:
+            self._draw_empty(painter)
+            return
+        draw_quorum_lines(painter, places, model.quorum.leader_id, theme)
+        for wire in self.traffic.wires:
+            draw_wire(painter, wire, theme)
+        for hexagon in places.hexes:
+            draw_hexagon(painter, hexagon, model, theme, places.size[0])
+            self.regions.add(hexagon_region(hexagon, model))
+        for card in places.cards:
+            draw_card(painter, card, self._chips)
+            for region in card_regions(card, model):
+                self.regions.add(region)
+        self._draw_clients(painter)
+        self._fault_lines = lay_fault_lines(places, model.faults)
+        draw_fault_lines(painter, self._fault_lines, theme)
+        for line in self._fault_lines:
+            self.regions.add(fault_region(line, model))
+        if model.notice is not None:
+            for region in draw_notice(painter, places, model.notice, theme):
+                self.regions.add(region)
+
+    def _draw_empty(self, painter: QPainter) -> None:
+        middle = QRectF(0, self.height() / 2 - 40, self.width(), 24)
+        words = tr("Controllers, brokers and clients appear here when they start.")
+        draw_text(painter, middle, words, ui_font(), self.theme.muted, CENTRE)
+
+    def _draw_clients(self, painter: QPainter) -> None:
+        places = self.places
+        for place in places.clients:
+            draw_client(painter, place, self.theme)
+            self.regions.add(client_region(place, self.model))
+        if places.more_clients:
+            self.regions.add(draw_more_clients(painter, places, self.theme))
+        if not places.clients and self.model.brokers and places.client_zone.height() >= 40:
+            if self.model.attachment is None:
+                self.regions.add(draw_no_clients(painter, places.client_zone, self.theme))
+            else:
+                words = tr("Brokers do not tell a client about other clients.")
+                draw_text(painter, places.client_zone, words, ui_font(), self.theme.muted, CENTRE)
+
+    def _refresh_picture(self, picture: QPixmap) -> None:
+        """Redraw the parts that are out of date: wires, client cards, high watermarks, lags of replicas."""
+        stale, self._stale = self._stale, _Stale()
+        if stale.wires or stale.lags:
+            self.update()
+        model, theme, places = self.model, self.theme, self.places
+        with Painter(picture) as painter:
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            if stale.wires:
+                redraw_wires(painter, places, self.traffic.wires, theme, has_peers=bool(model.peer_links))
+            for place in places.clients:
+                if place.client.key in stale.clients:
+                    draw_client(painter, place, theme)
+                    self.update(place.rect.toAlignedRect())
+            if stale.offsets:
+                self._redraw_hexagons(painter)
+            if stale.lags:
+                self._redraw_lagging_brokers(painter)
+            # They run across what was just redrawn.
+            draw_fault_lines(painter, self._fault_lines, theme)
+
+    def _redraw_hexagons(self, painter: QPainter) -> None:
+        for hexagon in self.places.hexes:
+            shown, figures = self._figures[hexagon.node.node_id], hexagon_figures(hexagon, self.model)
+            self._figures[hexagon.node.node_id] = figures
+            if figures[1] != shown[1]:
+                draw_hexagon(painter, hexagon, self.model, self.theme, self.places.size[0])
+                self.update()
+            elif figures != shown:
+                redraw_high_watermark(painter, hexagon, self.model, self.theme)
+                self.update(high_watermark_area(hexagon))
+
+    def _redraw_lagging_brokers(self, painter: QPainter) -> None:
+        lagging = {
+            replica.node_id
+            for tp in self.model.under_replicated
+            if (partition := self.model.partition(*tp)) is not None
+            for replica in partition.replicas.values()
+            if replica.role is ReplicaRole.BEHIND
+        }
+        assert self._chips is not None, "there is a picture"
+        for card in self.places.cards:
+            if card.node.node_id in lagging:
+                draw_card(painter, card, self._chips)
+
+    def draw_overlay(self, painter: QPainter) -> None:
+        """Draw dots, rings and votes."""
+        theme = self.theme
+        if self.reduce_motion:
+            draw_arrows(painter, self.traffic.wires, theme)
+        else:
+            draw_dots(painter, self.traffic.wires, theme)
+        if self.selection is not None:
+            draw_selection_ring(painter, self.selection, self.regions, self.places.hexes, theme)
+        self._draw_hover(painter)
+        if self._focus is not None and self._focus.action is not None and self.hasFocus():
+            ring(painter, self._focus.rect.adjusted(0, 2, 0, -2), tokens.RADIUS_FIELD, theme)
+        if self._has_votes():
+            draw_votes(painter, self.places, self.model.quorum, self.model.now_ms, theme, in_flight=not self.reduce_motion)
+
+    def _draw_hover(self, painter: QPainter) -> None:
+        """Underline a link, ring a replica."""
+        hover = self._hover
+        if hover is None or hover.link == self.selection:
+            return
+        if hover.action is not None:
+            rect = hover.rect
+            painter.setPen(pen(self.theme.accent))
+            painter.drawLine(QPointF(rect.left(), rect.bottom() - 2), QPointF(rect.right(), rect.bottom() - 2))
+        elif hover.shape in (Shape.CHIP, Shape.SQUARE):
+            draw_selection_ring(painter, hover.link, self.regions, self.places.hexes, self.theme)

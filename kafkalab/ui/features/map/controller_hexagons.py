@@ -1,0 +1,135 @@
+"""Paints the controllers: a hexagon for each, and the lines from the quorum's leader to the other controllers and the brokers."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from typing import Final
+
+from PySide6.QtCore import QPointF, QRect, QRectF
+from PySide6.QtGui import QPainter
+
+from kafkalab.ui.features.map.layout import HexPlace, StageLayout
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.elections import raft_state
+from kafkalab.ui.model.entities import QuorumMember
+from kafkalab.ui.model.states import NODE_SIGNS, NodeState, Tone
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.formats import format_count, format_offset
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painting import CENTRE, colour, draw_text, hexagon, line_rect, pen, text_width
+
+LAG_SHOWN_MIN: Final = 8
+"""Records. Followers are always a few behind, so a smaller lag is not shown."""
+
+
+def draw_quorum_lines(painter: QPainter, layout: StageLayout, leader_id: int, theme: Theme) -> None:
+    """Join the controllers, and the leader with the brokers of the first row that are up."""
+    painter.setPen(pen(theme.line, tokens.STROKE_CARD))
+    for one, other in pairwise(layout.hexes):
+        reach = one.radius * 0.87 + 7
+        painter.drawLine(one.centre + QPointF(reach, 0), other.centre - QPointF(reach, 0))
+    leader = next((place for place in layout.hexes if place.node.node_id == leader_id), None)
+    if leader is None or not layout.cards:
+        return
+    first_row = layout.cards[0].rect.top()
+    xs = [card.rect.center().x() for card in layout.cards if not card.node.is_down and card.rect.top() == first_row]
+    if not xs or first_row - layout.bus_y < 6:
+        return
+    top = min(leader.centre.y() + leader.radius + 22, layout.bus_y - 4)
+    x = leader.centre.x()
+    painter.setPen(pen(theme.line, tokens.STROKE_HAIRLINE))
+    painter.drawLine(QPointF(x, top), QPointF(x, layout.bus_y))
+    painter.drawLine(QPointF(min([*xs, x]), layout.bus_y), QPointF(max([*xs, x]), layout.bus_y))
+    for card_x in xs:
+        painter.drawLine(QPointF(card_x, layout.bus_y), QPointF(card_x, first_row - 1))
+
+
+def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme, stage_width: float) -> None:
+    """One controller: its id and high watermark inside, its role below."""
+    node, centre, radius = place.node, place.centre, place.radius
+    member = model.quorum.members.get(node.node_id)
+    is_leader = node.node_id == model.quorum.leader_id
+    _draw_body(painter, place, model, theme)
+    id_font = ui_font(tokens.FONT_NAME_PX, semibold=True)
+    id_rect = line_rect(centre.x() - 30, centre.y() + (0.0 if member is None else -4.5), 60)
+    draw_text(painter, id_rect, str(node.node_id), id_font, theme.muted if node.is_down else theme.text, CENTRE)
+    if member is not None:
+        _draw_high_watermark(painter, place, member, theme)
+
+    below = QRectF(centre.x() - 95, centre.y() + radius + 2, 190, 20)
+    painter.fillRect(below, colour(theme.bg))
+    small = ui_font(tokens.FONT_SECONDARY_PX)
+    if node.is_down or node.state is NodeState.PAUSED or member is None:
+        sign = NODE_SIGNS[node.state]
+        draw_text(painter, below, f"{sign.glyph} {sign.word}", small, theme.tone(sign.tone), CENTRE)
+        return
+    words, tone = (tr("leader ♛ epoch {epoch}").format(epoch=model.quorum.epoch), Tone.ACCENT) if is_leader else _role_words(model, member)
+    if node.clock_offset_s:
+        words, tone = tr("{words} · ▲ clock").format(words=words), Tone.WARN
+    # At the edge of the view, move the text inwards so that it is not cut off.
+    half = text_width(words, small) / 2 + 4
+    below.moveCenter(QPointF(min(max(centre.x(), half), max(stage_width - half, half)), below.center().y()))
+    draw_text(painter, below, words, small, theme.tone(tone), CENTRE)
+
+
+def hexagon_figures(place: HexPlace, model: ClusterModel) -> tuple[int, str]:
+    """What a hexagon shows of the quorum's offsets: its high watermark, and the role with its lag."""
+    member = model.quorum.members.get(place.node.node_id)
+    return (-1, "") if member is None else (member.high_watermark, _role_words(model, member)[0])
+
+
+def high_watermark_area(place: HexPlace) -> QRect:
+    """The line below the id."""
+    return line_rect(place.centre.x() - 32, place.centre.y() + 11, 64, 10).toAlignedRect()
+
+
+def redraw_high_watermark(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme) -> None:
+    """Draw only that line again."""
+    area = high_watermark_area(place)
+    painter.setClipRect(area)
+    painter.fillRect(area, colour(theme.bg))
+    _draw_body(painter, place, model, theme)
+    _draw_high_watermark(painter, place, model.quorum.members[place.node.node_id], theme)
+    painter.setClipping(False)
+
+
+def _draw_body(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme) -> None:
+    node = place.node
+    painter.setBrush(colour(theme.bg if node.is_down else theme.raised))
+    if node.node_id == model.quorum.leader_id:
+        stroke = pen(theme.accent, tokens.STROKE_RING)
+    elif node.is_down:
+        stroke = pen(theme.error, tokens.STROKE_CARD, (4.0, 3.0))
+    elif node.state is NodeState.PAUSED:
+        stroke = pen(theme.warn, tokens.STROKE_CARD)
+    else:
+        stroke = pen(theme.line, tokens.STROKE_CARD)
+    painter.setPen(stroke)
+    painter.drawPolygon(hexagon(place.centre, place.radius))
+
+
+def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMember, theme: Theme) -> None:
+    words = f"hw {format_offset(member.high_watermark)}"
+    font = mono_font(9 if len(words) <= 8 and place.radius > 30 else 8)
+    if text_width(words, font) > 1.6 * place.radius:
+        # The number alone fits between the sides; the tooltip names it.
+        words = words.removeprefix("hw ")
+    rect = line_rect(place.centre.x() - 32, place.centre.y() + 11, 64, 14)
+    draw_text(painter, rect, words, font, theme.muted, CENTRE, elide=False)
+
+
+def _role_words(model: ClusterModel, member: QuorumMember) -> tuple[str, Tone]:
+    """The role that a controller other than the leader claims, with its epoch if that is behind or there is no leader."""
+    state = raft_state(member.state)
+    if member.epoch < model.quorum.epoch:
+        return tr("▲ {state} in epoch {epoch}").format(state=state, epoch=member.epoch), Tone.WARN
+    if model.quorum.leader_id < 0 and model.attachment is None:
+        return tr("{state}, epoch {epoch}").format(state=state, epoch=member.epoch), Tone.WARN
+    lag = model.quorum.lag_of(member.node_id)
+    return (
+        (tr("{state}, {count} behind").format(state=state, count=format_count(lag)), Tone.WARN)
+        if lag > LAG_SHOWN_MIN
+        else (state, Tone.MUTED)
+    )

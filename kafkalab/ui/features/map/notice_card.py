@@ -1,0 +1,48 @@
+"""Paints the notice at the foot of the cluster view: what is wrong, and links that do something about it."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QRectF
+from PySide6.QtGui import QPainter
+
+from kafkalab.ui.features.map.layout import NOTICE_FOOT, NOTICE_LINE, StageLayout
+from kafkalab.ui.model.notice import Notice
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painting import draw_text, line_rect, pen, rounded, text_width, two_lines
+from kafkalab.ui.widgets.regions import HitRegion, Shape
+
+WIDTH_MIN: Final = 380.0
+_SEPARATOR: Final = " · "
+
+
+def draw_notice(painter: QPainter, layout: StageLayout, notice: Notice, theme: Theme) -> list[HitRegion]:
+    """Draw the text in one line or two and the links below it. Returns the links' regions."""
+    font = ui_font()
+    stage_width, stage_height = layout.size
+    separator_width = text_width(_SEPARATOR, font)
+    links_width = sum(text_width(action.label, font) for action in notice.actions) + separator_width * max(len(notice.actions) - 1, 0)
+    width = min(max(text_width(notice.text, font), links_width, WIDTH_MIN) + 34, stage_width - 24)
+    lines = [line for line in two_lines(notice.text, font, round(width) - 32) if line]
+    height = layout.notice.height() + (len(lines) - 1) * NOTICE_LINE
+    top = min(layout.notice.top(), stage_height - NOTICE_FOOT - height)
+    box = QRectF(round((stage_width - width) / 2), round(top), round(width), height)
+    rounded(painter, box, tokens.RADIUS_CARD, theme.raised, pen(theme.line))
+    x, y = box.left() + 16, box.top() + 14
+    for line in lines:
+        draw_text(painter, line_rect(x, y, box.width() - 32), line, font, theme.text)
+        y += NOTICE_LINE
+    regions: list[HitRegion] = []
+    for action in notice.actions:
+        if regions:
+            draw_text(painter, line_rect(x, y, 20), _SEPARATOR, font, theme.muted, elide=False)
+            x += separator_width
+        label_width = text_width(action.label, font)
+        rect = line_rect(x, y, label_width + 1, 18)
+        draw_text(painter, rect, action.label, font, theme.accent, elide=False)
+        regions.append(HitRegion(rect, action.link, Shape.TEXT, action.label, action=action))
+        x += label_width
+    return regions

@@ -1,0 +1,214 @@
+"""Lays the wires of the cluster view: between clients and brokers, and between brokers that replicate."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from itertools import pairwise
+from math import floor, log10
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import QRectF
+from PySide6.QtGui import QPainter, QRegion
+
+from kafkalab.ui.features.map.layout import ClientPlace, StageLayout
+from kafkalab.ui.features.map.wires import DOT_PX, DOT_SPACING_PX, Course, Cover, Wire, curve, draw_wire, straight, wire_width
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Client, ClientLink
+from kafkalab.ui.model.faults import CLIENTS
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painting import colour
+
+EMPTY_FETCHES_MAX: Final = 100.0
+"""Bytes per second. Followers fetch though there is nothing new; up to this rate no records flow."""
+SLOT_PX: Final = 7.0
+"""Between the wires of one broker."""
+ARRIVAL_PX: Final = 26.0
+"""Between the wires of one client, at most."""
+_KINDS: Final = {"producer": "produce", "group": "fetch", "consumer": "fetch"}
+
+
+class _Flow(NamedTuple):
+    """A wire before its ends have places."""
+
+    place: ClientPlace
+    node_id: int
+    kind: str
+    rate: float
+
+
+class TrafficWires:
+    """All wires of the view, with the dots that run on them."""
+
+    def __init__(self) -> None:
+        self.wires: list[Wire] = []
+        self.top_speed = 0.0
+        """Of the fastest dots, in pixels per second."""
+        self.dot_region = QRegion()
+        """Where dots run: a frame copies and draws only this."""
+        self._flows: list[object] = []
+        self._covers: list[Cover] = []
+
+    def lay(self, layout: StageLayout, model: ClusterModel) -> None:
+        """Lay all wires. On a wire that has not moved, the dots continue from where they were."""
+        known = {(wire.kind, wire.course): wire for wire in self.wires}
+        self.wires = [*peer_wires(layout, model), *client_wires(layout, model)]
+        rects = [*(card.rect for card in layout.cards), *(place.rect for place in layout.clients), layout.more_rect]
+        covers = [(rect.left(), rect.top(), rect.right(), rect.bottom()) for rect in rects if not rect.isEmpty()]
+        for at, wire in enumerate(self.wires):
+            before = known.get((wire.kind, wire.course))
+            if before is not None and covers == self._covers:
+                wire.phase, wire.points = before.phase, before.points
+            else:
+                wire.phase = (at * 29.0) % DOT_SPACING_PX
+                wire.sample(covers)
+        self._covers = covers
+        self._flows = _rough_flows(layout, model)
+        self.top_speed = max((wire.speed for wire in self.wires), default=0.0)
+        self.dot_region = _dot_region(tuple(wire.course for wire in self.wires if wire.moves), tuple(covers))
+
+    def are_current(self, layout: StageLayout, model: ClusterModel) -> bool:
+        """Whether the traffic has changed too little to be seen since the wires were laid."""
+        return _rough_flows(layout, model) == self._flows
+
+    def looks(self) -> list[tuple[object, ...]]:
+        """All that the picture of the wires, without dots, depends on."""
+        return [(wire.kind, wire.course, wire_width(wire.rate), wire.rate > 0) for wire in self.wires]
+
+    @property
+    def moves(self) -> bool:
+        """Whether there are dots."""
+        return self.top_speed > 0
+
+    def advance(self, span_s: float) -> None:
+        """Move the dots."""
+        for wire in self.wires:
+            wire.advance(span_s)
+
+
+def _rough_flows(layout: StageLayout, model: ClusterModel) -> list[object]:
+    brokers = {card.node.node_id for card in layout.cards}
+    flows: list[object] = [(pair, _grade(peer.rate)) for pair, peer in model.peer_links.items() if pair[0] in brokers]
+    for place in layout.clients:
+        flows += [
+            (node_id, link.broken, link.connections, _grade(link.produce_rate), _grade(link.fetch_rate))
+            for node_id, link in place.client.links.items()
+        ]
+    return flows
+
+
+def _grade(rate: float) -> int | None:
+    """In quarters of a power of ten: the widths of wires change only at their bounds."""
+    return floor(4 * log10(rate)) if rate > 0 else None
+
+
+# --- courses -----------------------------------------------------------------------------------------
+
+
+def client_wires(layout: StageLayout, model: ClusterModel) -> list[Wire]:
+    """A wire for each direction of traffic between a client and a broker. Wires meet a card side by side."""
+    cards = {card.node.node_id: card for card in layout.cards}
+    flows = [
+        _Flow(place, node_id, kind, rate)
+        for place in layout.clients
+        for node_id, link in sorted(place.client.links.items())
+        if node_id in cards
+        for kind, rate in _directions(place.client, link, is_cut=model.faults.is_cut(node_id, CLIENTS))
+    ]
+    at_broker: dict[int, list[tuple[float, str, str]]] = {}
+    at_client: dict[str, list[tuple[int, str]]] = {}
+    for place, node_id, kind, _ in flows:
+        at_broker.setdefault(node_id, []).append((place.rect.center().x(), place.client.key, kind))
+        at_client.setdefault(place.client.key, []).append((node_id, kind))
+    for slots in at_broker.values():
+        slots.sort()
+    wires: list[Wire] = []
+    for place, node_id, kind, rate in flows:
+        card, middle = cards[node_id].rect, place.rect.center().x()
+        slots = at_broker[node_id]
+        slot = slots.index((middle, place.client.key, kind)) - (len(slots) - 1) / 2
+        broker_end = (card.center().x() + slot * SLOT_PX, card.bottom() + 1)
+        arrivals = at_client[place.client.key]
+        arrival = arrivals.index((node_id, kind)) - (len(arrivals) - 1) / 2
+        client_end = (middle + arrival * min(ARRIVAL_PX, place.rect.width() * 0.5 / len(arrivals)), place.rect.top() - 1)
+        course = curve(client_end, broker_end) if kind == "produce" else curve(broker_end, client_end)
+        wires.append(Wire(kind, course, rate))
+    return wires
+
+
+def _directions(client: Client, link: ClientLink, *, is_cut: bool) -> list[tuple[str, float]]:
+    """Kinds and rates of the wires between a client and a broker."""
+    if link.broken or is_cut:
+        return [("broken", 0.0)]
+    if not link.connections:
+        # The client closed its connections. Its card stays for a moment, but a wire would claim a connection.
+        return []
+    flows = [("produce", link.produce_rate), ("fetch", link.fetch_rate)]
+    # In a pause the wire keeps the colour of its client's kind, or it would flicker.
+    return [(kind, rate) for kind, rate in flows if rate > 0] or [(_KINDS.get(client.kind, "idle"), 0.0)]
+
+
+def peer_wires(layout: StageLayout, model: ClusterModel) -> list[Wire]:
+    """Replication between brokers of the same row. It runs behind the cards and is seen in the gaps between them."""
+    cards = {card.node.node_id: card for card in layout.cards}
+    wires: list[Wire] = []
+    pairs = sorted(pair for pair in model.peer_links if pair[0] in cards and pair[1] in cards)
+    for at, (leader_id, follower_id) in enumerate(pairs, 1):
+        leader, follower = cards[leader_id].rect, cards[follower_id].rect
+        if leader.top() != follower.top():
+            continue
+        share = at / (len(pairs) + 1)
+        y = leader.top() + 24 + (leader.height() - 48) * share
+        start, end = (leader.right(), follower.left()) if leader.left() < follower.left() else (leader.left(), follower.right())
+        rate = model.peer_links[leader_id, follower_id].rate
+        wires.append(Wire("peer", straight((start, y), (end, y)), rate if rate >= EMPTY_FETCHES_MAX else 0.0))
+    return wires
+
+
+# --- areas -------------------------------------------------------------------------------------------
+
+
+def _bottom(layout: StageLayout) -> float:
+    """Where the lowest wire ends: at the top of the last row of clients."""
+    return max((place.rect.top() for place in layout.clients), default=layout.links.bottom())
+
+
+def _gaps(layout: StageLayout) -> list[tuple[float, float]]:
+    """Left and right edge of each gap between cards."""
+    cards = sorted({(card.rect.left(), card.rect.right()) for card in layout.cards})
+    return [(one[1], other[0]) for one, other in pairwise(cards) if other[0] > one[1]]
+
+
+@lru_cache(maxsize=16)
+def _dot_region(courses: tuple[Course, ...], covers: tuple[Cover, ...]) -> QRegion:
+    """The boxes around the courses, without the insides of the cards. A dot at a card's edge reaches into the card."""
+    region = QRegion()
+    for course in courses:
+        region += course.path().controlPointRect().adjusted(-DOT_PX, -DOT_PX, DOT_PX, DOT_PX).toAlignedRect()
+    for left, top, right, bottom in covers:
+        region -= QRegion(QRectF(left, top, right - left, bottom - top).adjusted(DOT_PX, DOT_PX, -DOT_PX, -DOT_PX).toRect())
+    return region
+
+
+def redraw_wires(painter: QPainter, layout: StageLayout, wires: list[Wire], theme: Theme, *, has_peers: bool) -> None:
+    """Draw the wires on a picture that has everything else, without touching the cards."""
+    painter.save()
+    painter.setClipRegion(_visible_region(layout, has_peers=has_peers))
+    painter.fillRect(0, 0, int(layout.size[0]), int(layout.size[1]), colour(theme.bg))
+    for wire in wires:
+        draw_wire(painter, wire, theme)
+    painter.restore()
+
+
+def _visible_region(layout: StageLayout, *, has_peers: bool) -> QRegion:
+    """Between the cards of brokers, and from there down to the clients."""
+    band = layout.links
+    region = QRegion(0, int(band.top()), int(layout.size[0]), int(_bottom(layout) - band.top()))
+    for place in layout.clients:
+        region -= QRegion(place.rect.toAlignedRect())
+    if not layout.more_rect.isEmpty():
+        region -= QRegion(layout.more_rect.toAlignedRect())
+    if has_peers:
+        top = min((card.rect.top() for card in layout.cards), default=band.top())
+        for left, right in _gaps(layout):
+            region += QRegion(int(left) + 1, int(top), max(int(right - left) - 1, 0), max(int(band.top() - top), 0))
+    return region

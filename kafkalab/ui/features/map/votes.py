@@ -1,0 +1,46 @@
+"""Paints the votes of the latest elections of the quorum, each on its way from the voter to the candidate."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QPointF, Qt
+from PySide6.QtGui import QPainter
+
+from kafkalab.ui.features.map.fault_lines import vote_course
+from kafkalab.ui.features.map.layout import StageLayout
+from kafkalab.ui.model.entities import Quorum
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import mono_font
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painting import CENTRE, draw_text, line_rect, pen
+
+FLIGHT_MS: Final = 180.0
+SHOWN_MS: Final = 1_200.0
+
+
+def has_fresh_votes(quorum: Quorum, now_ms: float) -> bool:
+    """Whether there is a vote to be drawn."""
+    return bool(quorum.votes) and now_ms - quorum.votes[-1].at_ms < SHOWN_MS
+
+
+def draw_votes(painter: QPainter, layout: StageLayout, quorum: Quorum, now_ms: float, theme: Theme, *, in_flight: bool) -> None:
+    """Draw votes younger than :data:`SHOWN_MS`; those not ``in_flight`` have arrived at once."""
+    # A vote replaces the pre-vote between the same two controllers.
+    latest = {(vote.voter_id, vote.candidate_id): vote for vote in quorum.votes}
+    for vote in latest.values():
+        age = now_ms - vote.at_ms
+        course = vote_course(layout, vote.voter_id, vote.candidate_id) if 0 <= age < SHOWN_MS else None
+        if course is None:
+            continue
+        share = min(age / FLIGHT_MS, 1.0) if in_flight else 1.0
+        head = 1 - (1 - share) ** 2
+        tail = max(head - 0.25, 0.0)
+        tone = theme.accent if vote.granted else theme.error
+        painter.setBrush(Qt.BrushStyle.NoBrush)
+        painter.setPen(pen(tone, tokens.STROKE_RING, (3.0, 3.0) if vote.pre_vote else ()))
+        painter.drawPolyline([QPointF(*course.at(tail + (head - tail) * piece / 6)) for piece in range(7)])
+        words = f"{'✓' if vote.granted else '✕'} {vote.epoch}"
+        # Beside the middle of the line: at its head the candidate would cover the text.
+        x, y = course.at((tail + head) / 2)
+        draw_text(painter, line_rect(x - 20, max(y - 10, 8), 40, 14), words, mono_font(10), tone, CENTRE, elide=False)

@@ -1,0 +1,191 @@
+"""The transactions view: every transactional id with its last transaction, and which consumers wait for it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QStackedLayout, QTableView, QVBoxLayout, QWidget
+
+from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Transaction
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.selection import Selection
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.shell.table_selection import TableSelection
+from kafkalab.ui.theme.formats import UNKNOWN, format_clock, format_count, format_span
+from kafkalab.ui.theme.tokens import DARK, Theme
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState
+from kafkalab.ui.widgets.row_table import RowTable
+from kafkalab.ui.widgets.state_diagram import StateDiagram
+
+
+@dataclass(frozen=True, slots=True)
+class TransactionRow:
+    """A transaction with what the table says of it."""
+
+    transaction: Transaction
+    held_records: int
+    """The committed records that READ_COMMITTED consumers do not get because of it."""
+    is_held_long: bool
+    now_ms: float
+
+    @property
+    def open_ms(self) -> float:
+        """How long it has been open; -1 if it is not."""
+        return self.now_ms - self.transaction.started_ms if self.transaction.is_open else -1.0
+
+
+def _state(row: TransactionRow) -> str:
+    sign = row.transaction.sign
+    return f"{sign.glyph} {sign.word}"
+
+
+COLUMNS: Final[tuple[Column[TransactionRow], ...]] = (
+    Column(translatable("Transactional id"), lambda row: row.transaction.transactional_id, name=True),
+    Column(translatable("State"), _state, tone=lambda row: row.transaction.sign.tone),
+    Column(translatable("Open for"), lambda row: format_span(row.open_ms) if row.open_ms >= 0 else "", lambda row: row.open_ms, mono=True),
+    Column(
+        translatable("Partitions"),
+        lambda row: format_count(len(row.transaction.partitions)),
+        lambda row: len(row.transaction.partitions),
+        mono=True,
+    ),
+    Column(
+        translatable("Holds back"),
+        lambda row: trn("{n} record", "{n} records", row.held_records) if row.held_records else "",
+        lambda row: row.held_records,
+        mono=True,
+        tone=lambda row: Tone.WARN if row.is_held_long else Tone.TEXT,
+        tip=translatable("Records that READ_COMMITTED consumers get only when the transaction ends"),
+    ),
+    Column(translatable("Producer id"), lambda row: str(row.transaction.producer_id), lambda row: row.transaction.producer_id, mono=True),
+    Column(translatable("Epoch"), lambda row: str(row.transaction.producer_epoch), lambda row: row.transaction.producer_epoch, mono=True),
+    Column(translatable("Timeout"), lambda row: format_span(row.transaction.timeout_ms), lambda row: row.transaction.timeout_ms, mono=True),
+    Column(
+        translatable("Coordinator"),
+        lambda row: tr("broker {id}").format(id=row.transaction.coordinator_id),
+        lambda row: row.transaction.coordinator_id,
+    ),
+    Column(
+        translatable("Last change"),
+        lambda row: format_clock(row.transaction.changed_ms) if row.transaction.changed_ms >= 0 else UNKNOWN,
+        lambda row: row.transaction.changed_ms,
+        mono=True,
+    ),
+)
+WIDTHS: Final = (170, 104, 100, 80, 124, 90, 56, 96, 90, 110)
+
+
+class TransactionsView(StageView):
+    """The table with its filter, and the state machine with the state of the selected transaction."""
+
+    PARTS = (Part.TRANSACTIONS, Part.RATES)
+
+    def __init__(self, cluster: ClusterModel, selection: Selection, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._cluster = cluster
+        self._selection = selection
+        self._theme: Theme = DARK
+        self._diagram: StateDiagram | None = None
+        self._source: TableModel[TransactionRow] = TableModel(
+            COLUMNS, lambda row: row.transaction.transactional_id, lambda row: row.transaction.link, self
+        )
+        self._model = SortedTable(self._source, self)
+        self._table = RowTable(self._model, tr("Transactions"), widths=WIDTHS)
+        self._table.setSortingEnabled(True)
+        self._table.sortByColumn(0, Qt.SortOrder.AscendingOrder)
+        TableSelection(self._table, selection, LinkKind.TRANSACTION, self.context_requested.emit)
+
+        self._filter = self._table.make_filter_field()
+        self._only_open = QCheckBox(tr("Only open ones"))
+        self._only_open.toggled.connect(lambda _: self.refresh())
+        self._count = ElidedLabel("", "muted")
+        head = QHBoxLayout()
+        head.setContentsMargins(DOCK_PADDING, 12, DOCK_PADDING, 8)
+        head.setSpacing(12)
+        head.addWidget(self._filter)
+        head.addWidget(self._only_open)
+        head.addWidget(self._count, 1)
+        self._diagram_place = QVBoxLayout()
+        self._empty = EmptyState(
+            tr("Transactions appear here with their state and partitions. There are none yet: connect a producer with a transactional.id.")
+        )
+        page = QWidget()
+        column = QVBoxLayout(page)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(0)
+        column.addLayout(head)
+        column.addLayout(self._diagram_place)
+        column.addWidget(self._table, 1)
+        self._page = page
+        self._stack = QStackedLayout(self)
+        self._stack.addWidget(page)
+        self._stack.addWidget(self._empty)
+        for widget in (self, page):
+            widget.setProperty("role", "stage")
+            widget.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        selection.changed.connect(lambda _: self._show_state())
+        self.refresh()
+
+    @property
+    def table(self) -> QTableView:
+        """The table."""
+        return self._table
+
+    @property
+    def diagram(self) -> StateDiagram | None:
+        """The state machine; None until the view is first shown."""
+        return self._diagram
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self._theme = theme
+        self._table.set_theme(theme)
+        if self._diagram is not None:
+            self._diagram.set_theme(theme)
+
+    def refresh(self) -> None:
+        """Show the present transactions."""
+        super().refresh()
+        known = self._cluster.transactions.values()
+        rows = [self._row(one) for one in known if one.is_open or not self._only_open.isChecked()]
+        self._source.set_rows(rows)
+        self._stack.setCurrentWidget(self._page if known else self._empty)
+        open_count = sum(one.is_open for one in known)
+        self._count.set_text(
+            trn("{n} transactional id · {count} open", "{n} transactional ids · {count} open", len(known), count=format_count(open_count))
+        )
+        self._show_state()
+
+    def _row(self, transaction: Transaction) -> TransactionRow:
+        held = self._cluster.held_back_by(transaction)
+        return TransactionRow(
+            transaction,
+            sum(one.high_watermark - one.last_stable_offset for one in held),
+            any(one.is_held_long for one in held),
+            self._cluster.now_ms,
+        )
+
+    def showEvent(self, event: object) -> None:
+        if self._diagram is None:
+            # Importing the coordinator takes 0.1 s.
+            from kafkalab.engine.coordinator.transaction.states import VALID_PREVIOUS
+
+            table = {str(state): frozenset(map(str, sources)) for state, sources in VALID_PREVIOUS.items()}
+            self._diagram = StateDiagram(table, lower={"PrepareAbort": 2, "CompleteAbort": 3})
+            self._diagram.set_theme(self._theme)
+            self._diagram_place.addWidget(self._diagram)
+            self._stale = True
+        super().showEvent(event)  # type: ignore[arg-type]
+
+    def _show_state(self) -> None:
+        link = self._selection.link
+        chosen = self._cluster.transactions.get(link.name) if link is not None and link.kind is LinkKind.TRANSACTION else None
+        if self._diagram is not None:
+            self._diagram.set_state("" if chosen is None else chosen.state)

@@ -1,0 +1,97 @@
+"""Small widgets of the tabs and dialogs for topics and groups."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Sequence
+from typing import Generic
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QSizePolicy, QVBoxLayout, QWidget
+
+from kafkalab.ui.itemmodels.tables import Column, Row, SortedTable, TableModel
+from kafkalab.ui.language import tr
+from kafkalab.ui.shell.changes.tool_lines import command_line
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, set_role
+from kafkalab.ui.widgets.copy_box import CopyBox
+from kafkalab.ui.widgets.row_table import RowTable
+
+
+class PlainTable(RowTable, Generic[Row]):
+    """A sortable table without a row of controls above it."""
+
+    def __init__(
+        self, context: WindowContext, name: str, columns: Sequence[Column[Row]], key: Callable[[Row], Hashable], widths: Sequence[int]
+    ) -> None:
+        source = TableModel(columns, key, lambda _: None)
+        shown = SortedTable(source, source)
+        super().__init__(shown, name, widths=widths, edge=DOCK_PADDING)
+        source.setParent(self)
+        self.source, self.shown = source, shown
+        self.sortByColumn(-1, Qt.SortOrder.AscendingOrder)
+        self.setSortingEnabled(True)
+        self.horizontalHeader().setStretchLastSection(True)
+        context.adopt(self)
+
+
+class ToolLine(CopyBox):
+    """The same change as a command line of Apache Kafka's tools."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(tr("The same with Kafka's tools"))
+        self._context = context
+        self._shown: Sequence[str] | None = None
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        context.adopt(self)
+        self.show_tool(())
+
+    def show_tool(self, words: Sequence[str]) -> None:
+        """Show a tool with its arguments, or nothing."""
+        if words != self._shown:
+            self._shown = words
+            access = self._context.gateway.access()
+            # Without the user's credentials, the line goes to the listener that the window uses.
+            address = self._context.gateway.bootstrap_servers() if access.properties_file else access.bootstrap_servers
+            if words and (properties := access.properties_file or access.own_properties_file):
+                words = [*words, "--command-config", str(properties)]
+            line = command_line(words, address) if words else ""
+            self.set_words(line, name=tr("The same with Kafka's tools"), tip=line)
+
+
+class StatusLine(ElidedLabel):
+    """A line whose kind shows in a sign as well as in its colour."""
+
+    def say(self, text: str, role: str = "muted") -> None:
+        """Show a text as ``ok``, ``warn``, ``error`` or ``muted``."""
+        sign = {"ok": "✓ ", "warn": "▲ ", "error": "✕ "}.get(role, "")
+        self.set_text(sign + text if text else "")
+        set_role(self, role)
+
+
+def text_field(name: str, placeholder: str = "", width: int = 200) -> QLineEdit:
+    """An input field of a fixed width."""
+    field = QLineEdit()
+    field.setAccessibleName(name)
+    field.setPlaceholderText(placeholder)
+    field.setFixedWidth(width)
+    return field
+
+
+def stage_column(page: QWidget) -> QVBoxLayout:
+    """Give a page the stage's background, and a layout without margins."""
+    page.setProperty("role", "stage")
+    page.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+    column = QVBoxLayout(page)
+    column.setContentsMargins(0, 0, 0, 0)
+    column.setSpacing(0)
+    return column
+
+
+def padded_row(*widgets: QWidget, grows: QWidget | None = None) -> QHBoxLayout:
+    """Widgets side by side, within the stage's margins."""
+    row = QHBoxLayout()
+    row.setContentsMargins(DOCK_PADDING, 5, DOCK_PADDING, 3)
+    row.setSpacing(6)
+    for widget in widgets:
+        row.addWidget(widget, int(widget is grows))
+    return row

@@ -1,0 +1,227 @@
+"""What a feature gets from the window, and how it adds views, actions, menu entries and drop handlers to it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from PySide6.QtCore import QObject, QPoint, Signal
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QMainWindow, QWidget
+
+from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
+from kafkalab.ui.bridge.jobs import Job, Jobs
+from kafkalab.ui.bridge.settings import WindowSettings
+from kafkalab.ui.bridge.undo import UndoStack
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.appearance import Appearance
+from kafkalab.ui.shell.inspector import InspectorPanel
+from kafkalab.ui.shell.questions import Questions
+from kafkalab.ui.shell.selection import Selection
+from kafkalab.ui.shell.shortcuts import Shortcuts
+from kafkalab.ui.shell.stage import OVERVIEW, Build, Page, Stage, View, view_of
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.shell.top_bar import TopBar
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.actions import ActionRegistry
+from kafkalab.ui.widgets.painted_view import PaintedView
+from kafkalab.ui.widgets.row_table import RowTable
+
+TOPIC_KINDS: Final = (LinkKind.TOPIC, LinkKind.PARTITION, LinkKind.REPLICA)
+
+
+@dataclass(frozen=True, slots=True)
+class DropHandler:
+    """One thing that can be done with a file or folder that is dropped on the window."""
+
+    text: str
+    accepts: Callable[[Path], bool]
+    take: Callable[[Path], object]
+
+
+class WindowContext(QObject):
+    """The parts of the window that all features share."""
+
+    changed = Signal(object)
+    """A ``ChangeSet`` at the pace at which text can be read, and at least once a second."""
+    frame_changed = Signal(object)
+    """A ``ChangeSet`` for each frame."""
+    painted = Signal(float)  # milliseconds
+    notice_chosen = Signal(object)  # NoticeAction
+    theme_changed = Signal(object)  # Theme
+    closing = Signal()
+    """The window closes: save settings, and stop clients."""
+    menu_requested = Signal(object, QPoint)  # Link, position on the screen
+    link_shown = Signal(object)  # Link
+    help_requested = Signal(str)
+
+    def __init__(self, window: QMainWindow, cluster: ClusterModel, gateway: CommandGateway, settings: WindowSettings) -> None:
+        super().__init__(window)
+        self.window = window
+        self.cluster = cluster
+        self.gateway = gateway
+        self.settings = settings
+        """Layout and preferences, which ``--reset-window`` forgets."""
+        self.saved = settings.open_saved_items()
+        """What the user has written."""
+        self.saved.setParent(self)
+        self.questions = Questions()
+        self.appearance = Appearance(window, settings)
+        self.selection = Selection(self)
+        self.registry = ActionRegistry(window)
+        self.shortcuts = Shortcuts(self.registry, self.saved)
+        self.jobs = Jobs(self)
+        self.undo = UndoStack(gateway, self)
+        self.stage = Stage()
+        self.top_bar = TopBar(cluster)
+        self.inspector = InspectorPanel(cluster, self.selection, self.registry)
+        self.services: dict[str, object] = {}
+        """What features offer to each other, by name."""
+        self.menu_entries: defaultdict[LinkKind, list[str]] = defaultdict(list)
+        self.drop_handlers: list[DropHandler] = []
+        self._tab_of: dict[LinkKind, tuple[str, str]] = {}
+        self._why_no_page: Callable[[str, str], str] = lambda view, tab: ""
+        self.appearance.theme_changed.connect(self.theme_changed)
+        self.undo.reported.connect(self.tell)
+        self.undo.failed.connect(self.tell_failure)
+        self.jobs.failed.connect(self._tell_job_failure)
+        self.closing.connect(self.jobs.close)
+        self.saved.failed.connect(self._tell_error)
+        self.closing.connect(self._save_again)
+        if problem := self.saved.problem():
+            self._tell_error(problem)
+
+    @property
+    def theme(self) -> Theme:
+        """The present theme."""
+        return self.appearance.theme
+
+    @property
+    def topic(self) -> str:
+        """The topic that was selected last, or else the oldest; empty if there is none."""
+        if (link := self.selection.latest(*TOPIC_KINDS)) is not None and link.name in self.cluster.topics:
+            return link.name
+        return next((topic.name for topic in self.cluster.sorted_topics), "")
+
+    # --- adding to the window ------------------------------------------------------------------
+
+    def add_view(self, key: str, title: str, build: Build | None = None, *, order: int, help_page: str = "") -> None:
+        """Add a view to the stage. Without ``build`` it consists of the tabs that are added to it."""
+        self.stage.add(View(key, title, order, help_page))
+        if build is not None:
+            self.add_tab(key, "main", title, build, order=0)
+
+    def add_tab(
+        self, view: str, key: str, title: str, build: Build, *, order: int, help_page: str = "", shows: Iterable[LinkKind] = ()
+    ) -> Page:
+        """Add a tab to a view, or replace the one with this key. :meth:`show_link` opens it for the kinds in ``shows``."""
+
+        def build_content() -> QWidget:
+            content = self.adopt(build())
+            for number, table in enumerate(content.findChildren(RowTable)):
+                table.keep_columns(self.settings, f"{view}.{key}.{number}")
+            return content
+
+        page = Page(key, build_content, order, help_page)
+        page.why_not = lambda: self._why_no_page(view, key)
+        self.stage.views[view].add(page, title)
+        self._tab_of.update(dict.fromkeys(shows, (view, key)))
+        return page
+
+    def set_overview(self, view: str, build: Build, *, help_page: str = "") -> None:
+        """Put a widget above the tabs of a view, such as the table of all topics."""
+        self.add_tab(view, OVERVIEW, "", build, order=0, help_page=help_page)
+
+    def adopt(self, widget: QWidget) -> QWidget:
+        """Keep a widget up to date: its ``set_theme`` is called if it has one, and a view or picture follows the model."""
+        if (set_theme := getattr(widget, "set_theme", None)) is not None:
+            set_theme(self.theme)
+            self.theme_changed.connect(set_theme)
+        if isinstance(widget, StageView):
+            self.changed.connect(widget.apply)
+            widget.context_requested.connect(self.menu_requested)
+        elif isinstance(widget, PaintedView):
+            self._adopt_picture(widget)
+        return widget
+
+    def _adopt_picture(self, picture: PaintedView) -> None:
+        self.frame_changed.connect(picture.apply_change)
+        self.selection.changed.connect(picture.set_selection)
+        self.appearance.changed.connect(lambda: picture.set_reduce_motion(self.appearance.reduced_motion))
+        picture.set_selection(self.selection.link)
+        picture.set_reduce_motion(self.appearance.reduced_motion)
+        picture.painted.connect(self.painted)
+        picture.selected.connect(self.selection.select)
+        picture.activated.connect(self.show_link)
+        picture.context_requested.connect(self.menu_requested)
+        picture.action_requested.connect(self.notice_chosen)
+
+    def add_menu_entries(self, kinds: Iterable[LinkKind], *actions: str) -> None:
+        """Add actions, by name, to the context menu of these kinds of things."""
+        for kind in kinds:
+            self.menu_entries[kind] += actions
+
+    def add_inspector_button(self, kinds: Iterable[LinkKind], action: str, text: str = "") -> None:
+        """Give the inspector a button for an action while one of these kinds of things is selected."""
+        for kind in kinds:
+            self.inspector.add_button(kind, action, text)
+
+    def add_drop_handler(self, text: str, accepts: Callable[[Path], bool], take: Callable[[Path], object]) -> None:
+        """Handle files that are dropped on the window. If several handlers accept a file, the user chooses by ``text``."""
+        self.drop_handlers.append(DropHandler(text, accepts, take))
+
+    def restrict(self, *, pages: Callable[[str, str], str], actions: Callable[[str], str]) -> None:
+        """Make pages (by view and tab) and actions (by name) unavailable. Each function returns the reason, or an empty string."""
+        self._why_no_page = pages
+        self.registry.restriction = actions
+        self.registry.refresh()
+        for page in self.stage.pages():
+            if page.isVisible():
+                page.show_content()
+
+    # --- using the window ----------------------------------------------------------------------
+
+    def page(self, view: str, tab: str = "") -> QWidget:
+        """The content of a tab, by default of the view's current one. It is built now if need be."""
+        shown = self.stage.views[view]
+        return (shown.pages[tab] if tab else shown.current).content()
+
+    def show_view(self, view: str, tab: str = "") -> None:
+        """Switch to a view, and to one of its tabs if that is given."""
+        self.stage.show_view(view, tab)
+
+    def show_link(self, link: Link) -> None:
+        """Select a thing, and switch to the view that shows most about it."""
+        self.stage.show_view(*self._tab_of.get(link.kind, (view_of(link), "")))
+        if link.kind is not LinkKind.FAILOVER:
+            self.selection.select(link)
+        self.link_shown.emit(link)
+
+    def show_context_menu(self, link: Link, position: QPoint) -> None:
+        """Select a thing, and open the menu of its actions at a position on the screen."""
+        self.menu_requested.emit(link, position)
+
+    def show_help(self, page: str) -> None:
+        """Open the manual at a page, such as ``window.md#tables``."""
+        self.help_requested.emit(page)
+
+    def tell(self, text: str, *, error: bool = False, action: QAction | None = None) -> None:
+        """Show a message above the stage."""
+        self.stage.banner.say(text, error=error, action=action)
+
+    def tell_failure(self, result: CommandResult) -> None:
+        """Show why a command failed, and what to do."""
+        self.tell(str(result.failure), error=True)
+
+    def _tell_error(self, text: str) -> None:
+        self.tell(text, error=True)
+
+    def _save_again(self) -> None:
+        self.saved.change({})
+
+    def _tell_job_failure(self, job: Job, error: Exception) -> None:
+        self.tell(f"{job.text}\n{type(error).__name__}: {error}".strip(), error=True)

@@ -1,0 +1,1 @@
+"""The dialogs of the frame, and the bases of the features' dialogs."""

@@ -1,0 +1,75 @@
+"""Where clients connect: one address for this machine, one for a container, one for another machine."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from PySide6.QtCore import QSize
+from PySide6.QtGui import QIcon
+from PySide6.QtWidgets import QDialog, QDialogButtonBox, QHBoxLayout, QVBoxLayout, QWidget
+
+from kafkalab.engine.client.security import PLAINTEXT, Access
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.connecting import OPEN_TIP, OWN_SECURITY_TIP, WayIn
+from kafkalab.ui.shell.dialogs.login_lines import LoginLines
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.copy_box import CopyBox
+
+WIDTH: Final = 560
+SIZE_WITH_LOGIN: Final = QSize(1080, 440)
+
+
+class ConnectDialog(QDialog):
+    """Shows the address for each kind of client, or what has to be set to get one."""
+
+    def __init__(self, parent: QWidget | None, ways: Sequence[WayIn], theme: Theme, *, is_open: bool, access: Access | None = None) -> None:
+        """``is_open``: other machines can connect."""
+        super().__init__(parent)
+        self.setWindowTitle(tr("Connect a client"))
+        self.setMinimumWidth(WIDTH)
+        page, sides, column = QVBoxLayout(self), QHBoxLayout(), QVBoxLayout()
+        page.setContentsMargins(16, 16, 16, 16)
+        page.addLayout(sides, 1)
+        sides.setSpacing(24)
+        sides.addLayout(column, 1)
+        column.setSpacing(4)
+        self.boxes: list[CopyBox] = []
+        for way in ways:
+            head = QHBoxLayout()
+            head.addWidget(label(way.origin, "heading"))
+            head.addStretch(1)
+            if not way.address:
+                head.addWidget(label(tr("○ not available"), "muted"))
+            column.addLayout(head)
+            if way.address:
+                name = tr("Address for {origin}").format(origin=way.origin)
+                column.addWidget(self._box(way.address, name, f"bootstrap.servers={way.address}", theme))
+            column.addWidget(label(way.note, "muted", selectable=True, wrap=True))
+            if way.command:
+                column.addWidget(self._box(way.command, tr("Example"), way.command, theme))
+            column.addSpacing(14)
+        if is_open:
+            column.addWidget(label(tr(OPEN_TIP), "warn", wrap=True))
+        if not ways:
+            column.addWidget(label(tr("Addresses appear here when the cluster is running."), "muted"))
+        if access is not None and access.login is not None:
+            sides.addWidget(LoginLines(access.login, access.protocol), 1)
+            self.setMinimumSize(SIZE_WITH_LOGIN)
+        elif access is not None and access.protocol != PLAINTEXT.protocol:
+            column.addWidget(label(tr(OWN_SECURITY_TIP).format(protocol=access.protocol), "warn", wrap=True))
+        column.addStretch(1)
+        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
+        buttons.button(QDialogButtonBox.StandardButton.Close).setIcon(QIcon())
+        buttons.rejected.connect(self.reject)
+        page.addWidget(buttons)
+        # Qt's own choice is at most two thirds of the screen, which cuts off wrapped lines.
+        self.resize(self.minimumWidth(), page.totalHeightForWidth(self.minimumWidth()))
+
+    def _box(self, words: str, name: str, tip: str, theme: Theme) -> CopyBox:
+        made = CopyBox()
+        made.set_theme(theme)
+        made.set_words(words, name=tr("{name}, {words}: copy").format(name=name, words=words), tip=f"{tip}\n" + tr("Click to copy"))
+        self.boxes.append(made)
+        return made

@@ -1,0 +1,39 @@
+"""Passes files that are dropped on the window to the feature that can use them."""
+
+from __future__ import annotations
+
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QMimeData, QPoint, Qt
+from PySide6.QtWidgets import QMenu
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.plain_text import caption
+
+
+def dropped_paths(data: QMimeData) -> list[Path]:
+    """The local files and folders of a drag."""
+    return [Path(url.toLocalFile()) for url in data.urls() if url.isLocalFile()]
+
+
+def take_drop(context: WindowContext, paths: list[Path], position: QPoint) -> None:
+    """Use what was dropped. If there are several ways, a menu at ``position`` offers them."""
+    try:
+        offers = [(handler, path) for path in paths for handler in context.drop_handlers if handler.accepts(path)]
+    except OSError as error:
+        context.tell(tr("Could not read what was dropped: {error}").format(error=error), error=True)
+        return
+    if not offers:
+        uses = "; ".join(handler.text for handler in context.drop_handlers)
+        context.tell(tr("KafkaLab cannot use {file}. Dropping is for: {uses}").format(file=paths[0].name, uses=uses), error=True)
+    elif len(offers) == 1:
+        handler, path = offers[0]
+        handler.take(path)
+    else:
+        menu = QMenu(context.window)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        for handler, path in offers:
+            menu.addAction(caption(f"{handler.text}: {path.name}"), partial(handler.take, path))
+        menu.popup(position)

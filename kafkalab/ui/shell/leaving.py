@@ -1,0 +1,41 @@
+"""Asks before quitting, or a switch to another cluster, stops work such as an import, or programs that use the cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Final
+
+from PySide6.QtWidgets import QMessageBox
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.formats import join_names
+from kafkalab.ui.theme.plain_text import visible
+from kafkalab.ui.widgets.basic import warning_box
+
+_NAME: Final = "leaving"
+
+
+def ask_to_leave(context: WindowContext, leave: Callable[[], object], programs: Sequence[str] = ()) -> None:
+    """Call ``leave`` at once if the status bar shows no job and no programs are named, and otherwise when the user has agreed."""
+    for earlier in context.window.findChildren(QMessageBox, _NAME):
+        earlier.reject()
+    texts, details = [], []
+    if running := [visible(job.text) for job in context.jobs.running if job.text and not job.cancelled.is_set()]:
+        texts += [tr("This work is not finished:"), *running]
+        details.append(tr("If you leave now, the remaining records are not sent, and an export writes no file."))
+    if programs:
+        texts.append(tr("These programs use the cluster: {programs}").format(programs=visible(join_names(list(programs)))))
+        if context.cluster.attachment is None:
+            details.append(tr("Leaving stops the cluster, and the programs lose their connections. Its records are kept."))
+        else:
+            details.append(tr("Leaving stops these programs. Their settings are kept."))
+    if not texts:
+        leave()
+        return
+    box = warning_box(context.window, "\n".join(texts), "\n".join(details))
+    box.setObjectName(_NAME)
+    box.addButton(tr("Stop and leave"), QMessageBox.ButtonRole.DestructiveRole).clicked.connect(lambda: leave())
+    box.setDefaultButton(box.addButton(tr("Keep working"), QMessageBox.ButtonRole.RejectRole))
+    context.closing.connect(box.hide)
+    box.open()

@@ -1,0 +1,267 @@
+"""The base of the painted views: a prepared picture, hit regions, mouse and keyboard.
+
+A frame copies the prepared picture and draws what moves on top. The picture is redrawn when the model says that something on it
+has changed, if possible only in part.
+"""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QEvent, QPoint, QPointF, QRect, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import (
+    QContextMenuEvent,
+    QCursor,
+    QFocusEvent,
+    QHelpEvent,
+    QImage,
+    QKeyEvent,
+    QMouseEvent,
+    QPainter,
+    QPaintEvent,
+    QPixmap,
+    QResizeEvent,
+)
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.model.changes import ChangeSet
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.theme.painter import Painter, show_tip
+from kafkalab.ui.theme.tokens import DARK, Theme
+from kafkalab.ui.widgets.regions import HitRegion, HitRegions
+
+_ARROWS = {
+    Qt.Key.Key_Left: (-1, 0),
+    Qt.Key.Key_Right: (1, 0),
+    Qt.Key.Key_Up: (0, -1),
+    Qt.Key.Key_Down: (0, 1),
+}
+
+
+class PaintedView(QWidget):
+    """Handles frames and input. Subclasses draw the picture and the overlay."""
+
+    selected = Signal(object)  # Link
+    activated = Signal(object)  # Link, by double click or Return
+    context_requested = Signal(object, QPoint)  # Link, global position
+    action_requested = Signal(object)  # NoticeAction
+    hovered = Signal(object)  # Link or None
+    painted = Signal(float)  # milliseconds that a frame took
+
+    def __init__(self, model: ClusterModel, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.model = model
+        self.theme: Theme = DARK
+        self.regions = HitRegions()
+        self.selection: Link | None = None
+        self.reduce_motion = False
+        self._hover: HitRegion | None = None
+        self._focus: HitRegion | None = None
+        self._picture: QPixmap | None = None
+        self.setMouseTracking(True)
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
+
+    # --- for the window ------------------------------------------------------------------------
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self.theme = theme
+        self.invalidate()
+
+    def set_selection(self, link: Link | None) -> None:
+        """Highlight the thing that is selected in the window."""
+        if link != self.selection:
+            self.selection = link
+            self.selection_changed()
+            self.update()
+
+    def set_reduce_motion(self, reduce: bool) -> None:
+        """Switch animation off or on."""
+        self.reduce_motion = reduce
+        self.update()
+
+    def apply_change(self, change: ChangeSet) -> None:
+        """Follow a change of the model."""
+        raise NotImplementedError
+
+    def facts(self) -> tuple[list[str], list[list[str]]]:
+        """The facts on show as a table: headings and rows."""
+        raise NotImplementedError
+
+    def render_image(self, scale: float = 2.0) -> QImage:
+        """The view as an image."""
+        image = QImage(self.size() * scale, QImage.Format.Format_ARGB32_Premultiplied)
+        image.setDevicePixelRatio(scale)
+        painter = Painter(image)
+        self.render_to(painter)
+        painter.end()
+        return image
+
+    def render_to(self, painter: QPainter) -> None:
+        """Draw the view onto another painter, such as that of an SVG."""
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        self.draw_picture(painter, self.ratio)
+        self.draw_overlay(painter)
+        # A subclass notes in draw_picture what its picture shows, and the prepared one may show less.
+        self.invalidate()
+
+    def invalidate(self) -> None:
+        """Redraw the whole picture for the next frame."""
+        self._picture = None
+        self.update()
+
+    def sizeHint(self) -> QSize:
+        """The size for which the views were designed."""
+        return QSize(927, 605)
+
+    # --- for subclasses ------------------------------------------------------------------------
+
+    @property
+    def ratio(self) -> float:
+        """Device pixels per logical pixel."""
+        return self.devicePixelRatioF()
+
+    def draw_picture(self, painter: QPainter, ratio: float) -> None:
+        """Draw all that does not move, and add its hit regions."""
+        raise NotImplementedError
+
+    def draw_overlay(self, painter: QPainter) -> None:
+        """Draw what moves, and rings."""
+
+    def selection_changed(self) -> None:
+        """Called after the selection has changed."""
+
+    # --- Qt ------------------------------------------------------------------------------------
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Copy the picture and draw the overlay."""
+        picture = self._picture
+        ratio = self.ratio
+        if picture is None or picture.devicePixelRatio() != ratio:
+            picture = QPixmap(QSize(max(int(self.width() * ratio), 1), max(int(self.height() * ratio), 1)))
+            picture.setDevicePixelRatio(ratio)
+            self._picture = picture
+            self.regions.clear()
+            with Painter(picture) as painter:
+                painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+                self.draw_picture(painter, ratio)
+            self._find_again()
+        with Painter(self) as painter:
+            rect: QRect = event.rect()
+            source = QRectF(rect.x() * ratio, rect.y() * ratio, rect.width() * ratio, rect.height() * ratio)
+            painter.drawPixmap(QRectF(rect), picture, source)
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            self.draw_overlay(painter)
+
+    def _find_again(self) -> None:
+        """The regions were made anew: keep hover and keyboard focus on the same things."""
+        hover, focus = self._hover, self._focus
+        if hover is not None:
+            self._hover = self.regions.at(QPointF(self.mapFromGlobal(QCursor.pos())))
+        if focus is not None:
+            self._focus = next((region for region in self.regions if region.link == focus.link and region.action == focus.action), None)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """The layout depends on the size, so redraw the picture."""
+        self._picture = None
+        super().resizeEvent(event)
+
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """Highlight what the pointer is on."""
+        self._set_hover(self.regions.at(event.position()))
+
+    def leaveEvent(self, event: QEvent) -> None:
+        """Remove the highlight."""
+        self._set_hover(None)
+        super().leaveEvent(event)
+
+    def _set_hover(self, region: HitRegion | None) -> None:
+        before = self._hover
+        if region is before:
+            return
+        self._hover = region
+        self.setCursor(Qt.CursorShape.PointingHandCursor if region is not None else Qt.CursorShape.ArrowCursor)
+        self.hovered.emit(None if region is None else region.link)
+        self.update()
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Select the thing, or run the action, under the pointer."""
+        region = self.regions.at(event.position())
+        if region is None or event.button() not in (Qt.MouseButton.LeftButton, Qt.MouseButton.RightButton):
+            super().mousePressEvent(event)
+            return
+        self._focus = region
+        if region.action is not None:
+            if event.button() is Qt.MouseButton.LeftButton:
+                self._act(region.action)
+            return
+        self._choose(region)
+
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Open the thing under the pointer."""
+        region = self.regions.at(event.position())
+        if region is not None and region.action is None:
+            self.activated.emit(region.link)
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        """Ask for the menu of the thing that is under the pointer or has the keyboard focus."""
+        by_key = event.reason() is QContextMenuEvent.Reason.Keyboard
+        region = self._focus if by_key else self.regions.at(QPointF(event.pos()))
+        if region is None or region.action is not None:
+            return
+        place = self.mapToGlobal(region.rect.center().toPoint()) if by_key else event.globalPos()
+        self.context_requested.emit(region.link, place)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Arrow keys move between things, Return opens, Space selects."""
+        arrow = _ARROWS.get(Qt.Key(event.key()))
+        if arrow is not None:
+            origin = self._focus
+            if origin is None and self.selection is not None:
+                origin = self.regions.of(self.selection)
+            region = self.regions.next_to(origin, *arrow)
+            if region is not None:
+                self._focus = region
+                if region.action is None:
+                    self._choose(region)
+                self.setAccessibleDescription(region.name)
+                self.update()
+            return
+        region = self._focus
+        if region is not None and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space):
+            if region.action is not None:
+                self._act(region.action)
+            elif event.key() == Qt.Key.Key_Space:
+                self._choose(region)
+            else:
+                self.activated.emit(region.link)
+            return
+        super().keyPressEvent(event)
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """Show the keyboard focus."""
+        super().focusInEvent(event)
+        self.update()
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Hide the keyboard focus."""
+        super().focusOutEvent(event)
+        self.update()
+
+    def _act(self, action: NoticeAction) -> None:
+        """Run the action of a link in the picture. The window does, unless a subclass can."""
+        self.action_requested.emit(action)
+
+    def _choose(self, region: HitRegion) -> None:
+        self.set_selection(region.link)
+        self.selected.emit(region.link)
+
+    def event(self, event: QEvent) -> bool:
+        """Show the tooltip of the region under the pointer."""
+        if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):
+            region = self.regions.at(QPointF(event.pos()))
+            text = region.tip() if region is not None and region.tip is not None else ""
+            show_tip(event.globalPos(), text, self, None if region is None else region.rect.toRect())
+            return True
+        return super().event(event)

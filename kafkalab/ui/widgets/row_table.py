@@ -1,0 +1,290 @@
+"""The table widget that all panels use."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QAbstractItemModel, QByteArray, QEvent, QModelIndex, QPoint, Qt, Signal
+from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QKeyEvent, QKeySequence, QResizeEvent
+from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLineEdit, QMenu, QStyleOptionHeader, QTableView, QVBoxLayout, QWidget
+
+from kafkalab.ui.bridge.settings import WindowSettings
+from kafkalab.ui.itemmodels.tables import SortedTable
+from kafkalab.ui.language import tr
+from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
+from kafkalab.ui.widgets.basic import set_role
+from kafkalab.ui.widgets.delegates import RowDelegate
+from kafkalab.ui.widgets.filter_field import FilterField, type_into
+from kafkalab.ui.widgets.table_menu import add_copy_entries, add_filter_entries, copy_rows, shown_columns
+
+FILTER_WIDTH: Final = 200
+SPARE_WIDTH_MAX: Final = 240
+"""What a column of names may gain, in pixels. More would only part the names from their figures."""
+
+
+class SortHeader(QHeaderView):
+    """Column headers with the sort arrow as part of the text. The style would draw it over the text."""
+
+    def __init__(self) -> None:
+        super().__init__(Qt.Orientation.Horizontal)
+        # The default for the header that QTableView makes itself, not for others.
+        self.setSectionsClickable(True)
+
+    def initStyleOptionForIndex(self, option: QStyleOptionHeader, logicalIndex: int) -> None:
+        super().initStyleOptionForIndex(option, logicalIndex)
+        if not self.isSortIndicatorShown() or logicalIndex != self.sortIndicatorSection():
+            return
+        arrow = "↑" if self.sortIndicatorOrder() is Qt.SortOrder.AscendingOrder else "↓"
+        # On the ragged side of the text.
+        at_right = option.textAlignment & Qt.AlignmentFlag.AlignRight
+        option.text = f"{arrow} {option.text}" if at_right else f"{option.text} {arrow}"
+        option.sortIndicator = QStyleOptionHeader.SortIndicator.None_
+
+
+class RowTable(QTableView):
+    """Rows of equal height without a grid, one of them selected. The ``role`` property picks the style.
+
+    Columns can be moved and hidden, and rows copied and exported. Over a :class:`SortedTable`, typing starts a filter, and rows keep
+    their order while the pointer is on them.
+    """
+
+    menu_opening = Signal(QMenu, QModelIndex)
+    """The owner may add its entries for a row to the context menu."""
+
+    def __init__(
+        self,
+        model: QAbstractItemModel,
+        name: str,
+        *,
+        widths: Sequence[int] = (),
+        role: str = "stage",
+        padding: int = 8,
+        edge: int | None = None,
+    ) -> None:
+        super().__init__()
+        self.filter_field: QLineEdit | None = None
+        """Receives what is typed on the rows."""
+        self._kept: tuple[WindowSettings, str] | None = None
+        self._original_columns = QByteArray()
+        self._growing: tuple[int, int] | None = None
+        self._spare = 0
+        self._is_fitting = False
+        self.setHorizontalHeader(SortHeader())
+        self.setModel(model)
+        self._delegate = RowDelegate(self, padding=padding, edge=edge)
+        self.setItemDelegate(self._delegate)
+        self.setProperty("role", role)
+        self.setAccessibleName(name)
+        self.setShowGrid(False)
+        self.setWordWrap(False)
+        self.setTabKeyNavigation(False)
+        self.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
+        self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        self.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
+        self.verticalHeader().hide()
+        self.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
+        self.verticalHeader().setDefaultSectionSize(ROW_HEIGHT)
+        self.setHorizontalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
+        header = self.horizontalHeader()
+        header.setProperty("role", "" if edge is None else "indented")
+        header.setHighlightSections(False)
+        header.setSectionsMovable(True)
+        header.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+        header.customContextMenuRequested.connect(self._open_header_menu)
+        for column, width in enumerate(widths):
+            self.setColumnWidth(column, width)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self._delegate.set_theme(theme)
+        self.viewport().update()
+
+    # --- columns -------------------------------------------------------------------------------
+
+    def let_grow(self, column: int) -> None:
+        """Give the room that all columns leave to one of them, until the user sets its width. Call before :meth:`keep_columns`."""
+        self._growing = column, self.columnWidth(column)
+        self.horizontalHeader().sectionResized.connect(self._column_resized)
+
+    def _column_resized(self, column: int) -> None:
+        if not self._is_fitting and self._growing is not None and column == self._growing[0]:
+            self._spare = 0
+
+    def _share_spare_room(self) -> None:
+        if self._growing is not None and self.columnWidth(self._growing[0]) - self._spare == self._growing[1]:
+            room = self.viewport().width() - self.horizontalHeader().length() + self._spare
+            self._set_spare(max(0, min(room, SPARE_WIDTH_MAX)))
+
+    def _set_spare(self, spare: int) -> None:
+        if self._growing is not None and spare != self._spare:
+            self._spare, self._is_fitting = spare, True
+            self.setColumnWidth(self._growing[0], self._growing[1] + spare)
+            self._is_fitting = False
+
+    def keep_columns(self, settings: WindowSettings, key: str) -> None:
+        """Restore the columns and the sort order that were saved under ``key``, and save them when they change."""
+        if self._kept is not None:
+            return
+        header = self.horizontalHeader()
+        self._original_columns = header.saveState()
+        # A state that was saved for another number of columns does not fit.
+        self._kept = settings, f"layout/columns/{key}.{header.count()}"
+        self._restore_columns(settings.blob(self._kept[1]))
+        for signal in (header.sectionResized, header.sectionMoved, header.sortIndicatorChanged):
+            signal.connect(self._save_columns)
+
+    def reset_columns(self) -> None:
+        """Restore the original columns and sort order."""
+        self._set_spare(0)
+        self._restore_columns(self._original_columns)
+        self._save_columns()
+        self._share_spare_room()
+
+    def _restore_columns(self, state: QByteArray) -> None:
+        if self.horizontalHeader().restoreState(state):
+            self.doItemsLayout()
+
+    def _save_columns(self) -> None:
+        if self._kept is not None and not self._is_fitting:
+            settings, key = self._kept
+            # The spare room is not saved: the next window may be narrower.
+            spare = self._spare
+            self._set_spare(0)
+            settings.put(key, self.horizontalHeader().saveState())
+            self._set_spare(spare)
+
+    def _show_column(self, column: int, shown: bool) -> None:
+        self.setColumnHidden(column, not shown)
+        self._save_columns()
+
+    def _header_of(self, column: int) -> str:
+        return str(self.model().headerData(column, Qt.Orientation.Horizontal) or "")
+
+    # --- filter --------------------------------------------------------------------------------
+
+    def make_filter_field(self) -> QLineEdit:
+        """A field that filters the rows of a :class:`SortedTable`, for the owner to place."""
+        tip = tr("Shows rows with all these words. Also: !word, column:part, column=text, column!=text, column>1.5k")
+        self.filter_field = FilterField(self, tip)
+        self.filter_field.setFixedWidth(FILTER_WIDTH)
+        self.filter_field.textChanged.connect(self._filter)
+        return self.filter_field
+
+    def _need_filter_field(self) -> QLineEdit | None:
+        """If the owner has placed no field, one appears in a corner of the table while it has text."""
+        if self.filter_field is None and isinstance(self.model(), SortedTable):
+            field = self.make_filter_field()
+            QVBoxLayout(self).addWidget(field, 0, Qt.AlignmentFlag.AlignBottom | Qt.AlignmentFlag.AlignRight)
+            field.hide()
+            field.textChanged.connect(self._show_corner_field)
+        return self.filter_field
+
+    def _show_corner_field(self, text: str) -> None:
+        assert self.filter_field is not None
+        if not text:
+            self.setFocus()
+        self.filter_field.setVisible(bool(text))
+
+    def _filter(self, text: str) -> None:
+        model = self.model()
+        assert isinstance(model, SortedTable) and self.filter_field is not None
+        model.set_filter(text)
+        set_role(self.filter_field, "invalid" if model.problem else "")
+        self.filter_field.setAccessibleDescription(model.problem)
+
+    # --- menus ---------------------------------------------------------------------------------
+
+    def fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
+        """Add the table's own entries for a cell, which may be invalid."""
+        if isinstance(self.model(), SortedTable) and (field := self._need_filter_field()) is not None:
+            if index.isValid():
+                add_filter_entries(menu, field, self._header_of(index.column()), str(index.data() or ""))
+            if field.text():
+                menu.addAction(tr("Clear filter"), field.clear)
+            menu.addSeparator()
+        add_copy_entries(menu, self, index)
+        if not self.horizontalHeader().isHidden():
+            menu.addSeparator()
+            self._fill_column_menu(menu.addMenu(tr("Columns")), index.column())
+
+    def _fill_column_menu(self, menu: QMenu, current: int) -> None:
+        if self.isSortingEnabled() and current >= 0:
+            menu.addAction(tr("Sort ascending"), partial(self.sortByColumn, current, Qt.SortOrder.AscendingOrder))
+            menu.addAction(tr("Sort descending"), partial(self.sortByColumn, current, Qt.SortOrder.DescendingOrder))
+            menu.addSeparator()
+        shown = shown_columns(self)
+        for column in filter(self._header_of, range(self.model().columnCount())):
+            action = menu.addAction(caption(self._header_of(column)), partial(self._show_column, column, column not in shown))
+            action.setCheckable(True)
+            action.setChecked(column in shown)
+            action.setEnabled(shown != [column])
+        menu.addSeparator()
+        menu.addAction(tr("Fit columns to their content"), self.resizeColumnsToContents)
+        if self._kept is not None:
+            menu.addAction(tr("Reset columns"), self.reset_columns)
+
+    def _new_menu(self) -> QMenu:
+        menu = QMenu(self)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.setToolTipsVisible(True)
+        return menu
+
+    def _open_header_menu(self, position: QPoint) -> None:
+        header, menu = self.horizontalHeader(), self._new_menu()
+        self._fill_column_menu(menu, header.logicalIndexAt(position))
+        menu.popup(header.mapToGlobal(position))
+
+    def open_menu(self, position: QPoint) -> None:
+        """Open the context menu at a position in the viewport."""
+        index, menu = self.indexAt(position), self._new_menu()
+        if index.isValid():
+            self.menu_opening.emit(menu, index)
+            menu.addSeparator()
+        self.fill_menu(menu, index)
+        menu.popup(self.viewport().mapToGlobal(position))
+
+    # --- Qt ------------------------------------------------------------------------------------
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._share_spare_room()
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        by_key = event.reason() is QContextMenuEvent.Reason.Keyboard
+        self.open_menu(self.visualRect(self.currentIndex()).center() if by_key else event.pos())
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        # Not that of item views, which makes the first row current: merely passing through would change the window's selection.
+        QWidget.focusInEvent(self, event)
+        self._show_focus_ring(event.reason() in (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason))
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        super().focusOutEvent(event)
+        self._show_focus_ring(False)
+
+    def _show_focus_ring(self, shown: bool) -> None:
+        if bool(self.property("focusRing")) != shown:
+            self.setProperty("focusRing", shown)
+            # Unlike polishing, this also updates the width of the frame.
+            self.setStyleSheet(self.styleSheet() or " ")
+
+    def viewportEvent(self, event: QEvent) -> bool:
+        if event.type() in (QEvent.Type.Enter, QEvent.Type.Leave) and isinstance(model := self.model(), SortedTable):
+            model.set_frozen(event.type() == QEvent.Type.Enter)
+        return super().viewportEvent(event)
+
+    def keyboardSearch(self, search: str) -> None:
+        # Qt's own search reads every row, of which there may be a million.
+        if search.strip() and search.isprintable() and (field := self._need_filter_field()) is not None:
+            type_into(field, search)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.matches(QKeySequence.StandardKey.Copy):
+            copy_rows(self)
+        elif event.key() == Qt.Key.Key_Escape and self.filter_field is not None and self.filter_field.text():
+            self.filter_field.clear()
+        else:
+            super().keyPressEvent(event)

@@ -1,0 +1,16 @@
+"""The painted tabs of a window."""
+
+from typing import cast
+
+from kafkalab.ui.features.failover.failover_view import FailoverView
+from kafkalab.ui.features.map.cluster_view import ClusterView
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.shell.stage import CLUSTER, FAILOVER
+
+
+def map_of(window: MainWindow) -> ClusterView:
+    return cast("ClusterView", window.context.page(CLUSTER, "main"))
+
+
+def failover_of(window: MainWindow) -> FailoverView:
+    return cast("FailoverView", window.context.page(FAILOVER, "main"))
