@@ -12,6 +12,7 @@ from typing import Any, Final, cast
 
 from confluent_kafka import KafkaError
 
+from kafkalab.engine.common.errors import Errors
 from kafkalab.tools.clients import options
 from kafkalab.tools.clients.connection import failure_of, log_error
 from kafkalab.tools.clients.sender import Sender
@@ -25,6 +26,14 @@ from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
 
 CHUNK_BYTES: Final = 1 << 16
 REPORT_INTERVAL_S: Final = 0.05
+_AFTER_A_POSSIBLE_APPEND: Final = (
+    Errors.REQUEST_TIMED_OUT,
+    Errors.NETWORK_EXCEPTION,
+    Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+    Errors.NOT_LEADER_OR_FOLLOWER,
+    Errors.KAFKA_STORAGE_ERROR,
+)
+"""Errors that a producer can get although the leader has the record."""
 _SHORTHANDS: Final = {
     "timeout": ("linger.ms", "1000"),
     "request-required-acks": ("acks", "-1"),
@@ -94,6 +103,7 @@ class _Session:
         self._stop = stop
         self._is_sync = call.has("sync")
         self._failed = 0
+        self._is_in_doubt = False
         self._last_failure: ToolError | None = None
         self._ended = threading.Event()
 
@@ -112,8 +122,10 @@ class _Session:
             self._ended.set()
             reporter.join()
             self._sender.flush()
+            if self._is_in_doubt:
+                self._call.hint("A record without an acknowledgement may be stored all the same. Read the topic before you send it again.")
         if self._failed:
-            self._call.hint(f"Records that were not written: {self._failed}. As in Kafka, only --sync makes the exit status 1 then.")
+            self._call.hint(f"Records that were not acknowledged: {self._failed}. As in Kafka, only --sync makes the exit status 1 then.")
 
     def _chunks(self) -> Iterator[bytes]:
         prompts = sys.stdin.isatty() and sys.stdout.isatty() and not self._call.is_json
@@ -148,7 +160,9 @@ class _Session:
 
     def _delivered(self, error: KafkaError | None, message: Any) -> None:
         if error is not None:
-            self._note_failure(message.key(), message.value(), failure_of(error))
+            failure = failure_of(error)
+            self._is_in_doubt |= failure.error in _AFTER_A_POSSIBLE_APPEND
+            self._note_failure(message.key(), message.value(), failure)
         elif self._call.is_json:
             self._call.data({"topic": message.topic(), "partition": message.partition(), "offset": message.offset()})
 
