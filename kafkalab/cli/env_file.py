@@ -15,23 +15,15 @@ from typing import Final
 
 from dotenv.parser import parse_stream
 
+from kafkalab.cli.yaml_lines import NAME, as_dotenv
 from kafkalab.engine.common.config import ConfigError, Property
 from kafkalab.records.text_files import encoding_of
 
 _log = logging.getLogger(__name__)
 
 SIZE_MAX_BYTES: Final = 1 << 20
-_NAME: Final = r"[A-Za-z_][\w.-]*"
-_FROM_YAML: Final = (
-    (re.compile(r"^[ \t]*environment:[ \t]*$", re.MULTILINE), ""),
-    (re.compile(rf"""^[ \t]*-[ \t]+(["'])({_NAME})=""", re.MULTILINE), r"\2=\1"),
-    (re.compile(r"^[ \t]*-[ \t]+", re.MULTILINE), ""),
-    (re.compile(rf"^[ \t]*({_NAME})[ \t]*:(?:[ \t]+|$)", re.MULTILINE), r"\1="),
-)
-"""Turn ``- "NAME=value"``, ``- NAME=value`` and ``NAME: value`` into ``NAME=value``, line for line."""
-_BLOCK: Final = re.compile(rf"^([ \t]*)({_NAME}):[ \t]+[|>][+-]?[ \t]*((?:\n\1[ \t]+.*)+)", re.MULTILINE)
-"""A YAML value on the lines below its name, as JAAS settings are often written."""
 _WHOLE_COMPOSE_FILE: Final = re.compile(r"^[ \t]*(?:services|image):", re.MULTILINE)
+_NESTED_DEFAULT: Final = re.compile(r"(?<!\$)\$\{\w+:?[-+?][^{}]*\$\{")
 _REFERENCE: Final = re.compile(
     r"\$(?:\$|(?P<bare>[A-Za-z_]\w*)|\{(?P<name>[A-Za-z_]\w*)(?:(?P<colon>:?)(?P<sign>[-+?])(?P<word>[^{}]*))?\})"
 )
@@ -45,16 +37,12 @@ def read_variables(path: Path, environment: Mapping[str, str]) -> list[Property]
     text = _text_of(path)
     if _WHOLE_COMPOSE_FILE.search(text):
         raise ConfigError("", None, f"{path} is a compose file. Give a file with only the lines under the broker's environment:.")
-    # Blank lines take the place of the joined ones, so that messages name the right line.
-    text = _BLOCK.sub(lambda block: f"{block[2]}={' '.join(block[3].split())}" + "\n" * block[3].count("\n"), text)
-    for pattern, replacement in _FROM_YAML:
-        text = pattern.sub(replacement, text)
     found: list[Property] = []
     above: dict[str, str] = {}
-    for name, value, (original, line_number), is_wrong in parse_stream(io.StringIO(text)):
+    for name, value, (original, line_number), is_wrong in parse_stream(io.StringIO(as_dotenv(text, path))):
         line_number += original[: len(original) - len(original.lstrip())].count("\n")
         place = f"{path}, line {line_number}"
-        if is_wrong or (name is not None and not re.fullmatch(_NAME, name)):
+        if is_wrong or (name is not None and not re.fullmatch(NAME, name)):
             # The line is not shown: it may hold a password.
             raise ConfigError("", None, f"{place}: expected NAME=VALUE. A quote may be left open, or text may follow the closing one.")
         if name is None or (value is None and name not in environment):
@@ -62,7 +50,7 @@ def read_variables(path: Path, environment: Mapping[str, str]) -> list[Property]
         if value is None:
             value = environment[name]
         elif not original.partition("=")[2].lstrip().startswith("'") or "${" in value:
-            # Single quotes keep a dollar sign in a .env file, and not in YAML. Only ${…} shows that a variable is meant.
+            # Single quotes keep a dollar sign in a .env file, unless ${…} shows that a variable is meant.
             value = _expanded(value, ChainMap(dict(environment), above), place)
         above[name] = value
         found.append(Property(name, value, line_number))
@@ -102,4 +90,6 @@ def _expanded(value: str, known: Mapping[str, str], place: str) -> str:
             _log.warning("%s: %s is not set, and is read as empty; write $$ for a dollar sign", place, match["name"] or "a $NAME")
         return match["word"] or ""
 
+    if _NESTED_DEFAULT.search(value):
+        raise ConfigError("", None, f"{place}: a variable inside the default of another is not read. docker compose config fills both in.")
     return _REFERENCE.sub(fill_in, value)

@@ -1,0 +1,90 @@
+"""Rewrites the entries under ``environment:`` of a compose file as the lines of a ``.env`` file.
+
+A YAML parser would refuse what people copy: a first line without its indentation, or both kinds of lines in one file.
+Quotes, blocks and folding follow chapters 7 and 8 of YAML 1.2.
+"""
+
+from __future__ import annotations
+
+import re
+import textwrap
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.config import ConfigError
+
+NAME: Final = r"[A-Za-z_][\w.-]*"
+_DOUBLE_QUOTED: Final = r'"(?:[^"\\]|\\[\s\S])*"'
+_OWN_LINE: Final = rf"(?:\#|-[ \t]|(?:{NAME}|<<)[ \t]*:(?:\s|\Z)|[A-Z_][A-Z0-9_]*=)"
+"""The beginning of a line that does not continue a value, however far it is indented."""
+_ENTRY: Final = re.compile(
+    rf"""
+    ^[ \t]*(?:export[ \t]+)?{NAME}[ \t]*=[ \t]*(?:{_DOUBLE_QUOTED}|'(?:[^'\\]|\\[\s\S])*')
+    | ^[ \t]*(?P<heading>environment:)(?=[ \t]*(?:\#.*)?$)
+    | ^(?P<indent>[ \t]*)(?:-|(?P<name>{NAME}|<<)[ \t]*:)(?=\s|\Z)[ \t]*
+      (?: (?P<style>[|>])[+-]?[ \t]*(?:\#.*)?(?P<block>(?:(?:\n[ \t]*)*?\n(?P=indent)[ \t]+\S.*)*)$
+        | (?:\n(?P=indent)[ \t]+)?(?P<quoted>{_DOUBLE_QUOTED}|'(?:[^']|'')*')
+        | (?P<plain>(?!["']).*(?:\n(?P=indent)[ \t]+(?!{_OWN_LINE})\S.*)*)
+      )
+    """,
+    re.MULTILINE | re.VERBOSE,
+)
+"""The first alternative is a quoted value of a ``.env`` file, whose further lines must not be taken for YAML."""
+_COMMENT: Final = re.compile(r"(?:^|[ \t])#.*")
+_ANCHOR: Final = re.compile(r"[*&][\w-]+(?:\s|\Z)")
+
+
+def as_dotenv(text: str, path: Path) -> str:
+    """The text with ``NAME="value"`` for each ``NAME: value`` and ``- NAME=value``, each on the line where it was.
+
+    :raises ConfigError: when a value is an anchor or an alias.
+    """
+
+    def rewritten(entry: re.Match[str]) -> str:
+        if entry["indent"] is None:
+            return "" if entry["heading"] else entry[0]
+        if entry["name"] == "<<" or _ANCHOR.match(entry["plain"] or ""):
+            line_number = text.count("\n", 0, entry.start()) + 1
+            raise ConfigError("", None, f"{path}, line {line_number}: YAML's anchors are not read. docker compose config writes them out.")
+        return _line_of(entry) + "\n" * entry[0].count("\n")
+
+    return _ENTRY.sub(rewritten, text)
+
+
+def _line_of(entry: re.Match[str]) -> str:
+    name, plain = entry["name"], entry["plain"]
+    if plain is not None:
+        plain = " ".join(_COMMENT.sub("", line).strip() for line in plain.split("\n")).strip()
+        if name is None and re.match(rf"""{NAME}=["']""", plain):
+            # Compose would keep these quotes in the value, which no broker setting is meant to have.
+            return plain
+        if name is not None and plain in ("", "~", "null"):
+            return name
+    value = _escaped(plain) if plain is not None else _unquoted(entry["quoted"]) if entry["quoted"] else _escaped(_block_of(entry))
+    if name is None:
+        name, sign, value = value.partition("=")
+        if not sign:
+            return name
+    return f'{name}="{value}"'
+
+
+def _unquoted(quoted: str) -> str:
+    """What stands between the quotes, with the escapes that YAML's double quotes and those of a ``.env`` file share."""
+    if quoted.startswith("'"):
+        return _escaped(_folded(quoted[1:-1].replace("''", "'")))
+    joined = re.sub(r"\\(?:\n[ \t]*|(.))", lambda escape: {None: "", " ": " "}.get(escape[1], escape[0]), quoted[1:-1])
+    return _folded(joined).replace("\n", r"\n")
+
+
+def _block_of(entry: re.Match[str]) -> str:
+    lines = textwrap.dedent(entry["block"]).strip()
+    return lines if entry["style"] == "|" else _folded(lines)
+
+
+def _folded(text: str) -> str:
+    """A line break becomes a space, and an empty line a line break."""
+    return re.sub(r"[ \t]*\n\s*", lambda gap: "\n" * (gap[0].count("\n") - 1) or " ", text)
+
+
+def _escaped(value: str) -> str:
+    return value.replace("\\", "\\\\").replace('"', r"\"").replace("\n", r"\n")
