@@ -24,7 +24,7 @@ from kafkalab.engine.cluster.listeners import (
     listener_prefix,
     protocol_map,
 )
-from kafkalab.engine.cluster.new_topics import NewTopic, parse_topic
+from kafkalab.engine.cluster.new_topics import NewTopic, parse_topics
 from kafkalab.engine.cluster.settings import OWNED_KEYS, settings_in
 from kafkalab.engine.common.config import ConfigError, Property
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
@@ -35,6 +35,8 @@ _log = logging.getLogger(__name__)
 
 _CLUSTER_ID: Final = ("CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
 _TOPICS: Final = "KAFKA_CREATE_TOPICS"
+_BETWEEN_TOPICS: Final = re.compile(r",(?![\w.]+=|(?<=[:=]compact,)delete(?![^,\s])|(?<=[:=]delete,)compact(?![^,\s]))")
+"""A comma that is neither between two settings of a topic nor between its two cleanup policies."""
 _USERS: Final = "KAFKA_CLIENT_USERS"
 _PASSWORDS: Final = "KAFKA_CLIENT_PASSWORDS"
 _OLD_HOSTS: Final = ("KAFKA_ADVERTISED_HOST_NAME", "KAFKA_ADVERTISED_HOST")
@@ -147,8 +149,9 @@ def _users(variables: Mapping[str, str], settings: Mapping[str, str]) -> dict[st
 
 
 def _topics(variables: Mapping[str, str]) -> tuple[NewTopic, ...]:
-    texts = variables.get(_TOPICS, "").split(variables.get(f"{_TOPICS}_SEPARATOR") or ",")
+    listed, separator = variables.get(_TOPICS, ""), variables.get(f"{_TOPICS}_SEPARATOR") or ","
+    texts = _BETWEEN_TOPICS.split(listed) if separator == "," else listed.split(separator)
     try:
-        return tuple(parse_topic(text) for part in texts for text in part.split())
+        return tuple(parse_topics(text for part in texts for text in part.split()))
     except ValueError as e:
         raise ConfigError(_TOPICS, None, f"{_TOPICS}: {e}") from None

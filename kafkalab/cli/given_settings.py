@@ -10,7 +10,7 @@ from pathlib import Path
 
 from kafkalab.cli.derived_listeners import has_listeners, lacks_listeners, with_derived_listeners
 from kafkalab.engine.cluster.listeners import LISTENER_KEYS, LISTENERS
-from kafkalab.engine.cluster.new_topics import parse_topic
+from kafkalab.engine.cluster.new_topics import parse_topics
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.settings import read_settings
 from kafkalab.engine.common.config import parse_key_value, read_properties
@@ -30,7 +30,7 @@ def with_settings(
     :raises ValueError: when a topic has another form.
     """
     config = read_settings(pairs, config_file)
-    topics = [parse_topic(text) for text in topic_texts]
+    topics = parse_topics(topic_texts)
     if config_file is not None and options.data_dir is None:
         _warn_of_unused_folder(config_file)
     is_of_container = False

@@ -481,12 +481,22 @@ def remembered_plan(data_dir: Path) -> ClusterPlan | None:
         text = path.read_text(encoding="utf-8")
     except FileNotFoundError:
         return None
-    except (OSError, UnicodeDecodeError) as e:
-        raise HostError(f"{path} cannot be read: {e}.") from e
+    except OSError as e:
+        raise HostError(f"{path} cannot be read: {e.strerror}.") from e
+    except UnicodeDecodeError as e:
+        raise HostError(f"{path} cannot be read: it is not UTF-8.") from e
     try:
         return _parse(json.loads(text))
     except (ValueError, TypeError, KeyError, AttributeError) as e:
-        raise HostError(f"{path} is not what KafkaLab wrote there ({type(e).__name__}: {e}). Mend it or choose another folder.") from e
+        raise HostError(f"{path} is not what KafkaLab wrote there: {_flaw(e)}. Mend it or choose another folder.") from e
+
+
+def _flaw(error: Exception) -> str:
+    if isinstance(error, json.JSONDecodeError):
+        return f"it is no JSON from line {error.lineno}, column {error.colno} on"
+    if isinstance(error, KeyError):
+        return f"the field {error.args[0]} is missing"
+    return str(error) if isinstance(error, ValueError) else "a part of it has the wrong type"
 
 
 def _parse(data: Any) -> ClusterPlan:

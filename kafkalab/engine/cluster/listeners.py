@@ -126,8 +126,7 @@ def plan_listeners(
         brokers, told = _with_options(brokers, told, host=host, advertised_host=advertised_host)
     plans = [planned(one, told) for one in brokers]
     if port is not None:
-        main = min(plans, key=_preference)
-        plans = [plan.moved_to(port) if plan is main or not port else plan for plan in plans]
+        plans = _with_port(plans, port)
     here = next((plan for plan in plans if plan.serves_this_machine), None)
     is_guarded = set(protocols.values()) != {PLAINTEXT} or bool(config.get(AUTHORIZER, "").strip())
     # A plaintext listener beside secured ones would be a way around them.
@@ -147,6 +146,21 @@ def plan_listeners(
         is_secure=secure,
         controller_alias=controller[0].name if controller else "",
     )
+
+
+def _with_port(plans: Sequence[Endpoint], port: int) -> list[Endpoint]:
+    """The listeners, with the one for this machine on the port. If several are for this machine, the one that has the port comes first."""
+    if not port:
+        return [plan.moved_to(0) for plan in plans]
+    main, *others = sorted(plans, key=lambda plan: (_preference(plan), plan.port != port))
+    for other in others:
+        if other.port == port and _share_a_host(main.host, other.host):
+            raise HostError(f"The port was {port}, which is for listener {main.name}; listener {other.name} has it. Choose another one.")
+    return [main.moved_to(port), *others]
+
+
+def _share_a_host(one: str, other: str) -> bool:
+    return one == other or is_wildcard(one) or is_wildcard(other)
 
 
 def _with_options(
@@ -245,8 +259,7 @@ def _check_apart(config: Mapping[str, str], named: Sequence[Named]) -> None:
         for other in named[:i]:
             if one.name == other.name:
                 raise refusal(config, LISTENERS, f"two listeners are called {one.name}: each needs a name of its own")
-            same_host = one.host == other.host or is_wildcard(one.host) or is_wildcard(other.host)
-            if one.port and one.port == other.port and same_host:
+            if one.port and one.port == other.port and _share_a_host(one.host, other.host):
                 raise refusal(config, LISTENERS, f"{other.name} and {one.name} are both on port {one.port}: each needs one of its own")
 
 

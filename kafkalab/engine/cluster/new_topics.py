@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from kafkalab.engine.cluster.errors import RequestRefused
 from kafkalab.engine.common.config.topic_config import validate_topic_configs
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.topic_names import invalid_topic_name
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.commands import ClusterCommands
@@ -17,7 +18,8 @@ if TYPE_CHECKING:
 _log = logging.getLogger(__name__)
 
 _TOPIC: Final = re.compile(
-    r"(?P<name>[\w.-]+)(?P<numbers>(?::[1-9]\d{0,3}){0,2})(?::(?:(?P<policy>compact|delete)|(?P<settings>[a-z][\w.]*=.*)))?", re.ASCII
+    r"(?P<name>[\w.-]+)(?P<numbers>(?::[1-9]\d{0,3}){0,2})(?::(?:(?P<policy>compact|delete|compact,delete|delete,compact)|(?P<settings>[a-z][\w.]*=.*)))?",
+    re.ASCII,
 )
 _BETWEEN_SETTINGS: Final = re.compile(r",\s*(?=[\w.]+=)")
 """A comma before another key. Other commas belong to a value, as in ``cleanup.policy=compact,delete``."""
@@ -41,6 +43,8 @@ def parse_topic(text: str) -> NewTopic:
     if match is None:
         forms = "NAME, NAME:PARTITIONS or NAME:PARTITIONS:REPLICAS, such as orders:3"
         raise ValueError(f"{text!r} is no topic. Write {forms}. Settings come last: orders:3:cleanup.policy=compact,retention.ms=60000.")
+    if reason := invalid_topic_name(match["name"]):
+        raise ValueError(reason)
     settings = f"cleanup.policy={match['policy']}" if match["policy"] else match["settings"]
     config = dict(pair.partition("=")[::2] for pair in _BETWEEN_SETTINGS.split(settings)) if settings else None
     try:
@@ -49,6 +53,18 @@ def parse_topic(text: str) -> NewTopic:
         raise ValueError(f"Topic {match['name']}: {e.message}") from None
     partitions, replication_factor, *_ = (*map(int, match["numbers"].split(":")[1:]), -1, -1)
     return NewTopic(match["name"], partitions, replication_factor, config)
+
+
+def parse_topics(texts: Iterable[str]) -> list[NewTopic]:
+    """Read several topics.
+
+    :raises ValueError: as :func:`parse_topic`, and when two that differ have the same name.
+    """
+    topics: dict[str, NewTopic] = {}
+    for topic in map(parse_topic, texts):
+        if topics.setdefault(topic.name, topic) != topic:
+            raise ValueError(f"Topic {topic.name} is given twice, in different ways. Leave one out.")
+    return list(topics.values())
 
 
 def create_missing(cluster: ClusterCommands, topics: Iterable[NewTopic]) -> None:

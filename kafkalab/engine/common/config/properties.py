@@ -75,8 +75,10 @@ def read_properties(path: Path) -> Iterator[Property]:
             by_line = encoding == "utf-8"
             with io.TextIOWrapper(file, "iso-8859-1" if by_line else encoding, newline=None) as lines:
                 yield from _properties(lines, str(path), may_be_utf8=by_line)
-    except (OSError, UnicodeDecodeError) as error:
-        raise ConfigError("", None, f"{path} cannot be read: {error}") from error
+    except OSError as error:
+        raise ConfigError("", None, f"{path} cannot be read: {error.strerror}.") from error
+    except UnicodeDecodeError as error:
+        raise ConfigError("", None, f"{path} cannot be read: it begins as {encoding.upper()}, and does not go on so.") from error
 
 
 def _unmarked(head: bytes) -> str:
