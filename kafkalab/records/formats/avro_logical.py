@@ -50,13 +50,15 @@ def shown_time(logical: str, stored: int) -> int | str:
 def stored_time(logical: str, text: str) -> int:
     """A timestamp without a zone is in UTC.
 
-    :raises ValueError, OverflowError: when the text is not of the type, or would be rounded.
+    :raises ValueError, OverflowError: when the text is not of the type, or would be rounded or lose its zone.
     """
     what, _, unit = logical.rpartition("-")
     if unit == "date":
         return (date.fromisoformat(text) - _START.date()).days
     moment = datetime.combine(_START, time.fromisoformat(text)) if what == "time" else datetime.fromisoformat(text)
-    if what != "timestamp" or moment.tzinfo is None:
+    if what != "timestamp" and moment.utcoffset():
+        raise ValueError(text)
+    if moment.tzinfo is None:
         moment = moment.replace(tzinfo=UTC)
     stored, rest = divmod(moment - _START, timedelta(**{_UNITS[unit]: 1}))
     if rest or _BELOW_MICROSECONDS.search(text):

@@ -282,8 +282,7 @@ class Filler:
             if content is None and (field.is_repeated or kind is None or kind.full_name not in (_VALUE, _NULL)):
                 continue
             if (other := given.setdefault((field.containing_oneof or field).full_name, name)) != name:
-                text = translatable("{field} can have only one of {first} and {second}.")
-                raise FormatError(text.format(field=brief(path), first=other, second=name))
+                raise _only_one(path, other, name)
             self._field(message, field, content, f"{path}.{name}")
 
     def _field(self, message: Any, field: Any, data: Any, path: str) -> None:
@@ -292,9 +291,12 @@ class Filler:
             if not isinstance(data, dict):
                 raise _expected(path, translatable("a JSON object"))
             of_keys, of_values = (field.message_type.fields_by_name[name] for name in ("key", "value"))
+            spellings: dict[Any, str] = {}
             for name, one in data.items():
                 place = f"{path}.{name}"
                 key = _scalar({"true": True, "false": False}.get(name) if of_keys.type == Field.TYPE_BOOL else name, of_keys, place)
+                if (other := spellings.setdefault(key, name)) != name:
+                    raise _only_one(path, other, name)
                 if of_values.message_type:
                     self._message(target[key], one, place)
                 else:
@@ -332,6 +334,11 @@ class Filler:
 
 def _expected(path: str, what: str) -> FormatError:
     return FormatError(translatable("The field {field} takes {reason}.").format(field=brief(path), reason=what))
+
+
+def _only_one(path: str, first: str, second: str) -> FormatError:
+    text = translatable("{field} can have only one of {first} and {second}.")
+    return FormatError(text.format(field=brief(path), first=brief(first), second=brief(second)))
 
 
 def _field_named(descriptor: Any, name: str) -> Any:
@@ -408,8 +415,10 @@ def _float(data: Any, field: Any, path: str) -> float:
     if isinstance(data, str) and data in _NOT_FINITE:
         return _NOT_FINITE[data]
     is_single = field.cpp_type == Field.CPPTYPE_FLOAT
-    if (number := _exact(data)) is not None and math.isfinite(value := _single(float(number)) if is_single else float(number)):
-        return value
+    if (number := _exact(data)) is not None:
+        value = _single(float(number)) if is_single else float(number)
+        if math.isfinite(value) and bool(value) == bool(number):
+            return value
     raise _expected(path, translatable("a number within the range of a {type}").format(type="float" if is_single else "double"))
 
 

@@ -121,6 +121,14 @@ def test_a_number_that_its_type_cannot_hold_is_refused(document, typed):
         write(document, typed)
 
 
+@pytest.mark.parametrize(("name", "typed"), [("time-micros", "10:00:00"), ("local-timestamp-millis", "2026-03-01T10:00:00")])
+def test_a_type_without_a_zone_refuses_an_offset(name, typed):
+    document = logical("long", name)
+    assert write(document, f'"{typed}Z"') == write(document, f'"{typed}"')
+    with pytest.raises(FormatError, match=rf"\$ must be {name}"):
+        write(document, f'"{typed}+09:00"')
+
+
 def test_a_bare_number_takes_a_branch_that_keeps_its_digits():
     union = ["float", "long", logical("bytes", "decimal", precision=30, scale=2)]
     taken = [read(union, write(union, typed)) for typed in ("0.5", "16777217", "88888888888888.88")]
