@@ -12,6 +12,7 @@ import typer
 if TYPE_CHECKING:
     from kafkalab.records.formats import FormatChoice
 
+_RATE_MAX: Final = 1_000_000_000
 _READING: Final = "How the file is read"
 _FORMATS: Final = "Formats and schemas"
 _FORMAT_HELP: Final = "text, json, int16, int32, int64, hex, messagepack, a schema file, or registry[:SUBJECT]."
@@ -85,6 +86,9 @@ def import_file(
 
     if not dry_run:
         _require(topic, bootstrap)
+    # NaN passes the option's own range.
+    if not rate <= _RATE_MAX:
+        raise typer.BadParameter(f"give a number up to {_RATE_MAX:,}, or 0 for no limit", param_hint="--rate")
     if no_header and header_row is not None:
         raise typer.BadParameter("it cannot be given with --header-row", param_hint="--no-header")
     accepted = [_one_of(name.strip(), record_transfer.ACCEPTABLE, "--accept") for names in accept or () for name in names.split(",")]

@@ -34,6 +34,10 @@ class CellTypes:
         mixed = {column: place for column, place in self._first_text.items() if column in self._with_literals}
         return {column: place for column, place in self._grouped.items() if place} | self._local | mixed
 
+    def literals_in(self, row: Mapping[str, str]) -> list[str]:
+        """The columns whose cells in this row become numbers or booleans."""
+        return [column for column, cell in row.items() if self._text_columns.isdisjoint((column, "*")) and _literal(cell)]
+
     def as_json(self, line: int, row: Mapping[str, str]) -> str:
         """A number is never parsed: its cell is copied."""
         return "{" + ",".join(f"{_quoted_name(column)}:{self._cell_json(line, column, cell)}" for column, cell in row.items()) + "}"
@@ -43,7 +47,7 @@ class CellTypes:
             return write_json(cell)
         if not cell:
             return "null"
-        literal = cell if _NUMBER.fullmatch(cell) else _BOOLEANS.get(cell)
+        literal = _literal(cell)
         if literal is None:
             self._first_text.setdefault(column, (line, cell))
             if _LOCAL_NUMBER.fullmatch(cell):
@@ -53,3 +57,7 @@ class CellTypes:
         if self._may_have_decimal_comma and "." in cell:
             self._grouped[column] = self._grouped.get(column, (line, cell)) if _MAYBE_THOUSANDS.fullmatch(cell) else None
         return literal
+
+
+def _literal(cell: str) -> str | None:
+    return cell if _NUMBER.fullmatch(cell) else _BOOLEANS.get(cell)

@@ -30,6 +30,7 @@ __all__ = ["ImportOptions", "Layout", "RecordFile", "Survey"]
 
 PREVIEW_RECORDS: Final = 20
 _LISTED_MAX: Final = 5
+_TEXT_COLUMNS_TRIED_MAX: Final = 30
 _RAW_BYTE: Final = re.compile("[\udc80-\udcff]")
 _TOTAL: Final = re.compile(r"\s*(grand total|totals?|sum|summe|gesamt|합계|총계|合計|合计):?\s*", re.IGNORECASE)
 _DOUBTS_OF_LINES: Final = {
@@ -241,7 +242,35 @@ class RecordFile:
             if not isinstance(written, dict) or name not in written:
                 raise Refusal(Matter.KEY, translatable("There is no field “{name}” to take the key from.").format(name=name))
             key = None if is_table and not written[name] else content_of(written[name], "", self.formats["key"])
-        return NewRecord(key, self.formats["value"].encode(entry.as_value()))
+        try:
+            return NewRecord(key, self.formats["value"].encode(entry.as_value()))
+        except FormatError:
+            if is_table and (columns := self._wanted_as_text(written)):
+                text = translatable("The schema needs text where the row has numbers or booleans. Make these text columns: {names}.")
+                names = ", ".join(brief(column, 60) for column in columns)
+                raise Refusal(Matter.MIXED_COLUMNS, text.format(names=names)) from None
+            raise
+
+    def _wanted_as_text(self, row: dict[str, str]) -> list[str]:
+        """The columns with a number or a boolean that have to be text for the row to fit the schema; none if that is not enough."""
+
+        def complaint(as_text: list[str]) -> str:
+            try:
+                self.formats["value"].encode(CellTypes(self.options.text_columns.union(as_text), "").as_json(0, row))
+            except FormatError as error:
+                return str(error)
+            return ""
+
+        wanted: list[str] = []
+        others = self._cells.literals_in(row)
+        # A schema names only the first field that does not fit.
+        while reason := complaint(wanted):
+            named = [column for column in others if f"$.{column} " in reason]
+            if not named or len(wanted) == _TEXT_COLUMNS_TRIED_MAX:
+                return []
+            wanted.append(column := max(named, key=len))
+            others.remove(column)
+        return wanted
 
     # --- doubts and notes ------------------------------------------------------------------------
 
@@ -262,6 +291,11 @@ class RecordFile:
                 survey.doubts.append((Matter.LAYOUT, text))
             else:
                 survey.notes.append(text)
+        if survey.is_table and survey.layout is Layout.VALUES:
+            unnamed = (f"column_{number}" for number, name in enumerate(self._column_names, 1) if not name)
+            if unknown := self.options.text_columns.difference(self._column_names, unnamed, ("*", "")):
+                text = translatable("The table does not have these text columns: {names}.")
+                survey.doubts.append((Matter.MIXED_COLUMNS, text.format(names=_listed([brief(name, 30) for name in sorted(unknown)]))))
         for index, (column, (line, cell)) in enumerate(self._cells.doubtful().items()):
             survey.doubtful_columns.add(column)
             if index < _LISTED_MAX:

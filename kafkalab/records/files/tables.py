@@ -190,7 +190,7 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
     header = _record_header(sample) or _first_full_row(sample)
     below = [row for row in sample if row.line > header.line and row.cells != header.cells]
     if header is not first:
-        message = translatable("Line {line} is taken as the header, and the lines above it are skipped: “{cells}”.")
+        message = translatable("Line {line} is taken as the header: “{cells}”. The lines above it are skipped.")
     elif _record_header([header]) or _is_surely_header(header, below):
         return header
     elif _looks_like_data(header, below):

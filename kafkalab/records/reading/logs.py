@@ -44,6 +44,14 @@ class PartitionUnavailable(ClientError):
         return cls(translatable("At offset {offset} its log is damaged, or has a format from before Kafka 0.11.").format(offset=offset))
 
 
+class _NoSuchPartition(BrokerError):
+    """It is retried as a missing topic is, because a broker may not know yet of a partition that was just added."""
+
+    def __init__(self, topic: str, partition: int, count: int) -> None:
+        text = translatable("The topic {topic} has no partition {partition}. Its last one is {last}.")
+        super().__init__(Errors.UNKNOWN_TOPIC_OR_PARTITION, text.format(topic=topic, partition=partition, last=count - 1))
+
+
 class Logs(Protocol):
     """The partitions of one topic. All methods block, and may raise :class:`ClientError`."""
 
@@ -78,9 +86,12 @@ class BrokerLogs:
     def ranges(self, partition: int | None) -> dict[int, range | None]:
         def attempt() -> dict[int, range | None]:
             self._client.forget_routes()
-            chosen = [one for one in self._metadata().partitions if partition in (None, one.partition)]
-            if not chosen:
+            known = self._metadata().partitions
+            if not known:
                 raise BrokerError(Errors.UNKNOWN_TOPIC_OR_PARTITION)
+            chosen = [one for one in known if partition in (None, one.partition)]
+            if partition is not None and not chosen:
+                raise _NoSuchPartition(self.topic, partition, len(known))
             led = [one.partition for one in chosen if one.leader >= 0]
             starts, ends = self._list(led, EARLIEST), self._list(led, LATEST)
             return {one.partition: range(starts[one.partition], ends[one.partition]) if one.leader >= 0 else None for one in chosen}
@@ -154,6 +165,8 @@ class BrokerLogs:
         except TimedOut:
             self._has_timed_out = True
             raise
+        except _NoSuchPartition as error:
+            raise ClientError(error.message) from error
         except BrokerError as error:
             if error.error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
                 raise ClientError(translatable("The topic {topic} does not exist, or was deleted.").format(topic=self.topic)) from error

@@ -105,6 +105,45 @@ def test_an_export_replaces_a_file_only_when_told_and_only_when_complete(cluster
     assert "topic,partition" in path.read_text()
 
 
+def test_a_missing_partition_is_told_from_a_missing_topic(cluster):
+    cluster.change("topics $B --create --topic pair --partitions 2")
+    assert "export: The topic pair has no partition 2. Its last one is 1." in run("export - -t pair $B --partition 2", cluster).output
+    assert "export: The topic absent does not exist" in run("export - -t absent $B --partition 2", cluster).output
+
+
+@pytest.mark.parametrize(
+    ("name", "schema"),
+    [
+        (
+            "s.avsc",
+            """{"type": "record", "name": "R", "fields": [{"name": "n", "type": "int"}, {"name": "zip", "type": ["null", "string"]},
+            {"name": "zip2", "type": "string"}]}""",
+        ),
+        ("s.proto", 'syntax = "proto3"; message R { int32 n = 1; string zip = 2; string zip2 = 3; }'),
+        ("s.schema.json", '{"properties": {"n": {"type": "integer"}, "zip": {"type": "string"}, "zip2": {"type": "string"}}}'),
+    ],
+    ids=["avro", "protobuf", "json"],
+)
+def test_the_columns_that_a_schema_wants_as_text_are_named(tmp_path, name, schema):
+    (tmp_path / name).write_text(schema)
+    (tmp_path / "a.csv").write_text("n,zip,zip2\n1,80331,true\n")
+    (tmp_path / "b.csv").write_text("n,zip,zip2\n1.5,a,b\n")
+    told = re.search(r"text columns: (.*)\. See --text-columns", run(f"import a.csv --dry-run --value-format {name}").output)[1]
+    assert sorted(told.split(", ")) == ["zip", "zip2"]
+    assert run(f"import a.csv --dry-run --value-format {name} --text-columns '{told}'").exit_code == 0
+    other = run(f"import b.csv --dry-run --value-format {name}")
+    assert other.exit_code == 1
+    assert "text columns" not in other.output
+
+
+def test_a_misspelled_text_column_is_a_doubt(tmp_path):
+    (tmp_path / "a.csv").write_text(",id,zip\n0,1,80331\n")
+    refused = run("import a.csv --dry-run --text-columns zpi,id")
+    assert (refused.exit_code, printed(refused)) == (1, [])
+    assert "does not have these text columns: zpi." in refused.output
+    assert printed(run("import a.csv --dry-run --text-columns zip,column_1,"))[0]["value"] == '{"column_1":"0","id":1,"zip":"80331"}'
+
+
 def test_a_terminated_export_leaves_no_file(cluster, tmp_path, monkeypatch):
     def read_query(*arguments):
         signal.raise_signal(signal.SIGTERM)
@@ -122,6 +161,8 @@ def test_a_terminated_export_leaves_no_file(cluster, tmp_path, monkeypatch):
         "import a.csv --dry-run --delimiter ab",
         "import a.csv --dry-run --encoding base64",
         "import a.csv --dry-run --accept header",
+        "import a.csv --dry-run --rate nan",
+        "import a.csv --dry-run --rate inf",
         "import a.csv --dry-run --value-format missing.avsc",
         "import a.csv --dry-run --value-format registry",
         "export a.xlsx --topic t --bootstrap-server localhost:1",
