@@ -48,6 +48,8 @@ _OF_THE_CONTAINER: Final = re.compile(
 )
 """Variables for the JVM, for ZooKeeper, for Confluent's own server and for an image's scripts."""
 _ZOOKEEPER_AUTHORIZERS: Final = ("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer")
+_CONTINUATION: Final = re.compile(r"\\\n[ \t]*")
+"""The images write values into a properties file, where a backslash joins two lines. JAAS settings are often written so."""
 _STORE_FILE: Final = re.compile(r"KAFKA_SSL_(KEYSTORE|TRUSTSTORE)_FILENAME")
 _SECRETS: Final = "/etc/kafka/secrets"
 """Where the images of Apache and Confluent look for those files."""
@@ -99,7 +101,7 @@ def _settings_of(path: Path, variables: Sequence[Property]) -> list[Property]:
         elif _OF_THE_CONTAINER.fullmatch(variable):
             unused.add(variable)
         elif variable.startswith("KAFKA_") and variable not in _READ_HERE:
-            settings.append(Property(setting_name(variable), value.strip(), line_number))
+            settings.append(Property(setting_name(variable), _CONTINUATION.sub("", value).strip(), line_number))
     if unused:
         _log.info("%s: passed over %s, which only a container needs", path, ", ".join(sorted(unused)))
     return settings

@@ -65,6 +65,11 @@ def test_what_is_not_read_is_refused(tmp_path: Path, text: str, words: str) -> N
         read_variables(written(tmp_path, f"Z: 1\n{text}"), {"C": "c"})
 
 
+def test_a_backslash_joins_the_lines_of_a_setting_as_in_the_images(tmp_path: Path) -> None:
+    file = written(tmp_path, 'KAFKA_SASL_JAAS_CONFIG: |\n  Module required \\\n    user_a="b";')
+    assert read_container([file], (), {}).settings == {"sasl.jaas.config": 'Module required user_a="b";'}
+
+
 def test_a_comma_in_the_settings_of_a_topic_begins_no_topic(tmp_path: Path) -> None:
     listed = "a:1:1:compact,delete,b:1:1:cleanup.policy=delete,compact,retention.ms=5,c:compact,deleted"
     assert read_container([written(tmp_path, f"KAFKA_CREATE_TOPICS={listed}")], (), {}).topics == (
