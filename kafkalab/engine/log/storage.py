@@ -160,7 +160,6 @@ class OpenableFile:
             return
         self.recently_used = True
         total = len(head) + len(body)
-        self._storage.appended_bytes += total
         written = os.writev(fd, (head, body)) if _HAS_WRITEV else os.write(fd, head + body)
         if written != total:
             # After a signal the rest can be written. On a full disk that raises the error.
@@ -276,7 +275,6 @@ class FileStorage:
         background: Background | None = None,
         wait: Callable[[float], None] | None = None,
     ) -> None:
-        self.appended_bytes = 0
         self._background = background
         self._wait = wait
         self._budget = open_files or OpenFilesBudget()

@@ -31,6 +31,7 @@ from kafkalab.engine.server.descriptors import descriptors_of_process
 from kafkalab.engine.server.disk_worker import DiskWorker
 from kafkalab.engine.server.loop_clock import LoopClock
 from kafkalab.engine.server.memory import give_free_memory_back
+from kafkalab.engine.server.neighbours import Neighbour
 from kafkalab.engine.server.node_spec import NodeSpec
 
 PATH_LENGTH_MAX: Final = 259
@@ -121,17 +122,15 @@ def _has_long_paths() -> bool:
     return True
 
 
-def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop, on_traffic: Callable[[int], None] = lambda _: None) -> Machine:
-    """The machine that this process runs on.
-
-    :param on_traffic: gets the bytes appended so far, the more often the more requests the node waits for.
-    """
+def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop) -> Machine:
+    """The machine that this process runs on."""
+    neighbour = Neighbour(spec.data_dir)
     disk_worker = DiskWorker(loop, f"kafkalab-disk-{spec.node_id}")
     give_free_memory_back()
     descriptors = descriptors_of_process()
     storage = FaultyStorage(faults=spec.disk_faults, open_files=descriptors.open_files, background=disk_worker, wait=time.sleep)
     return Machine(
-        clock=LoopClock(loop, spec.clock_offset_ms, lambda: on_traffic(storage.appended_bytes)),
+        clock=LoopClock(loop, spec.clock_offset_ms, neighbour.report_traffic),
         rng=SystemRandom(),
         storage=storage,
         disk_worker=disk_worker,
@@ -142,4 +141,5 @@ def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop, on_traffic: Ca
         # Windows limits files only.
         has_room_for_connection=None if sys.platform == "win32" else descriptors.has_room_for_connection,
         turn_to_open_logs=lambda: _OPENING_LOGS,
+        are_others_serving=neighbour.are_others_serving,
     )

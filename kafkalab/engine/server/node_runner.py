@@ -1,7 +1,4 @@
-"""Runs a node in a thread of its own, and starts, stops, kills and pauses it.
-
-Between these commands a busy node may lend its loop to another thread: see :mod:`~kafkalab.engine.server.shared_thread`.
-"""
+"""Runs a node in a thread of its own, and starts, stops, kills and pauses it."""
 
 from __future__ import annotations
 
@@ -11,16 +8,13 @@ import sys
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future
-from dataclasses import replace
 from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
-from kafkalab.engine.server.machine import this_machine
 from kafkalab.engine.server.node import Node
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
-from kafkalab.engine.server.shared_thread import LendableLoop
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
 log = logging.getLogger(__name__)
@@ -54,7 +48,6 @@ class NodeRunner:
         self.failure: str | None = None
         self._sink = sink
         self._loop = new_event_loop()
-        self._lendable = LendableLoop(self._loop)
         self._node: Node | None = None
         self._ready: Future[None] = Future()
         self._awake = threading.Event()
@@ -185,7 +178,7 @@ class NodeRunner:
 
     def _post(self, callback: Callable[[], None]) -> None:
         try:
-            self._lendable.post(callback)
+            self._loop.call_soon_threadsafe(callback)
         except RuntimeError:
             pass  # the loop is closed: the node is gone already
 
@@ -194,7 +187,7 @@ class NodeRunner:
         self._loop.set_exception_handler(self._broken)
         self._loop.create_task(self._boot())
         try:
-            self._lendable.run()
+            self._loop.run_forever()
         finally:
             try:
                 # Transports that were closed or aborted close their sockets one turn later.
@@ -225,9 +218,7 @@ class NodeRunner:
 
     async def _boot(self) -> None:
         try:
-            machine = this_machine(self.spec, self._loop, self._lendable.report_traffic)
-            machine = replace(machine, are_others_serving=self._lendable.are_others_serving)
-            self._node = Node(self.spec, self._sink, self._loop, self._give_up, machine)
+            self._node = Node(self.spec, self._sink, self._loop, self._give_up)
             for command in self._early_commands:
                 command(self._node)
             await self._node.start()
@@ -258,12 +249,12 @@ class NodeRunner:
 
     def _begin_stop(self, goodbye_ms: float) -> None:
         if self._node is None:
-            self._lendable.stop()
+            self._loop.stop()
         else:
-            self._node.stop(self._lendable.stop, goodbye_ms=goodbye_ms)
+            self._node.stop(self._loop.stop, goodbye_ms=goodbye_ms)
 
     def _die(self) -> None:
         self._dying = True
         if self._node is not None:
             self._node.abandon(torn_tail_bytes=self._torn_tail_bytes)
-        self._lendable.stop()
+        self._loop.stop()
