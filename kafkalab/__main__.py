@@ -9,7 +9,6 @@ import os
 import sys
 from typing import TYPE_CHECKING
 
-from kafkalab.deferred_methods import defer_dataclass_methods
 from kafkalab.tools.table import TOOLS, tool_of_program
 
 if TYPE_CHECKING:
@@ -37,7 +36,6 @@ def _dispatch() -> None:
     """Run what the program's name, or else its first argument, asks for."""
     # Where Hypothesis is installed, kio imports it to register test strategies, which more than doubles a tool's time.
     sys.modules.setdefault("hypothesis", None)  # type: ignore[arg-type]
-    defer_dataclass_methods()
     program, *words = sys.argv
     # The launchers of a bin folder pass their name as the first argument.
     if words and tool_of_program(words[0]) and not tool_of_program(program):

@@ -17,7 +17,7 @@ import typer
 from kafkalab import __version__
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_attachment, read_options, takes_cluster_options
 from kafkalab.cli.exec import execute
-from kafkalab.cli.imports import import_qt_without_hook, modules_that_stay
+from kafkalab.cli.imports import modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
 from kafkalab.cli.record_files import add_record_files
 from kafkalab.engine.cluster.log_format import log_to_stderr
@@ -88,7 +88,6 @@ def app(
     # The new process loads the engine while this one loads the window.
     process = start_host_process() if attach is None else None
     with modules_that_stay():
-        import_qt_without_hook()
         from kafkalab.app import run as run_window
 
     raise typer.Exit(run_window(options, process=process, log_file=log_file, resets_window=reset_window))

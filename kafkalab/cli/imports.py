@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import builtins
 import gc
-import importlib
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -18,13 +16,3 @@ def modules_that_stay() -> Iterator[None]:
     finally:
         gc.freeze()
         gc.enable()
-
-
-def import_qt_without_hook() -> None:
-    """Import PySide6, and remove its hook for ``from __feature__ import …``, which KafkaLab does not use.
-
-    The hook reads and keeps the source of every module that is imported later: 0.1 s and 9 MB before the window is painted.
-    """
-    plain_import = builtins.__import__
-    importlib.import_module("PySide6.QtCore")
-    builtins.__import__ = plain_import

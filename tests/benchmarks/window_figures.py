@@ -59,16 +59,12 @@ def child(*arguments: str) -> Iterator[str]:
 
 def run_program(course: Callable[[DesktopApp], Steps]) -> None:
     """Start as ``kafkalab app`` does, with the sample traffic off."""
-    from kafkalab.deferred_methods import defer_dataclass_methods
-
-    defer_dataclass_methods()
-    from kafkalab.cli.imports import import_qt_without_hook, modules_that_stay
+    from kafkalab.cli.imports import modules_that_stay
     from kafkalab.engine.cluster.options import ClusterOptions
     from kafkalab.engine.cluster.remote_host import start_host_process
 
     process = start_host_process()
     with modules_that_stay():
-        import_qt_without_hook()
         from PySide6.QtCore import Qt, QTimer
 
         from kafkalab.app import run
