@@ -60,9 +60,6 @@ def frame(schema_id: int) -> bytes:
     return schema_id.to_bytes(FRAME_BYTES)
 
 
-json_text: Final = write_json
-
-
 def without_comments(text: str) -> str:
     """JSON with blanks in place of ``//`` and ``/* */`` comments, which Avro's Java parser allows. Lines and columns stay."""
     if "//" not in text and "/*" not in text:
