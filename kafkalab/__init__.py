@@ -1,4 +1,4 @@
-"""A real Kafka cluster to start, connect to, break and watch. :class:`Lab` is the public Python API."""
+"""A real Kafka cluster to start, connect to, break and watch. The names in ``__all__`` are the public Python API."""
 
 from __future__ import annotations
 
@@ -8,15 +8,47 @@ from typing import TYPE_CHECKING
 from kafkalab.version import __version__
 
 if TYPE_CHECKING:
+    from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRefused
     from kafkalab.engine.cluster.lab import Lab
+    from kafkalab.engine.cluster.snapshot import (
+        ClusterSnapshot,
+        GroupMemberSnapshot,
+        GroupSnapshot,
+        NodeSnapshot,
+        PartitionSnapshot,
+        ReplicaSnapshot,
+        TopicSnapshot,
+    )
+    from kafkalab.engine.common.config import ConfigError
+    from kafkalab.engine.common.errors import Errors
 
-__all__ = ["Lab", "__version__"]
+__all__ = [
+    "Lab",
+    "HostError",
+    "ClusterStartError",
+    "DataDirInUse",
+    "PortInUse",
+    "RequestRefused",
+    "ConfigError",
+    "Errors",
+    "ClusterSnapshot",
+    "NodeSnapshot",
+    "TopicSnapshot",
+    "PartitionSnapshot",
+    "ReplicaSnapshot",
+    "GroupSnapshot",
+    "GroupMemberSnapshot",
+    "__version__",
+]
+_MODULES = ("common.errors", "common.config", "cluster.errors", "cluster.snapshot", "cluster.lab")
 
 
 def __getattr__(name: str) -> object:
     # Imported on first use, so that the command line can print its help without loading the engine.
-    if name == "Lab":
-        return importlib.import_module("kafkalab.engine.cluster.lab").Lab
+    if name in __all__:
+        for module in _MODULES:
+            if (found := getattr(importlib.import_module(f"kafkalab.engine.{module}"), name, None)) is not None:
+                return found
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
 
 

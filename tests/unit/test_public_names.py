@@ -1,0 +1,30 @@
+"""What ``kafkalab`` exports, and what a lab leaves of its caller's process."""
+
+from __future__ import annotations
+
+import gc
+import sys
+from pathlib import Path
+
+import pytest
+
+import kafkalab
+from kafkalab import ClusterSnapshot, Errors, HostError, Lab, RequestRefused
+
+MANUAL = Path(__file__).parents[2] / "resources" / "manual" / "python.md"
+
+
+@pytest.mark.parametrize("name", sorted(set(kafkalab.__all__) - {"__version__"}))
+def test_each_public_name_is_a_class_that_the_manual_names(name: str) -> None:
+    assert getattr(kafkalab, name).__name__ == name
+    assert f"`{name}`" in MANUAL.read_text(encoding="utf-8")
+
+
+def test_a_lab_returns_and_raises_the_public_classes_and_restores_the_interpreter() -> None:
+    before = sys.getswitchinterval(), gc.get_threshold()
+    with Lab(brokers=1, controllers=1) as lab:
+        assert isinstance(lab.describe(), ClusterSnapshot)
+        with pytest.raises(HostError) as refusal:
+            lab.delete_topic("absent")
+    assert isinstance(refusal.value, RequestRefused) and refusal.value.error is Errors.UNKNOWN_TOPIC_OR_PARTITION
+    assert (sys.getswitchinterval(), gc.get_threshold()) == before
