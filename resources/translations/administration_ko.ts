@@ -262,32 +262,38 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/shell/changes/amounts.py</name>
+    <name>kafkalab/ui/features/groups/assignment_matrix.py</name>
     <message>
-      <source>“{text}” is not a whole number.</source>
-      <translation>“{text}” 값은 정수가 아닙니다.</translation>
+      <source>Members by partitions</source>
+      <translation>멤버별 파티션</translation>
     </message>
     <message>
-      <source>“{text}” is not a size. Write it like 500 kB, 10 MB or 1 GiB.</source>
-      <translation>“{text}” 값은 크기가 아닙니다. 500 kB, 10 MB, 1 GiB처럼 입력하세요.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/changes/change_dialog.py</name>
-    <message>
-      <source>Type {name} to confirm</source>
-      <translation>확인하려면 {name} 입력</translation>
+      <source>{state}, no partition assigned</source>
+      <translation>{state}, 할당된 파티션 없음</translation>
     </message>
     <message>
-      <source>Some input is missing.</source>
-      <translation>입력하지 않은 항목이 있습니다.</translation>
+      <source>gives up {partitions}</source>
+      <translation>{partitions} 반납</translation>
     </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/changes/parts.py</name>
     <message>
-      <source>The same with Kafka's tools</source>
-      <translation>같은 작업을 하는 Kafka 도구 명령</translation>
+      <source>waits for {partitions}</source>
+      <translation>{partitions} 대기</translation>
+    </message>
+    <message>
+      <source>assigned to {member}</source>
+      <translation>{member}에 할당됨</translation>
+    </message>
+    <message>
+      <source>not assigned</source>
+      <translation>할당되지 않음</translation>
+    </message>
+    <message>
+      <source>then to {member}</source>
+      <translation>이후 {member}에 할당</translation>
+    </message>
+    <message>
+      <source>lag {lag}</source>
+      <translation>랙 {lag}</translation>
     </message>
   </context>
   <context>
@@ -342,6 +348,10 @@
   <context>
     <name>kafkalab/ui/features/groups/feature.py</name>
     <message>
+      <source>Members</source>
+      <translation>멤버</translation>
+    </message>
+    <message>
       <source>Offsets</source>
       <translation>오프셋</translation>
     </message>
@@ -380,6 +390,13 @@
     <message>
       <source>A group can be deleted once it has no members.</source>
       <translation>멤버가 없는 그룹만 삭제할 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/lag_plot.py</name>
+    <message>
+      <source>Lag over the last two minutes</source>
+      <translation>최근 2분의 랙</translation>
     </message>
   </context>
   <context>
@@ -422,6 +439,83 @@
     <message>
       <source>began at {time}</source>
       <translation>{time} 시작</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/members_tab.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Change</source>
+      <translation>변경</translation>
+    </message>
+    <message>
+      <source>Why</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>Members by partitions</source>
+      <translation>멤버별 파티션</translation>
+    </message>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Seconds</source>
+      <translation>초</translation>
+    </message>
+    <message>
+      <source>Lag, last two minutes</source>
+      <translation>최근 2분의 랙</translation>
+    </message>
+    <message>
+      <source>Rebalances of this group</source>
+      <translation>이 그룹의 리밸런스</translation>
+    </message>
+    <message>
+      <source>State changes</source>
+      <translation>상태 변경</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Consumer groups appear here with their state, assignment and lag. There are none yet: connect a consumer, or start the sample traffic.</source>
+      <translation>컨슈머 그룹의 상태, 할당, 랙이 여기에 표시됩니다. 아직 그룹이 없습니다. 컨슈머를 연결하거나 샘플 트래픽을 시작하세요.</translation>
+    </message>
+    <message>
+      <source>Lag, last two minutes · now {lag} records · {span}</source>
+      <translation>최근 2분의 랙 · 현재 레코드 {lag}개 · {span}</translation>
+    </message>
+    <message>
+      <source>coordinator: broker {id}, down</source>
+      <translation>코디네이터: 브로커 {id}, 다운</translation>
+    </message>
+    <message>
+      <source>coordinator: broker {id}</source>
+      <translation>코디네이터: 브로커 {id}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>consumer protocol, {assignor}</source>
+      <translation>consumer 프로토콜, {assignor}</translation>
+    </message>
+    <message>
+      <source>rebalancing for {span}</source>
+      <translation>{span} 동안 리밸런스 중</translation>
+    </message>
+    <message>
+      <source>last rebalance took {span}</source>
+      <translation>마지막 리밸런스 {span} 소요</translation>
     </message>
   </context>
   <context>
@@ -587,8 +681,8 @@
     </message>
     <message numerus="yes">
       <source>Replaces {n} committed offsets. Undo restores them.</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>커밋된 오프셋 {n}개를 바꿉니다. 실행 취소로 복원할 수 있습니다.</numerusform>
       </translation>
     </message>
     <message>
@@ -764,6 +858,10 @@
       <translation>설정</translation>
     </message>
     <message>
+      <source>Partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
       <source>Replicas</source>
       <translation>복제본</translation>
     </message>
@@ -849,6 +947,71 @@
     <message>
       <source>Not yet read by {groups}.</source>
       <translation>{groups} 그룹이 아직 읽지 않았습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/log_tab.py</name>
+    <message>
+      <source>Tail</source>
+      <translation>끝부분</translation>
+    </message>
+    <message>
+      <source>Records behind the leader's log end</source>
+      <translation>리더의 로그 끝보다 뒤처진 레코드</translation>
+    </message>
+    <message>
+      <source>Whole log</source>
+      <translation>전체 로그</translation>
+    </message>
+    <message>
+      <source>Offsets from the beginning of the log</source>
+      <translation>로그 처음부터의 오프셋</translation>
+    </message>
+    <message>
+      <source>Segments</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Delete…</source>
+      <translation>삭제…</translation>
+    </message>
+    <message>
+      <source>Partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>filled: leader · outlined: follower · dashed: offline · line across: high watermark · E: eligible to lead · + −: being added or removed</source>
+      <translation>채움: 리더 · 윤곽선: 팔로워 · 점선: 오프라인 · 세로선: 하이 워터마크 · E: 리더 자격 있음 · + −: 추가 또는 제거 중</translation>
+    </message>
+    <message>
+      <source>T: held back by a transaction</source>
+      <translation>T: 트랜잭션으로 보류됨</translation>
+    </message>
+    <message>
+      <source>Partitions appear here with their leader, in-sync replicas and offsets.</source>
+      <translation>파티션의 리더, 동기화된 복제본, 오프셋이 여기에 표시됩니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} replicas</source>
+      <translation>
+        <numerusform>복제본 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records</source>
+      <translation>
+        <numerusform>레코드 {n}개</numerusform>
+      </translation>
     </message>
   </context>
   <context>
@@ -1060,7 +1223,7 @@
     <name>kafkalab/ui/features/topics/questions.py</name>
     <message>
       <source>This may delete records. The present settings are unknown: {reason}</source>
-      <translation type="unfinished" />
+      <translation>레코드가 삭제될 수 있습니다. 현재 설정을 알 수 없습니다: {reason}</translation>
     </message>
     <message>
       <source>Undo restores the setting, but not the records.</source>
@@ -1087,6 +1250,61 @@
     <message>
       <source>Makes any live replica the leader. Records that it lacks are lost.</source>
       <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/replica_bars.py</name>
+    <message>
+      <source>Log ends and high watermark of each replica</source>
+      <translation>복제본별 로그 끝과 하이 워터마크</translation>
+    </message>
+    <message>
+      <source>log end</source>
+      <translation>로그 끝</translation>
+    </message>
+    <message>
+      <source>no leader</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>★ broker {id} · epoch {epoch}</source>
+      <translation>★ 브로커 {id} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>{count} seg · {size}</source>
+      <translation>세그먼트 {count} · {size}</translation>
+    </message>
+    <message>
+      <source>✕ in ISR, no answer: {ids}</source>
+      <translation>✕ ISR 내 응답 없음: {ids}</translation>
+    </message>
+    <message>
+      <source>E eligible: {ids}</source>
+      <translation>E 리더 자격: {ids}</translation>
+    </message>
+    <message>
+      <source>L last leader: {ids}</source>
+      <translation>L 마지막 리더: {ids}</translation>
+    </message>
+    <message>
+      <source>moving: {ids}</source>
+      <translation>이동 중: {ids}</translation>
+    </message>
+    <message>
+      <source>broker {id} {role} at {offset}</source>
+      <translation>브로커 {id} {role}, 위치 {offset}</translation>
+    </message>
+    <message>
+      <source>led by broker {id}</source>
+      <translation>리더는 브로커 {id}</translation>
+    </message>
+    <message>
+      <source>high watermark</source>
+      <translation>하이 워터마크</translation>
     </message>
   </context>
   <context>
@@ -1226,6 +1444,139 @@
     <message>
       <source>By the timestamp of the newest record</source>
       <translation>최신 레코드의 타임스탬프 기준</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/segment_lane.py</name>
+    <message>
+      <source>Segments of each replica</source>
+      <translation>복제본별 세그먼트</translation>
+    </message>
+    <message>
+      <source>broker {id}: offsets {first} to {end}, {size}</source>
+      <translation>브로커 {id}: 오프셋 {first}~{end}, {size}</translation>
+    </message>
+    <message>
+      <source>broker {id}: the active segment, offsets {first} to {end}, {size}</source>
+      <translation>브로커 {id}: 활성 세그먼트, 오프셋 {first}~{end}, {size}</translation>
+    </message>
+    <message numerus="yes">
+      <source>broker {id}: {n} segments, {size}</source>
+      <translation>
+        <numerusform>브로커 {id}: 세그먼트 {n}개, {size}</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/segment_rows.py</name>
+    <message>
+      <source>active</source>
+      <translation>활성</translation>
+    </message>
+    <message>
+      <source>compacted</source>
+      <translation>컴팩션됨</translation>
+    </message>
+    <message>
+      <source>partly compacted</source>
+      <translation>일부 컴팩션됨</translation>
+    </message>
+    <message>
+      <source>to be compacted</source>
+      <translation>컴팩션 예정</translation>
+    </message>
+    <message>
+      <source>closed</source>
+      <translation>닫힘</translation>
+    </message>
+    <message>
+      <source>Base offset</source>
+      <translation>기준 오프셋</translation>
+    </message>
+    <message>
+      <source>Size</source>
+      <translation>크기</translation>
+    </message>
+    <message>
+      <source>Age</source>
+      <translation>경과 시간</translation>
+    </message>
+    <message>
+      <source>Of its newest record</source>
+      <translation>최신 레코드 기준</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Deleted</source>
+      <translation>삭제 시점</translation>
+    </message>
+    <message>
+      <source>When retention deletes the segment and by which setting, or why it is kept</source>
+      <translation>세그먼트가 언제 어떤 설정으로 삭제되는지, 또는 보존되는 이유</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>How many offsets the segment covers; after compaction it holds fewer records</source>
+      <translation>세그먼트가 포함하는 오프셋 수. 컴팩션 후에는 레코드가 더 적음</translation>
+    </message>
+    <message>
+      <source>Newest record</source>
+      <translation>최신 레코드</translation>
+    </message>
+    <message>
+      <source>Retention by time counts from here</source>
+      <translation>보존 기간 계산의 기준 시각</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/segments.py</name>
+    <message>
+      <source>Segments of the leader</source>
+      <translation>리더의 세그먼트</translation>
+    </message>
+    <message>
+      <source>width: offsets · height: bytes per offset · outlined: active · pale: compacted · hatched: before the log start</source>
+      <translation>너비: 오프셋 · 높이: 오프셋당 바이트 · 윤곽선: 활성 · 옅은 색: 컴팩션됨 · 빗금: 로그 시작 이전</translation>
+    </message>
+    <message>
+      <source>Segments</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Segments of {partition}</source>
+      <translation>{partition}의 세그먼트</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} segments</source>
+      <translation>
+        <numerusform>세그먼트 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>the newest {count} shown</source>
+      <translation>최신 {count}개 표시</translation>
+    </message>
+    <message>
+      <source>the oldest will be deleted {when}</source>
+      <translation>가장 오래된 세그먼트는 {when} 삭제</translation>
+    </message>
+    <message>
+      <source>compacted up to {offset}</source>
+      <translation>{offset}까지 컴팩션됨</translation>
+    </message>
+    <message>
+      <source>log start {offset}</source>
+      <translation>로그 시작 {offset}</translation>
     </message>
   </context>
   <context>
@@ -1586,73 +1937,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/topics/segment_rows.py</name>
-    <message>
-      <source>active</source>
-      <translation>활성</translation>
-    </message>
-    <message>
-      <source>compacted</source>
-      <translation>컴팩션됨</translation>
-    </message>
-    <message>
-      <source>partly compacted</source>
-      <translation>일부 컴팩션됨</translation>
-    </message>
-    <message>
-      <source>to be compacted</source>
-      <translation>컴팩션 예정</translation>
-    </message>
-    <message>
-      <source>closed</source>
-      <translation>닫힘</translation>
-    </message>
-    <message>
-      <source>Base offset</source>
-      <translation>기준 오프셋</translation>
-    </message>
-    <message>
-      <source>Size</source>
-      <translation>크기</translation>
-    </message>
-    <message>
-      <source>Age</source>
-      <translation>경과 시간</translation>
-    </message>
-    <message>
-      <source>Of its newest record</source>
-      <translation>최신 레코드 기준</translation>
-    </message>
-    <message>
-      <source>State</source>
-      <translation>상태</translation>
-    </message>
-    <message>
-      <source>Deleted</source>
-      <translation>삭제 시점</translation>
-    </message>
-    <message>
-      <source>When retention deletes the segment and by which setting, or why it is kept</source>
-      <translation>세그먼트가 언제 어떤 설정으로 삭제되는지, 또는 보존되는 이유</translation>
-    </message>
-    <message>
-      <source>Offsets</source>
-      <translation>오프셋</translation>
-    </message>
-    <message>
-      <source>How many offsets the segment covers; after compaction it holds fewer records</source>
-      <translation>세그먼트가 포함하는 오프셋 수. 컴팩션 후에는 레코드가 더 적음</translation>
-    </message>
-    <message>
-      <source>Newest record</source>
-      <translation>최신 레코드</translation>
-    </message>
-    <message>
-      <source>Retention by time counts from here</source>
-      <translation>보존 기간 계산의 기준 시각</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/model/groups.py</name>
     <message>
       <source>{name} assignor</source>
@@ -1767,308 +2051,32 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/groups/members_tab.py</name>
+    <name>kafkalab/ui/shell/changes/amounts.py</name>
     <message>
-      <source>Time</source>
-      <translation>시각</translation>
+      <source>“{text}” is not a whole number.</source>
+      <translation>“{text}” 값은 정수가 아닙니다.</translation>
     </message>
     <message>
-      <source>Change</source>
-      <translation>변경</translation>
-    </message>
-    <message>
-      <source>Why</source>
-      <translation>원인</translation>
-    </message>
-    <message>
-      <source>Members by partitions</source>
-      <translation>멤버별 파티션</translation>
-    </message>
-    <message>
-      <source>Records</source>
-      <translation>레코드</translation>
-    </message>
-    <message>
-      <source>Seconds</source>
-      <translation>초</translation>
-    </message>
-    <message>
-      <source>Lag, last two minutes</source>
-      <translation>최근 2분의 랙</translation>
-    </message>
-    <message>
-      <source>Rebalances of this group</source>
-      <translation>이 그룹의 리밸런스</translation>
-    </message>
-    <message>
-      <source>State changes</source>
-      <translation>상태 변경</translation>
-    </message>
-    <message>
-      <source>Group</source>
-      <translation>그룹</translation>
-    </message>
-    <message>
-      <source>Consumer groups appear here with their state, assignment and lag. There are none yet: connect a consumer, or start the sample traffic.</source>
-      <translation>컨슈머 그룹의 상태, 할당, 랙이 여기에 표시됩니다. 아직 그룹이 없습니다. 컨슈머를 연결하거나 샘플 트래픽을 시작하세요.</translation>
-    </message>
-    <message>
-      <source>Lag, last two minutes · now {lag} records · {span}</source>
-      <translation>최근 2분의 랙 · 현재 레코드 {lag}개 · {span}</translation>
-    </message>
-    <message>
-      <source>coordinator: broker {id}, down</source>
-      <translation>코디네이터: 브로커 {id}, 다운</translation>
-    </message>
-    <message>
-      <source>coordinator: broker {id}</source>
-      <translation>코디네이터: 브로커 {id}</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} members</source>
-      <translation>
-        <numerusform>멤버 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>consumer protocol, {assignor}</source>
-      <translation>consumer 프로토콜, {assignor}</translation>
-    </message>
-    <message>
-      <source>rebalancing for {span}</source>
-      <translation>{span} 동안 리밸런스 중</translation>
-    </message>
-    <message>
-      <source>last rebalance took {span}</source>
-      <translation>마지막 리밸런스 {span} 소요</translation>
+      <source>“{text}” is not a size. Write it like 500 kB, 10 MB or 1 GiB.</source>
+      <translation>“{text}” 값은 크기가 아닙니다. 500 kB, 10 MB, 1 GiB처럼 입력하세요.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/topics/segments.py</name>
+    <name>kafkalab/ui/shell/changes/change_dialog.py</name>
     <message>
-      <source>Segments of the leader</source>
-      <translation>리더의 세그먼트</translation>
+      <source>Type {name} to confirm</source>
+      <translation>확인하려면 {name} 입력</translation>
     </message>
     <message>
-      <source>width: offsets · height: bytes per offset · outlined: active · pale: compacted · hatched: before the log start</source>
-      <translation>너비: 오프셋 · 높이: 오프셋당 바이트 · 윤곽선: 활성 · 옅은 색: 컴팩션됨 · 빗금: 로그 시작 이전</translation>
-    </message>
-    <message>
-      <source>Segments</source>
-      <translation>세그먼트</translation>
-    </message>
-    <message>
-      <source>Segments of {partition}</source>
-      <translation>{partition}의 세그먼트</translation>
-    </message>
-    <message>
-      <source>broker {id}</source>
-      <translation>브로커 {id}</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} segments</source>
-      <translation>
-        <numerusform>세그먼트 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>the newest {count} shown</source>
-      <translation>최신 {count}개 표시</translation>
-    </message>
-    <message>
-      <source>the oldest will be deleted {when}</source>
-      <translation>가장 오래된 세그먼트는 {when} 삭제</translation>
-    </message>
-    <message>
-      <source>compacted up to {offset}</source>
-      <translation>{offset}까지 컴팩션됨</translation>
-    </message>
-    <message>
-      <source>log start {offset}</source>
-      <translation>로그 시작 {offset}</translation>
+      <source>Some input is missing.</source>
+      <translation>입력하지 않은 항목이 있습니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/topics/log_tab.py</name>
+    <name>kafkalab/ui/shell/changes/parts.py</name>
     <message>
-      <source>Tail</source>
-      <translation>끝부분</translation>
-    </message>
-    <message>
-      <source>Records behind the leader's log end</source>
-      <translation>리더의 로그 끝보다 뒤처진 레코드</translation>
-    </message>
-    <message>
-      <source>Whole log</source>
-      <translation>전체 로그</translation>
-    </message>
-    <message>
-      <source>Offsets from the beginning of the log</source>
-      <translation>로그 처음부터의 오프셋</translation>
-    </message>
-    <message>
-      <source>Segments</source>
-      <translation>세그먼트</translation>
-    </message>
-    <message>
-      <source>Delete…</source>
-      <translation>삭제…</translation>
-    </message>
-    <message>
-      <source>Partitions</source>
-      <translation>파티션</translation>
-    </message>
-    <message>
-      <source>filled: leader · outlined: follower · dashed: offline · line across: high watermark · E: eligible to lead · + −: being added or removed</source>
-      <translation>채움: 리더 · 윤곽선: 팔로워 · 점선: 오프라인 · 세로선: 하이 워터마크 · E: 리더 자격 있음 · + −: 추가 또는 제거 중</translation>
-    </message>
-    <message>
-      <source>T: held back by a transaction</source>
-      <translation>T: 트랜잭션으로 보류됨</translation>
-    </message>
-    <message>
-      <source>Partitions appear here with their leader, in-sync replicas and offsets.</source>
-      <translation>파티션의 리더, 동기화된 복제본, 오프셋이 여기에 표시됩니다.</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} partitions</source>
-      <translation>
-        <numerusform>파티션 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} replicas</source>
-      <translation>
-        <numerusform>복제본 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>records</source>
-      <translation>레코드</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} records</source>
-      <translation>
-        <numerusform>레코드 {n}개</numerusform>
-      </translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/groups/assignment_matrix.py</name>
-    <message>
-      <source>Members by partitions</source>
-      <translation>멤버별 파티션</translation>
-    </message>
-    <message>
-      <source>{state}, no partition assigned</source>
-      <translation>{state}, 할당된 파티션 없음</translation>
-    </message>
-    <message>
-      <source>gives up {partitions}</source>
-      <translation>{partitions} 반납</translation>
-    </message>
-    <message>
-      <source>waits for {partitions}</source>
-      <translation>{partitions} 대기</translation>
-    </message>
-    <message>
-      <source>assigned to {member}</source>
-      <translation>{member}에 할당됨</translation>
-    </message>
-    <message>
-      <source>not assigned</source>
-      <translation>할당되지 않음</translation>
-    </message>
-    <message>
-      <source>then to {member}</source>
-      <translation>이후 {member}에 할당</translation>
-    </message>
-    <message>
-      <source>lag {lag}</source>
-      <translation>랙 {lag}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/groups/lag_plot.py</name>
-    <message>
-      <source>Lag over the last two minutes</source>
-      <translation>최근 2분의 랙</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/topics/replica_bars.py</name>
-    <message>
-      <source>Log ends and high watermark of each replica</source>
-      <translation>복제본별 로그 끝과 하이 워터마크</translation>
-    </message>
-    <message>
-      <source>log end</source>
-      <translation>로그 끝</translation>
-    </message>
-    <message>
-      <source>no leader</source>
-      <translation>리더 없음</translation>
-    </message>
-    <message>
-      <source>★ broker {id} · epoch {epoch}</source>
-      <translation>★ 브로커 {id} · 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>records</source>
-      <translation>레코드</translation>
-    </message>
-    <message>
-      <source>{count} seg · {size}</source>
-      <translation>세그먼트 {count} · {size}</translation>
-    </message>
-    <message>
-      <source>✕ in ISR, no answer: {ids}</source>
-      <translation>✕ ISR 내 응답 없음: {ids}</translation>
-    </message>
-    <message>
-      <source>E eligible: {ids}</source>
-      <translation>E 리더 자격: {ids}</translation>
-    </message>
-    <message>
-      <source>L last leader: {ids}</source>
-      <translation>L 마지막 리더: {ids}</translation>
-    </message>
-    <message>
-      <source>moving: {ids}</source>
-      <translation>이동 중: {ids}</translation>
-    </message>
-    <message>
-      <source>broker {id} {role} at {offset}</source>
-      <translation>브로커 {id} {role}, 위치 {offset}</translation>
-    </message>
-    <message>
-      <source>led by broker {id}</source>
-      <translation>리더는 브로커 {id}</translation>
-    </message>
-    <message>
-      <source>high watermark</source>
-      <translation>하이 워터마크</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/topics/segment_lane.py</name>
-    <message>
-      <source>Segments of each replica</source>
-      <translation>복제본별 세그먼트</translation>
-    </message>
-    <message>
-      <source>broker {id}: offsets {first} to {end}, {size}</source>
-      <translation>브로커 {id}: 오프셋 {first}~{end}, {size}</translation>
-    </message>
-    <message>
-      <source>broker {id}: the active segment, offsets {first} to {end}, {size}</source>
-      <translation>브로커 {id}: 활성 세그먼트, 오프셋 {first}~{end}, {size}</translation>
-    </message>
-    <message numerus="yes">
-      <source>broker {id}: {n} segments, {size}</source>
-      <translation>
-        <numerusform>브로커 {id}: 세그먼트 {n}개, {size}</numerusform>
-      </translation>
+      <source>The same with Kafka's tools</source>
+      <translation>같은 작업을 하는 Kafka 도구 명령</translation>
     </message>
   </context>
 </TS>

@@ -13,44 +13,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/shell/dialogs/connect.py</name>
-    <message>
-      <source>Connect a client</source>
-      <translation>클라이언트 연결</translation>
-    </message>
-    <message>
-      <source>○ not available</source>
-      <translation>○ 사용 불가</translation>
-    </message>
-    <message>
-      <source>Address for {origin}</source>
-      <translation>{origin}용 주소</translation>
-    </message>
-    <message>
-      <source>Example</source>
-      <translation>예시</translation>
-    </message>
-    <message>
-      <source>Addresses appear here when the cluster is running.</source>
-      <translation>클러스터가 실행되면 여기에 주소가 표시됩니다.</translation>
-    </message>
-    <message>
-      <source>{name}, {words}: copy</source>
-      <translation>{name}, {words}: 복사</translation>
-    </message>
-    <message>
-      <source>Click to copy</source>
-      <translation>클릭하여 복사</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/traffic.py</name>
-    <message>
-      <source>Sample traffic</source>
-      <translation>샘플 트래픽</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/clients/connections.py</name>
     <message>
       <source>Client</source>
@@ -1385,6 +1347,44 @@
     <message>
       <source>Clients do not repeat a request after this error.</source>
       <translation>클라이언트는 이 오류 후에 요청을 반복하지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/connect.py</name>
+    <message>
+      <source>Connect a client</source>
+      <translation>클라이언트 연결</translation>
+    </message>
+    <message>
+      <source>○ not available</source>
+      <translation>○ 사용 불가</translation>
+    </message>
+    <message>
+      <source>Address for {origin}</source>
+      <translation>{origin}용 주소</translation>
+    </message>
+    <message>
+      <source>Example</source>
+      <translation>예시</translation>
+    </message>
+    <message>
+      <source>Addresses appear here when the cluster is running.</source>
+      <translation>클러스터가 실행되면 여기에 주소가 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>{name}, {words}: copy</source>
+      <translation>{name}, {words}: 복사</translation>
+    </message>
+    <message>
+      <source>Click to copy</source>
+      <translation>클릭하여 복사</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/traffic.py</name>
+    <message>
+      <source>Sample traffic</source>
+      <translation>샘플 트래픽</translation>
     </message>
   </context>
   <context>

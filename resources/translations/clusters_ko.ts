@@ -225,80 +225,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/shell/dialogs/any_command.py</name>
-    <message>
-      <source>{text} is not a valid {field}.</source>
-      <translation>{text} 값은 올바른 {field}이(가) 아닙니다.</translation>
-    </message>
-    <message>
-      <source>The {field} is missing.</source>
-      <translation>{field} 항목을 입력하세요.</translation>
-    </message>
-    <message>
-      <source>clients</source>
-      <translation>클라이언트</translation>
-    </message>
-    <message>
-      <source>One setting per line. Leave the value empty to restore the default.</source>
-      <translation>한 줄에 설정 하나씩 입력하세요. 값을 비우면 기본값으로 돌아갑니다.</translation>
-    </message>
-    <message>
-      <source>node id</source>
-      <translation>노드 ID</translation>
-    </message>
-    <message>
-      <source>rack</source>
-      <translation>랙(rack)</translation>
-    </message>
-    <message>
-      <source>name</source>
-      <translation>이름</translation>
-    </message>
-    <message>
-      <source>config</source>
-      <translation>설정</translation>
-    </message>
-    <message>
-      <source>{text} does not have the form key=value.</source>
-      <translation>{text} 줄은 key=value 형식이 아닙니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/folder_in_use.py</name>
-    <message>
-      <source>Process {pid} is using this cluster's files</source>
-      <translation>프로세스 {pid}이(가) 이 클러스터의 파일을 사용 중입니다</translation>
-    </message>
-    <message>
-      <source>Another process is using this cluster's files</source>
-      <translation>다른 프로세스가 이 클러스터의 파일을 사용 중입니다</translation>
-    </message>
-    <message>
-      <source>This cluster is open in another window</source>
-      <translation>이 클러스터는 다른 창에 열려 있습니다</translation>
-    </message>
-    <message>
-      <source>Two clusters cannot share a data folder. Continue in that window, or choose another folder for a new cluster.</source>
-      <translation>두 클러스터가 데이터 폴더를 공유할 수 없습니다. 그 창에서 계속하거나 새 클러스터에 사용할 다른 폴더를 선택하세요.</translation>
-    </message>
-    <message>
-      <source>It has no window; it may be kafkalab serve. Stop it and try again, or choose another folder.</source>
-      <translation>창이 없는 프로세스이며 kafkalab serve일 수 있습니다. 중지한 뒤 다시 시도하거나 다른 폴더를 선택하세요.</translation>
-    </message>
-    <message>
-      <source>Choose another folder…</source>
-      <translation>다른 폴더 선택…</translation>
-    </message>
-    <message>
-      <source>Show that window</source>
-      <translation>해당 창 표시</translation>
-    </message>
-    <message>
-      <source>Try again</source>
-      <translation>다시 시도</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/clusters/attached.py</name>
     <message>
       <source>A client does not learn when and why leaders change. The timeline lists the changes that it sees.</source>
@@ -717,6 +643,35 @@
     <message>
       <source>Open as a cluster</source>
       <translation>클러스터로 열기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/broker_cards.py</name>
+    <message numerus="yes">
+      <source>and {n} more topics</source>
+      <translation>
+        <numerusform>외 토픽 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>clock {offset}</source>
+      <translation>시계 {offset}</translation>
+    </message>
+    <message>
+      <source>fenced {time}</source>
+      <translation>{time} 펜싱됨</translation>
+    </message>
+    <message>
+      <source>not fenced yet</source>
+      <translation>아직 펜싱 전</translation>
+    </message>
+    <message>
+      <source>no replicas yet</source>
+      <translation>아직 복제본 없음</translation>
+    </message>
+    <message>
+      <source>leads {count} of {total}</source>
+      <translation>리더 {count}/{total}</translation>
     </message>
   </context>
   <context>
@@ -1144,6 +1099,80 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/dialogs/any_command.py</name>
+    <message>
+      <source>{text} is not a valid {field}.</source>
+      <translation>{text} 값은 올바른 {field}이(가) 아닙니다.</translation>
+    </message>
+    <message>
+      <source>The {field} is missing.</source>
+      <translation>{field} 항목을 입력하세요.</translation>
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>One setting per line. Leave the value empty to restore the default.</source>
+      <translation>한 줄에 설정 하나씩 입력하세요. 값을 비우면 기본값으로 돌아갑니다.</translation>
+    </message>
+    <message>
+      <source>node id</source>
+      <translation>노드 ID</translation>
+    </message>
+    <message>
+      <source>rack</source>
+      <translation>랙(rack)</translation>
+    </message>
+    <message>
+      <source>name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>config</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>{text} does not have the form key=value.</source>
+      <translation>{text} 줄은 key=value 형식이 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/folder_in_use.py</name>
+    <message>
+      <source>Process {pid} is using this cluster's files</source>
+      <translation>프로세스 {pid}이(가) 이 클러스터의 파일을 사용 중입니다</translation>
+    </message>
+    <message>
+      <source>Another process is using this cluster's files</source>
+      <translation>다른 프로세스가 이 클러스터의 파일을 사용 중입니다</translation>
+    </message>
+    <message>
+      <source>This cluster is open in another window</source>
+      <translation>이 클러스터는 다른 창에 열려 있습니다</translation>
+    </message>
+    <message>
+      <source>Two clusters cannot share a data folder. Continue in that window, or choose another folder for a new cluster.</source>
+      <translation>두 클러스터가 데이터 폴더를 공유할 수 없습니다. 그 창에서 계속하거나 새 클러스터에 사용할 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>It has no window; it may be kafkalab serve. Stop it and try again, or choose another folder.</source>
+      <translation>창이 없는 프로세스이며 kafkalab serve일 수 있습니다. 중지한 뒤 다시 시도하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Choose another folder…</source>
+      <translation>다른 폴더 선택…</translation>
+    </message>
+    <message>
+      <source>Show that window</source>
+      <translation>해당 창 표시</translation>
+    </message>
+    <message>
+      <source>Try again</source>
+      <translation>다시 시도</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/fault_actions.py</name>
     <message>
       <source>Select a broker, a controller or a link first.</source>
@@ -1328,35 +1357,6 @@
     <message>
       <source>The replicas of {partition} are not being moved.</source>
       <translation>{partition}의 복제본은 이동 중이 아닙니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/map/broker_cards.py</name>
-    <message numerus="yes">
-      <source>and {n} more topics</source>
-      <translation>
-        <numerusform>외 토픽 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>clock {offset}</source>
-      <translation>시계 {offset}</translation>
-    </message>
-    <message>
-      <source>fenced {time}</source>
-      <translation>{time} 펜싱됨</translation>
-    </message>
-    <message>
-      <source>not fenced yet</source>
-      <translation>아직 펜싱 전</translation>
-    </message>
-    <message>
-      <source>no replicas yet</source>
-      <translation>아직 복제본 없음</translation>
-    </message>
-    <message>
-      <source>leads {count} of {total}</source>
-      <translation>리더 {count}/{total}</translation>
     </message>
   </context>
 </TS>

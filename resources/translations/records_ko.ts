@@ -263,10 +263,6 @@
       <translation>{name}의 필드를 가진 JSON 객체</translation>
     </message>
     <message>
-      <source>{field} can have only one of {first} and {second}.</source>
-      <translation>{field}에는 {first}, {second} 중 하나만 쓸 수 있습니다.</translation>
-    </message>
-    <message>
       <source>a JSON object</source>
       <translation>JSON 객체</translation>
     </message>
@@ -281,6 +277,10 @@
     <message>
       <source>The field {field} takes {reason}.</source>
       <translation>{field} 필드에 필요한 값: {reason}</translation>
+    </message>
+    <message>
+      <source>{field} can have only one of {first} and {second}.</source>
+      <translation>{field}에는 {first}, {second} 중 하나만 쓸 수 있습니다.</translation>
     </message>
     <message>
       <source>{type} has no field named "{name}". It has: {fields}</source>
@@ -361,6 +361,10 @@
     <message>
       <source>At offset {offset} its log is damaged, or has a format from before Kafka 0.11.</source>
       <translation>오프셋 {offset}의 로그가 손상되었거나 Kafka 0.11 이전 형식입니다.</translation>
+    </message>
+    <message>
+      <source>The topic {topic} has no partition {partition}. Its last one is {last}.</source>
+      <translation>{topic} 토픽에는 {partition}번 파티션이 없습니다. 마지막 파티션은 {last}번입니다.</translation>
     </message>
     <message>
       <source>The topic {topic} was deleted and created again.</source>

@@ -108,6 +108,33 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/bridge/saved_items.py</name>
+    <message>
+      <source>it is damaged in line {line}; correct it or move it away</source>
+      <translation>{line}번째 줄이 손상되었습니다. 고치거나 다른 곳으로 옮기세요</translation>
+    </message>
+    <message>
+      <source>a newer KafkaLab wrote it, in format {version}</source>
+      <translation>더 새로운 KafkaLab이 형식 {version}(으)로 쓴 파일입니다</translation>
+    </message>
+    <message>
+      <source>it is damaged; correct it or move it away</source>
+      <translation>파일이 손상되었습니다. 고치거나 다른 곳으로 옮기세요</translation>
+    </message>
+    <message>
+      <source>another window is writing it</source>
+      <translation>다른 창이 파일을 쓰고 있습니다</translation>
+    </message>
+    <message>
+      <source>its folder cannot be written</source>
+      <translation>폴더에 쓸 수 없습니다</translation>
+    </message>
+    <message>
+      <source>{path} cannot be used: {reason}. The file is left as it is; what you save now lasts only while this window is open.</source>
+      <translation>{path} 파일을 사용할 수 없습니다: {reason}. 파일은 그대로 두며, 지금 저장하는 내용은 이 창이 열려 있는 동안만 유지됩니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/bridge/undo.py</name>
     <message>
       <source>Redone: {change}</source>
@@ -119,121 +146,24 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/shell/dialogs/manual.py</name>
+    <name>kafkalab/ui/features/failover/feature.py</name>
     <message>
-      <source>KafkaLab manual</source>
-      <translation>KafkaLab 설명서</translation>
-    </message>
-    <message>
-      <source>Manual</source>
-      <translation>설명서</translation>
-    </message>
-    <message>
-      <source>Contents</source>
-      <translation>목차</translation>
-    </message>
-    <message>
-      <source>Back</source>
-      <translation>뒤로</translation>
+      <source>Failover</source>
+      <translation>장애 조치</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/shell/palette.py</name>
+    <name>kafkalab/ui/features/map/feature.py</name>
     <message>
-      <source>Command palette</source>
-      <translation>명령 팔레트</translation>
-    </message>
-    <message>
-      <source>Run a command, or go to a broker, topic, partition, group or client</source>
-      <translation>명령 실행 또는 브로커, 토픽, 파티션, 그룹, 클라이언트로 이동</translation>
-    </message>
-    <message>
-      <source>Command, or name of a thing</source>
-      <translation>명령 또는 항목 이름</translation>
-    </message>
-    <message>
-      <source>Matches</source>
-      <translation>일치 항목</translation>
-    </message>
-    <message>
-      <source>No matches</source>
-      <translation>일치 항목 없음</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/widgets/saving.py</name>
-    <message>
-      <source>Export</source>
-      <translation>내보내기</translation>
-    </message>
-    <message>
-      <source>{path} exists already. Replace it?</source>
+      <source>Map</source>
       <translation type="unfinished" />
     </message>
-    <message>
-      <source>Replace</source>
-      <translation>바꾸기</translation>
-    </message>
-    <message>
-      <source>Cancel</source>
-      <translation>취소</translation>
-    </message>
-    <message>
-      <source>Could not write {path}.
-{error}
-Choose another folder, or free some disk space.</source>
-      <translation>{path} 파일을 쓸 수 없습니다.
-{error}
-다른 폴더를 선택하거나 디스크 공간을 확보하세요.</translation>
-    </message>
-    <message>
-      <source>Reading the rows…</source>
-      <translation>행을 읽는 중…</translation>
-    </message>
   </context>
   <context>
-    <name>kafkalab/ui/itemmodels/sidebar.py</name>
+    <name>kafkalab/ui/features/transactions/feature.py</name>
     <message>
-      <source>Controllers</source>
-      <translation>컨트롤러</translation>
-    </message>
-    <message>
-      <source>Brokers</source>
-      <translation>브로커</translation>
-    </message>
-    <message>
-      <source>Topics</source>
-      <translation>토픽</translation>
-    </message>
-    <message>
-      <source>Groups</source>
-      <translation>그룹</translation>
-    </message>
-    <message>
-      <source>Clients</source>
-      <translation>클라이언트</translation>
-    </message>
-    <message>
-      <source>its clock is {offset}</source>
-      <translation>시계가 {offset}</translation>
-    </message>
-    <message>
-      <source>clock</source>
-      <translation>시계</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} cuts</source>
-      <translation>
-        <numerusform>차단 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>{state} {ago}</source>
-      <translation>{state} · {ago}</translation>
-    </message>
-    <message>
-      <source>acks=all waits for {brokers}: in the ISR, but not answering</source>
-      <translation>acks=all이 {brokers}을(를) 기다림: ISR에 있지만 응답 없음</translation>
+      <source>Transactions</source>
+      <translation>트랜잭션</translation>
     </message>
   </context>
   <context>
@@ -331,6 +261,51 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/itemmodels/sidebar.py</name>
+    <message>
+      <source>Controllers</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>Brokers</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Groups</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>its clock is {offset}</source>
+      <translation>시계가 {offset}</translation>
+    </message>
+    <message>
+      <source>clock</source>
+      <translation>시계</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} cuts</source>
+      <translation>
+        <numerusform>차단 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{state} {ago}</source>
+      <translation>{state} · {ago}</translation>
+    </message>
+    <message>
+      <source>acks=all waits for {brokers}: in the ISR, but not answering</source>
+      <translation>acks=all이 {brokers}을(를) 기다림: ISR에 있지만 응답 없음</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/itemmodels/timeline.py</name>
     <message>
       <source>Time</source>
@@ -347,6 +322,26 @@ Choose another folder, or free some disk space.</source>
   </context>
   <context>
     <name>kafkalab/ui/main_window.py</name>
+    <message>
+      <source>Cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Groups</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Failover</source>
+      <translation>장애 조치</translation>
+    </message>
+    <message>
+      <source>Clients</source>
+      <translation>클라이언트</translation>
+    </message>
     <message>
       <source>Command palette…</source>
       <translation>명령 팔레트…</translation>
@@ -530,7 +525,7 @@ Choose another folder, or free some disk space.</source>
     </message>
     <message>
       <source>There is no topic {topic}.</source>
-      <translation type="unfinished" />
+      <translation>{topic} 토픽이 없습니다.</translation>
     </message>
     <message numerus="yes">
       <source>{n} replicas</source>
@@ -619,6 +614,25 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/dialogs/manual.py</name>
+    <message>
+      <source>KafkaLab manual</source>
+      <translation>KafkaLab 설명서</translation>
+    </message>
+    <message>
+      <source>Manual</source>
+      <translation>설명서</translation>
+    </message>
+    <message>
+      <source>Contents</source>
+      <translation>목차</translation>
+    </message>
+    <message>
+      <source>Back</source>
+      <translation>뒤로</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/docks.py</name>
     <message>
       <source>Explorer</source>
@@ -642,17 +656,6 @@ Choose another folder, or free some disk space.</source>
     <message>
       <source>KafkaLab cannot use {file}. Dropping is for: {uses}</source>
       <translation>{file} 파일은 사용할 수 없습니다. 끌어다 놓기로 할 수 있는 일: {uses}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/sidebar.py</name>
-    <message>
-      <source>Explorer</source>
-      <translation>탐색기</translation>
-    </message>
-    <message>
-      <source>Matches names of topics, partitions, groups and clients: orders, orders-12, billing</source>
-      <translation>토픽, 파티션, 그룹, 클라이언트의 이름을 찾습니다: orders, orders-12, billing</translation>
     </message>
   </context>
   <context>
@@ -957,6 +960,29 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/palette.py</name>
+    <message>
+      <source>Command palette</source>
+      <translation>명령 팔레트</translation>
+    </message>
+    <message>
+      <source>Run a command, or go to a broker, topic, partition, group or client</source>
+      <translation>명령 실행 또는 브로커, 토픽, 파티션, 그룹, 클라이언트로 이동</translation>
+    </message>
+    <message>
+      <source>Command, or name of a thing</source>
+      <translation>명령 또는 항목 이름</translation>
+    </message>
+    <message>
+      <source>Matches</source>
+      <translation>일치 항목</translation>
+    </message>
+    <message>
+      <source>No matches</source>
+      <translation>일치 항목 없음</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/preferences.py</name>
     <message>
       <source>Action</source>
@@ -1045,37 +1071,6 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/widgets/row_table.py</name>
-    <message>
-      <source>Shows rows with all these words. Also: !word, column:part, column=text, column!=text, column&gt;1.5k</source>
-      <translation>모든 단어가 들어 있는 행을 표시합니다. 그 밖에: !단어, 열:일부, 열=텍스트, 열!=텍스트, 열&gt;1.5k</translation>
-    </message>
-    <message>
-      <source>Clear filter</source>
-      <translation>필터 지우기</translation>
-    </message>
-    <message>
-      <source>Columns</source>
-      <translation>열</translation>
-    </message>
-    <message>
-      <source>Sort ascending</source>
-      <translation>오름차순 정렬</translation>
-    </message>
-    <message>
-      <source>Sort descending</source>
-      <translation>내림차순 정렬</translation>
-    </message>
-    <message>
-      <source>Fit columns to their content</source>
-      <translation>열 너비를 내용에 맞추기</translation>
-    </message>
-    <message>
-      <source>Reset columns</source>
-      <translation>열 재설정</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/shell/sample_traffic.py</name>
     <message>
       <source>Sample traffic…</source>
@@ -1087,30 +1082,14 @@ Choose another folder, or free some disk space.</source>
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/bridge/saved_items.py</name>
+    <name>kafkalab/ui/shell/sidebar.py</name>
     <message>
-      <source>it is damaged in line {line}; correct it or move it away</source>
-      <translation type="unfinished" />
+      <source>Explorer</source>
+      <translation>탐색기</translation>
     </message>
     <message>
-      <source>a newer KafkaLab wrote it, in format {version}</source>
-      <translation type="unfinished" />
-    </message>
-    <message>
-      <source>it is damaged; correct it or move it away</source>
-      <translation type="unfinished" />
-    </message>
-    <message>
-      <source>another window is writing it</source>
-      <translation type="unfinished" />
-    </message>
-    <message>
-      <source>its folder cannot be written</source>
-      <translation type="unfinished" />
-    </message>
-    <message>
-      <source>{path} cannot be used: {reason}. The file is left as it is; what you save now lasts only while this window is open.</source>
-      <translation type="unfinished" />
+      <source>Matches names of topics, partitions, groups and clients: orders, orders-12, billing</source>
+      <translation>토픽, 파티션, 그룹, 클라이언트의 이름을 찾습니다: orders, orders-12, billing</translation>
     </message>
   </context>
   <context>
@@ -1118,41 +1097,6 @@ Choose another folder, or free some disk space.</source>
     <message>
       <source>Views</source>
       <translation>보기</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/facts.py</name>
-    <message>
-      <source>Cluster</source>
-      <translation>클러스터</translation>
-    </message>
-    <message>
-      <source>Topics</source>
-      <translation>토픽</translation>
-    </message>
-    <message>
-      <source>Groups</source>
-      <translation>그룹</translation>
-    </message>
-    <message>
-      <source>Failover</source>
-      <translation>장애 조치</translation>
-    </message>
-    <message>
-      <source>Clients</source>
-      <translation>클라이언트</translation>
-    </message>
-    <message>
-      <source>Transactions</source>
-      <translation>트랜잭션</translation>
-    </message>
-    <message>
-      <source>Partitions</source>
-      <translation>파티션</translation>
-    </message>
-    <message>
-      <source>Members</source>
-      <translation>멤버</translation>
     </message>
   </context>
   <context>
@@ -1194,41 +1138,6 @@ Choose another folder, or free some disk space.</source>
       <translation>
         <numerusform>누락된 이벤트 {n}개</numerusform>
       </translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/widgets/table_menu.py</name>
-    <message>
-      <source>Copy table as</source>
-      <translation>표 복사</translation>
-    </message>
-    <message>
-      <source>Copy cell</source>
-      <translation>셀 복사</translation>
-    </message>
-    <message>
-      <source>Copy row as</source>
-      <translation>행 복사</translation>
-    </message>
-    <message>
-      <source>Text</source>
-      <translation>텍스트</translation>
-    </message>
-    <message>
-      <source>Export table…</source>
-      <translation>표 내보내기…</translation>
-    </message>
-    <message>
-      <source>Open row in a window</source>
-      <translation>행을 새 창에서 열기</translation>
-    </message>
-    <message>
-      <source>Show only rows with this value</source>
-      <translation>이 값이 있는 행만 표시</translation>
-    </message>
-    <message>
-      <source>Hide rows with this value</source>
-      <translation>이 값이 있는 행 숨기기</translation>
     </message>
   </context>
   <context>
@@ -1506,6 +1415,103 @@ Choose another folder, or free some disk space.</source>
     <message>
       <source>Filter: {table}</source>
       <translation>필터: {table}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/row_table.py</name>
+    <message>
+      <source>Shows rows with all these words. Also: !word, column:part, column=text, column!=text, column&gt;1.5k</source>
+      <translation>모든 단어가 들어 있는 행을 표시합니다. 그 밖에: !단어, 열:일부, 열=텍스트, 열!=텍스트, 열&gt;1.5k</translation>
+    </message>
+    <message>
+      <source>Clear filter</source>
+      <translation>필터 지우기</translation>
+    </message>
+    <message>
+      <source>Columns</source>
+      <translation>열</translation>
+    </message>
+    <message>
+      <source>Sort ascending</source>
+      <translation>오름차순 정렬</translation>
+    </message>
+    <message>
+      <source>Sort descending</source>
+      <translation>내림차순 정렬</translation>
+    </message>
+    <message>
+      <source>Fit columns to their content</source>
+      <translation>열 너비를 내용에 맞추기</translation>
+    </message>
+    <message>
+      <source>Reset columns</source>
+      <translation>열 재설정</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/saving.py</name>
+    <message>
+      <source>Export</source>
+      <translation>내보내기</translation>
+    </message>
+    <message>
+      <source>{path} exists already. Replace it?</source>
+      <translation>{path} 파일이 이미 있습니다. 바꾸시겠습니까?</translation>
+    </message>
+    <message>
+      <source>Replace</source>
+      <translation>바꾸기</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
+      <source>Could not write {path}.
+{error}
+Choose another folder, or free some disk space.</source>
+      <translation>{path} 파일을 쓸 수 없습니다.
+{error}
+다른 폴더를 선택하거나 디스크 공간을 확보하세요.</translation>
+    </message>
+    <message>
+      <source>Reading the rows…</source>
+      <translation>행을 읽는 중…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/table_menu.py</name>
+    <message>
+      <source>Copy table as</source>
+      <translation>표 복사</translation>
+    </message>
+    <message>
+      <source>Copy cell</source>
+      <translation>셀 복사</translation>
+    </message>
+    <message>
+      <source>Copy row as</source>
+      <translation>행 복사</translation>
+    </message>
+    <message>
+      <source>Text</source>
+      <translation>텍스트</translation>
+    </message>
+    <message>
+      <source>Export table…</source>
+      <translation>표 내보내기…</translation>
+    </message>
+    <message>
+      <source>Open row in a window</source>
+      <translation>행을 새 창에서 열기</translation>
+    </message>
+    <message>
+      <source>Show only rows with this value</source>
+      <translation>이 값이 있는 행만 표시</translation>
+    </message>
+    <message>
+      <source>Hide rows with this value</source>
+      <translation>이 값이 있는 행 숨기기</translation>
     </message>
   </context>
 </TS>

@@ -141,8 +141,16 @@
       <translation>키로 사용할 “{name}” 필드가 없습니다.</translation>
     </message>
     <message>
+      <source>The schema needs text where the row has numbers or booleans. Make these text columns: {names}.</source>
+      <translation>스키마는 텍스트를 요구하는데 행에는 숫자나 불리언이 있습니다. 다음 열을 텍스트 열로 지정하세요: {names}.</translation>
+    </message>
+    <message>
       <source>These fields are left out: {names}.</source>
       <translation>다음 필드는 제외됩니다: {names}.</translation>
+    </message>
+    <message>
+      <source>The table does not have these text columns: {names}.</source>
+      <translation>표에 다음 텍스트 열이 없습니다: {names}.</translation>
     </message>
     <message>
       <source>The column “{name}” mixes numbers and text, or has numbers in a local spelling: “{cell}” in line {line}. Write numbers like 1234.5, or make it a text column.</source>
@@ -316,8 +324,8 @@
       <translation>{line}번째 줄을 데이터로 읽지만 머리글처럼 보입니다: “{cells}”.</translation>
     </message>
     <message>
-      <source>Line {line} is taken as the header, and the lines above it are skipped: “{cells}”.</source>
-      <translation>{line}번째 줄을 머리글로 읽고 그 위의 줄은 건너뜁니다: “{cells}”.</translation>
+      <source>Line {line} is taken as the header: “{cells}”. The lines above it are skipped.</source>
+      <translation>{line}번째 줄을 머리글로 읽습니다: “{cells}”. 그 위의 줄은 건너뜁니다.</translation>
     </message>
     <message>
       <source>Line {line} looks like data, so the table is read without a header: “{cells}”.</source>
@@ -1230,15 +1238,15 @@
     </message>
     <message>
       <source>These programs use the cluster: {programs}</source>
-      <translation type="unfinished" />
+      <translation>다음 프로그램이 클러스터를 사용하고 있습니다: {programs}</translation>
     </message>
     <message>
       <source>Leaving stops the cluster, and the programs lose their connections. Its records are kept.</source>
-      <translation type="unfinished" />
+      <translation>나가면 클러스터가 중지되고 프로그램의 연결이 끊어집니다. 레코드는 유지됩니다.</translation>
     </message>
     <message>
       <source>Leaving stops these programs. Their settings are kept.</source>
-      <translation type="unfinished" />
+      <translation>나가면 이 프로그램들이 중지됩니다. 설정은 유지됩니다.</translation>
     </message>
     <message>
       <source>Stop and leave</source>
