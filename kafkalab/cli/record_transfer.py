@@ -10,7 +10,7 @@ import tempfile
 import threading
 import time
 from collections.abc import Collection, Iterable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Final, NamedTuple, Self
@@ -175,11 +175,20 @@ def _tell(*lines: str) -> None:
 def _print(rows: Iterable[Row], cancel: threading.Event) -> int:
     """JSON Lines are UTF-8, whatever the terminal's encoding is."""
     count = 0
-    for row in rows:
-        _raise_if(cancel)
-        sys.stdout.buffer.write(write_json(row).encode(errors="backslashreplace") + b"\n")
-        count += 1
-    sys.stdout.buffer.flush()
+    try:
+        for row in rows:
+            _raise_if(cancel)
+            sys.stdout.buffer.write(write_json(row).encode(errors="backslashreplace") + b"\n")
+            count += 1
+        sys.stdout.buffer.flush()
+    except BrokenPipeError:
+        # The reader has seen enough, as head does. Typer ends the program quietly.
+        raise
+    except OSError as error:
+        # Python would try to flush an open stream again at its exit, and report that too.
+        with suppress(OSError):
+            sys.stdout.close()
+        raise ValueError(f"Standard output cannot be written: {error.strerror}.") from None
     _raise_if(cancel)
     return count
 

@@ -177,3 +177,13 @@ def test_standard_input_is_read_without_qt():
     words = [sys.executable, "-c", program, "import", "-", "--dry-run"]
     done = subprocess.run(words, input='{"key": "k", "value": "한"}'.encode(), capture_output=True, check=True, timeout=60)
     assert done.stdout.decode().splitlines() == ['{"key": "k", "value": "한", "headers": []}', "False"]
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs /dev/full")
+def test_a_full_disk_behind_standard_output_is_one_message(tmp_path):
+    (tmp_path / "a.txt").write_text("one\n")
+    command = [sys.executable, "-m", "kafkalab", "import", "a.txt", "--dry-run"]
+    with open("/dev/full", "wb") as full:
+        done = subprocess.run(command, stdout=full, stderr=subprocess.PIPE, text=True, check=False)
+    assert done.returncode == 1
+    assert done.stderr.splitlines()[-1].startswith("kafkalab import: Standard output cannot be written: ")
