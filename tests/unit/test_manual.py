@@ -11,6 +11,7 @@ import typer.main
 
 from kafkalab.cli import commands
 from kafkalab.engine.cluster.commands import COMMANDS as CLUSTER_COMMANDS
+from kafkalab.scenarios.catalogue import SCENARIOS
 from kafkalab.tools.table import TOOLS, load
 
 ROOT = Path(__file__).parents[2]
@@ -26,6 +27,7 @@ PAGE_OF = {
     "simulator.md": ("simulate",),
     "testing.md": ("exec",),
     "scenarios.md": ("scenario",),
+    "troubleshooting.md": ("serve", "app"),
     "writing.md": ("import", "export"),
 }
 """The commands whose options each page names."""
@@ -87,6 +89,28 @@ def test_the_table_of_commands_is_that_of_the_engine(name: str) -> None:
             arguments.append(one.name if one.is_needed else f"{one.name}={default!r}")
     row = f"| `{name}({', '.join(arguments)})` | `{command.usage}` | {command.marks.menu} |"
     assert row in PAGES["faults.md"].replace("\\|", "|")
+
+
+def test_the_table_of_scenarios_is_the_catalogue() -> None:
+    rows = re.findall(r"^\| R\d+ .*", PAGES["scenarios.md"], re.MULTILINE)
+    assert rows == [f"| {one.id} | {one.title} | {one.outcome} | {one.source} |" for one in SCENARIOS]
+
+
+def test_messages_that_are_explained_are_the_programs() -> None:
+    source = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "kafkalab").rglob("*.py"))
+    of_others = ("cannot open shared object file", "Qt platform plugin")
+    cells = re.findall(r"^\| (`.*?) \|", PAGES["troubleshooting.md"], re.MULTILINE)
+    messages = [message for cell in cells for message in re.findall("`(.*?)`", cell) if not any(part in message for part in of_others)]
+    # The program fills in names and numbers.
+    parts = {part.strip() for message in messages for part in re.split(r"…|[\d.]{4,}|[\w-]+\.json", message)}
+    assert messages and not [part for part in parts if part not in source]
+
+
+def test_links_to_sections_lead_to_a_heading() -> None:
+    for name, text in {"README.md": README, **PAGES}.items():
+        for page, section in re.findall(r"\]\((?:resources/manual/)?([a-z]+\.md)?#([^)]+)\)", text):
+            headings = re.findall(r"^#+ (.*)", PAGES[page or name], re.MULTILINE)
+            assert section in [re.sub(r"[^\w -]", "", one.lower()).replace(" ", "-") for one in headings], f"{name}: {page}#{section}"
 
 
 def test_pages_lead_to_each_other() -> None:
