@@ -6,6 +6,7 @@ The window, the command line and :class:`kafkalab.Lab` all use it. The commands 
 
 from __future__ import annotations
 
+import errno
 import logging
 import os
 import shutil
@@ -485,13 +486,13 @@ class ClusterHost(ClusterCommands):
         except DirLocked as e:
             raise DataDirInUse(str(data_dir), e.pid, has_window=e.note == WINDOW) from e
         except OSError as e:
+            if e.errno == errno.ENOSPC:
+                raise _disk_is_full(data_dir, 0) from e
             raise HostError(
                 f"The data folder {data_dir} cannot be used: {e.strerror or e}. Change its permissions or choose another folder."
             ) from e
         if (free_bytes := shutil.disk_usage(data_dir).free) < FREE_BYTES_MIN:
-            raise HostError(
-                f"The disk of the data folder {data_dir} is full ({free_bytes // 1000} kB free). Free some space or choose another folder."
-            )
+            raise _disk_is_full(data_dir, free_bytes)
         options = self.options
         self._plan = cluster = plan(
             data_dir,
@@ -626,3 +627,9 @@ class ClusterHost(ClusterCommands):
             yield versions()
         finally:
             reader.close()
+
+
+def _disk_is_full(data_dir: Path, free_bytes: int) -> HostError:
+    return HostError(
+        f"The disk of the data folder {data_dir} is full ({free_bytes // 1000} kB free). Free some space or choose another folder."
+    )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import shutil
 import sys
 import threading
@@ -238,6 +239,17 @@ def test_a_folder_that_cannot_be_written_to_is_refused_with_a_way_out(
     monkeypatch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(free=300_000))
     host = ClusterHost(ClusterOptions(data_dir=tmp_path / "full"), runner_factory=cluster)
     with pytest.raises(HostError, match=r"full is full \(300 kB free\)\. Free some space"):
+        host.start()
+    host.close()
+
+
+def test_a_disk_without_room_for_the_lock_is_called_full(cluster: FakeCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse(*_arguments: object) -> None:
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr("kafkalab.engine.cluster.host.DirLock", refuse)
+    host = ClusterHost(ClusterOptions(data_dir=tmp_path), runner_factory=cluster)
+    with pytest.raises(HostError, match=r"is full \(0 kB free\)\. Free some space"):
         host.start()
     host.close()
 
