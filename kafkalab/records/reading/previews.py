@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from itertools import islice
 from typing import Any, Final
 
@@ -78,18 +79,22 @@ def _header_texts(record: TopicRecord) -> tuple[tuple[str, str | None], ...]:
 def _cell(text: str, field: str, marks: Marks) -> Cell:
     patterns = [pattern for root, pattern in marks if root in ("", field)]
     data = text[: MARKED_CHARACTERS if patterns else 6 * CELL_CHARACTERS].encode(errors="replace")
-    if data.startswith((b"{", b"[")):
+    is_json = data.startswith((b"{", b"["))
+    if is_json:
         data = unescaped(data)
+    # A line break tells one key or header from another. The window shows it as its escape.
+    fold = partial(_BREAKS.sub, " ") if is_json or field == "value" else str
     start, end = next((match.span() for pattern in patterns if (match := pattern.search(data))), (0, 0))
     if start == end:
-        return Cell(_line(data))
-    before = _BREAKS.sub(" ", data[:start].decode(errors="replace"))
-    return Cell(before if len(before) <= CELL_CHARACTERS else "…" + before[-LEAD_CHARACTERS:], _line(data[start:end]), _line(data[end:]))
+        return Cell(_line(data, fold))
+    before = fold(data[:start].decode(errors="replace"))
+    lead = before if len(before) <= CELL_CHARACTERS else "…" + before[-LEAD_CHARACTERS:]
+    return Cell(lead, _line(data[start:end], fold), _line(data[end:], fold))
 
 
-def _line(data: bytes) -> str:
+def _line(data: bytes, fold: Callable[[str], str]) -> str:
     head = data[: 4 * CELL_CHARACTERS]
-    line = _BREAKS.sub(" ", head.decode(errors="ignore"))
+    line = fold(head.decode(errors="ignore"))
     return line if len(line) <= CELL_CHARACTERS and len(head) == len(data) else line[:CELL_CHARACTERS] + "…"
 
 

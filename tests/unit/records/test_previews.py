@@ -39,3 +39,12 @@ def test_the_state_of_a_share_group_is_decoded_and_an_unknown_record_is_not():
     assert (key.data["groupId"], key.data["partition"]) == ("jobs", 2)
     unknown = Decoder(topic).decode(record._replace(key=b"\0\x63\0"), "key")
     assert unknown.text == "00 63 00" and "Not a record" in unknown.problem
+
+
+@pytest.mark.parametrize("search", ["", "eu"])
+def test_a_row_keeps_the_line_breaks_of_keys_and_headers(search):
+    record = TopicRecord("t", 0, 0, 0, b"\teu\r\n", b"eu\n  two", (("h", b"eu\n"),))
+    marks = compile_filter(search, Decoder("t"), 0).marks if search else ()
+    row = row_of(record, Decoder("t"), marks)
+    assert ["".join(cell) for cell in (row.key, row.value, row.headers)] == ["\teu\r\n", "eu two", "h=eu\n"]
+    assert "".join(row_of(record._replace(key=b'{\n  "eu": 1}'), Decoder("t"), marks).key) == '{ "eu": 1}'

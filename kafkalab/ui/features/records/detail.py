@@ -87,7 +87,7 @@ class RecordDetail(QWidget):
         self.detail, record = detail, detail.record
         self.title.set_text(f"{record.topic}-{record.partition} @ {format_count(record.offset)}")
         key, time, size = self._facts
-        key.set_text("∅ null" if detail.key is None else " ".join(detail.key.text[:CELL_CHARACTERS].splitlines()))
+        key.set_text("∅ null" if detail.key is None else detail.key.text[:CELL_CHARACTERS])
         time.set_text(UNKNOWN if record.timestamp_ms < 0 else format_time(record.timestamp_ms), str(record.timestamp_ms))
         sizes = {"key": len(record.key or b""), "value": len(record.value or b""), "headers": record.headers_size_bytes}
         size.set_text(format_bytes(record.size_bytes), tr("key {key} + value {value} + headers {headers} bytes").format(**sizes))
