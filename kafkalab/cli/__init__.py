@@ -72,7 +72,7 @@ def app(
     log_level: LogLevel = "info",
 ) -> None:
     """The window, over a cluster that is kept in your user data folder unless --data-dir says otherwise."""
-    from kafkalab.cli.display import no_display
+    from kafkalab.cli.display import no_display, no_qt
     from kafkalab.cli.log_file import default_log_file, log_to_file_if_unheard
 
     require_window()
@@ -87,8 +87,16 @@ def app(
 
     # The new process loads the engine while this one loads the window.
     process = start_host_process() if attach is None else None
-    with modules_that_stay():
-        from kafkalab.app import run as run_window
+    try:
+        with modules_that_stay():
+            from kafkalab.app import run as run_window
+    except ImportError as error:
+        if (why := no_qt(error)) is None:
+            raise
+        if process is not None:
+            process.close()
+        typer.echo(f"kafkalab app: {why}", err=True)
+        raise typer.Exit(EXIT_FAILED) from error
 
     raise typer.Exit(run_window(options, process=process, log_file=log_file, resets_window=reset_window))
 

@@ -21,6 +21,14 @@ def no_display(environment: Mapping[str, str]) -> str | None:
     return None if _answers(display) else f"The display {display} does not answer. {WAY_OUT}"
 
 
+def no_qt(error: ImportError) -> str | None:
+    """What to do if the error means that Qt lacks a library of the system; None for any other error."""
+    # When the system's loader refuses an extension module, the error has that module's short name, such as QtGui.
+    if isinstance(error, ModuleNotFoundError) or not (error.name or "").startswith("Qt"):
+        return None
+    return f"Qt cannot be loaded: {error}. Install the system's package for that library, or run the cluster alone: kafkalab serve"
+
+
 def _answers(display: str) -> bool:
     try:
         xcb = ctypes.CDLL("libxcb.so.1")

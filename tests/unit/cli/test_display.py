@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import os
+import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -20,3 +23,12 @@ def test_a_missing_display_is_named_with_a_way_out() -> None:
 def test_other_platforms_need_no_x_server() -> None:
     assert no_display({"QT_QPA_PLATFORM": "offscreen"}) is None
     assert no_display({"WAYLAND_DISPLAY": "wayland-0"}) is None
+
+
+def test_a_library_that_qt_cannot_load_is_named_without_a_traceback(tmp_path: Path) -> None:
+    (tmp_path / "libEGL.so.1").touch()
+    environment = os.environ | {"LD_LIBRARY_PATH": str(tmp_path), "QT_QPA_PLATFORM": "offscreen"}
+    command = [sys.executable, "-m", "kafkalab", "app", "--port", "0", "--data-dir", str(tmp_path / "cluster")]
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60, check=False)
+    assert done.returncode == 1
+    assert "Qt cannot be loaded" in done.stderr and "libEGL.so.1" in done.stderr and "Traceback" not in done.stderr
