@@ -37,9 +37,7 @@ class Environment:
         uv("venv", "--python", sys.executable, self.root)
 
     def pip(self, verb: str, *words: str | Path) -> None:
-        # uv keeps what it has built from a folder until pyproject.toml changes.
-        fresh = ("--refresh-package", "kafkalab", "--refresh-package", "kafkalab-headless", "--link-mode", "copy")
-        uv("pip", verb, "--python", self.root, *(fresh if verb == "install" else ()), *words)
+        uv("pip", verb, "--python", self.root, *words)
 
     def run(self, program: str, *words: str | Path, status: int = 0) -> str:
         """What an installed program prints."""
