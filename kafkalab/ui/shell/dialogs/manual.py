@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from PySide6.QtCore import Qt, QUrl
-from PySide6.QtGui import QDesktopServices, QTextCursor, QTextDocument, QTextFormat
+from PySide6.QtGui import QDesktopServices, QImage, QTextCursor, QTextDocument, QTextFormat
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QPushButton, QTextBrowser, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
@@ -16,6 +16,8 @@ from kafkalab.ui.resources import resources_dir
 FIRST_PAGE: Final = "index.md"
 MARGIN_PX: Final = 16
 PARAGRAPH_GAP_PX: Final = 8
+PICTURE_WIDTH_PX: Final = 780
+"""Fits the dialog at its first size."""
 
 
 def manual_dir() -> Path | None:
@@ -35,6 +37,21 @@ def _space_out(document: QTextDocument) -> None:
             cursor.setBlockFormat(form)
 
 
+class _Browser(QTextBrowser):
+    """Shows pictures no wider than the text."""
+
+    def loadResource(self, kind: int, name: QUrl | str) -> object:
+        resource = super().loadResource(kind, name)
+        if kind != QTextDocument.ResourceType.ImageResource or not resource:
+            return resource
+        # Qt's own scaling drops pixels, which makes a screenshot's text unreadable.
+        picture = QImage.fromData(resource)
+        width = min(picture.width(), round(PICTURE_WIDTH_PX * self.devicePixelRatioF()))
+        picture = picture.scaledToWidth(width, Qt.TransformationMode.SmoothTransformation)
+        picture.setDevicePixelRatio(max(1.0, width / PICTURE_WIDTH_PX))
+        return picture
+
+
 class ManualDialog(QDialog):
     """Shows one page at a time. Web links open in the user's browser."""
 
@@ -43,7 +60,7 @@ class ManualDialog(QDialog):
         self.setWindowTitle(tr("KafkaLab manual"))
         self.resize(860, min(720, self.screen().availableSize().height() - 80))
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.browser = QTextBrowser()
+        self.browser = _Browser()
         self.browser.setOpenLinks(False)
         self.browser.setAccessibleName(tr("Manual"))
         self.browser.anchorClicked.connect(self.follow)
