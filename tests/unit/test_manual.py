@@ -98,9 +98,8 @@ def test_the_table_of_scenarios_is_the_catalogue() -> None:
 
 def test_messages_that_are_explained_are_the_programs() -> None:
     source = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "kafkalab").rglob("*.py"))
-    of_others = ("cannot open shared object file", "Qt platform plugin")
     cells = re.findall(r"^\| (`.*?) \|", PAGES["troubleshooting.md"], re.MULTILINE)
-    messages = [message for cell in cells for message in re.findall("`(.*?)`", cell) if not any(part in message for part in of_others)]
+    messages = [message for cell in cells for message in re.findall("`(.*?)`", cell) if "platform plugin" not in message]  # Qt says that.
     # The program fills in names and numbers.
     parts = {part.strip() for message in messages for part in re.split(r"…|[\d.]{4,}|[\w-]+\.json", message)}
     assert messages and not [part for part in parts if part not in source]
