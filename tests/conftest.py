@@ -14,10 +14,14 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.cluster.collector import collect_rarely
+from kafkalab.engine.protocol.codec import check_keys
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
 # Tests read the English texts, also those of child processes, whatever the language of the machine.
 os.environ["LANGUAGE"] = "en"
+# A misspelt key in a message fails the test. Child processes read the variable; this one may have imported the codec already.
+os.environ["KAFKALAB_CHECK_MESSAGES"] = "1"
+check_keys()
 
 THREAD_END_WAIT_S = 20.0
 TESTS = Path(__file__).parent
@@ -86,7 +90,7 @@ def _no_leaked_threads() -> Iterator[None]:
     started = [thread for thread in threading.enumerate() if thread not in before and thread.name.startswith("kafkalab")]
     # Nodes that other tests use too start threads for their disks when they need them.
     nodes = any(thread.is_alive() and thread.name.startswith("kafkalab-node") for thread in before)
-    leaked = [thread for thread in started if not (nodes and thread.name.startswith(("kafkalab-disk", "kafkalab-shared")))]
+    leaked = [thread for thread in started if not (nodes and thread.name.startswith("kafkalab-disk"))]
     for thread in leaked:
         thread.join(THREAD_END_WAIT_S)
     alive = [thread.name for thread in leaked if thread.is_alive()]

@@ -3,15 +3,27 @@
 from __future__ import annotations
 
 import struct
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions, encode_assignment
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.scenarios.coordination import GROUP, coordinator
 from kafkalab.scenarios.replication import TOPIC
 from kafkalab.scenarios.scenario import Scenario
 from kafkalab.scenarios.stage import ScenarioStage, Setup
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        Api,
+        BodyFor,
+        ConsumerGroupHeartbeatRequest,
+        HeartbeatRequest,
+        JoinGroupRequest,
+        OffsetCommitRequest,
+        SyncGroupRequest,
+    )
 
 SESSION_MS: Final = 3_000
 HEARTBEAT_S: Final = 0.5
@@ -20,7 +32,7 @@ _SUBSCRIPTION: Final = struct.pack(f">hih{len(TOPIC)}si", 0, 1, len(TOPIC), TOPI
 """In version 0: one topic, and no data of the assignor."""
 
 
-def _ask(stage: ScenarioStage, api_key: ApiKey, version: int, body: dict[str, Any]) -> Any:
+def _ask(stage: ScenarioStage, api_key: Api[BodyT], version: int, body: BodyFor[BodyT]) -> Any:
     """The coordinator's response to a request, which is repeated while the coordinator is not ready."""
 
     def attempt() -> Any | None:
@@ -50,7 +62,7 @@ class _Member:
         """
         topic_id = self._stage.topic_id(TOPIC)
         is_joining = not self.epoch
-        body = {
+        body: ConsumerGroupHeartbeatRequest.Body = {
             "group_id": GROUP,
             "member_id": self.name,
             "instance_id": self._instance_id,
@@ -68,8 +80,13 @@ class _Member:
 
     def commit(self, partition: int) -> Errors:
         """Commit an offset of a partition; returns the error."""
-        row = {"partition_index": partition, "committed_offset": 1, "committed_leader_epoch": -1, "committed_metadata": ""}
-        body = {
+        row: OffsetCommitRequest.Partition.Body = {
+            "partition_index": partition,
+            "committed_offset": 1,
+            "committed_leader_epoch": -1,
+            "committed_metadata": "",
+        }
+        body: OffsetCommitRequest.Body = {
             "group_id": GROUP,
             "generation_id_or_member_epoch": self.epoch,
             "member_id": self.name,
@@ -87,28 +104,47 @@ class _ClassicMember:
 
     def __init__(self, stage: ScenarioStage, instance_id: str) -> None:
         self._stage = stage
-        self._identity: dict[str, Any] = {"group_id": GROUP, "member_id": "", "group_instance_id": instance_id}
+        self._instance_id, self._member_id, self._generation_id = instance_id, "", 0
         self.owned: set[int] = set()
 
     def join(self) -> None:
         """Join and get an assignment. As the leader of a classic group, it assigns both partitions to itself."""
-        protocols = {"protocol_type": CONSUMER_PROTOCOL_TYPE, "protocols": [{"name": "range", "metadata": _SUBSCRIPTION}]}
-        joined = self._ask(ApiKey.JOIN_GROUP, 5, session_timeout=30_000, rebalance_timeout=30_000, **protocols)
+        join: JoinGroupRequest.Body = {
+            "group_id": GROUP,
+            "member_id": self._member_id,
+            "group_instance_id": self._instance_id,
+            "session_timeout": 30_000,
+            "rebalance_timeout": 30_000,
+            "protocol_type": CONSUMER_PROTOCOL_TYPE,
+            "protocols": [{"name": "range", "metadata": _SUBSCRIPTION}],
+        }
+        joined = _ask(self._stage, ApiKey.JOIN_GROUP, 5, join)
         _expect(self._stage, Errors(joined.error_code), Errors.NONE, "the classic member's JoinGroup")
-        self._identity |= {"member_id": joined.member_id, "generation_id": joined.generation_id}
-        everything = {"member_id": joined.member_id, "assignment": encode_assignment(0, {TOPIC: (0, 1)})}
-        synced = self._ask(ApiKey.SYNC_GROUP, 3, assignments=[everything] if joined.leader == joined.member_id else [])
+        self._member_id, self._generation_id = joined.member_id, joined.generation_id
+        everything: SyncGroupRequest.Assignment.Body = {"member_id": joined.member_id, "assignment": encode_assignment(0, {TOPIC: (0, 1)})}
+        assignments = [everything] if joined.leader == joined.member_id else []
+        synced = _ask(
+            self._stage,
+            ApiKey.SYNC_GROUP,
+            3,
+            {**self._identity(), "protocol_type": None, "protocol_name": None, "assignments": assignments},
+        )
         self.owned = {partition for _, partition in assigned_partitions(synced.assignment)}
 
     def beat(self) -> Errors:
         """Send a heartbeat, and join again if the coordinator asks for that; returns the heartbeat's error."""
-        error = Errors(self._ask(ApiKey.HEARTBEAT, 3).error_code)
+        error = Errors(_ask(self._stage, ApiKey.HEARTBEAT, 3, self._identity()).error_code)
         if error is Errors.REBALANCE_IN_PROGRESS:
             self.join()
         return error
 
-    def _ask(self, api_key: ApiKey, version: int, **body: Any) -> Any:
-        return _ask(self._stage, api_key, version, self._identity | body)
+    def _identity(self) -> HeartbeatRequest.Body:
+        return {
+            "group_id": GROUP,
+            "member_id": self._member_id,
+            "group_instance_id": self._instance_id,
+            "generation_id": self._generation_id,
+        }
 
 
 def changing_members(stage: ScenarioStage) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby, product
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.client.acls import creation_body, describe_acls, filter_body
 from kafkalab.engine.client.errors import check
@@ -25,6 +25,9 @@ from kafkalab.tools.frame.command import Command
 from kafkalab.tools.frame.errors import ToolError, UsageError, did_you_mean
 from kafkalab.tools.frame.java import parse_principal
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateAclsRequest, DeleteAclsRequest
 
 _RESOURCE_OPTIONS: Final = {
     "topic": ResourceType.TOPIC,
@@ -169,7 +172,7 @@ def _add(call: Call) -> None:
             call.layout(f"Acl (pattern={pattern}, entry={_entry(acl)}) already exists.", style=None)
         if new := [acl for acl in acls if acl not in present]:
             call.layout(f"Adding ACLs for resource `{pattern}`: \n {_entries(new)}", style=None)
-            body = {"creations": [creation_body(acl) for acl in new]}
+            body: CreateAclsRequest.Body = {"creations": [creation_body(acl) for acl in new]}
             for result in call.client.ask_controller(ApiKey.CREATE_ACLS, body, "results").results:
                 check(result.error_code, result.error_message)
         for acl in acls:
@@ -192,11 +195,13 @@ def _remove(call: Call) -> None:
         what = f"remove ACLs: \n {_entries(acls)} from" if acls else "delete all ACLs for"
         if not (call.has("force") or _confirms(call, f"Are you sure you want to {what} resource filter `{pattern}`? (y/n)")):
             continue
-        body = {"filters": [filter_body(one) for one in [AclFilter(*acl) for acl in acls] or [AclFilter(*pattern)]]}
+        body: DeleteAclsRequest.Body = {"filters": [filter_body(one) for one in [AclFilter(*acl) for acl in acls] or [AclFilter(*pattern)]]}
         results = call.client.ask_controller(ApiKey.DELETE_ACLS, body, "filter_results").filter_results
         removed = [entry for result in results for entry in result.matching_acls]
-        for part in (*results, *removed):
-            check(part.error_code, part.error_message)
+        for result in results:
+            check(result.error_code, result.error_message)
+        for entry in removed:
+            check(entry.error_code, entry.error_message)
         for entry in removed:
             call.data({**_data(Acl.of(entry, entry, entry.pattern_type)), "removed": True})
         if not removed:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kio.schema.index import api_key_map, schema_name_map
 
@@ -17,6 +17,9 @@ from kafkalab.tools.frame.java import hash_order, show, string_hash
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG
 from kafkalab.tools.operations.lookups import error_data, lenient_status
 from kafkalab.version import __version__
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ApiVersionsRequest
 
 _ZOOKEEPER_APIS: Final = {4: "LeaderAndIsr", 5: "StopReplica", 6: "UpdateMetadata", 7: "ControlledShutdown"}
 """Kafka 4 knows their names and none of their versions."""
@@ -50,7 +53,7 @@ def _print_broker(call: Call, broker: BrokerMetadata) -> bool:
     host, port = broker.address
     title = f"{host}:{port} (id: {broker.node_id} rack: {show(broker.rack)} isFenced: false) -> "
     data = {"broker": broker.node_id, "host": host, "port": port, "rack": broker.rack}
-    software = {"client_software_name": "kafkalab", "client_software_version": __version__}
+    software: ApiVersionsRequest.Body = {"client_software_name": "kafkalab", "client_software_version": __version__}
     try:
         response = checked(call.client.send(broker.node_id, ApiKey.API_VERSIONS, software, version_max=_REQUEST_VERSION))
     except ClientError as e:

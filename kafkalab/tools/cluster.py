@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.errors import Unsupported, check
 from kafkalab.engine.common.errors import Errors
@@ -13,6 +13,9 @@ from kafkalab.tools.frame.client import CONTROLLER_ENDPOINTS, ToolClient
 from kafkalab.tools.frame.command import Command
 from kafkalab.tools.frame.errors import UsageError, refusal
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeClusterRequest
 
 _FENCED_BROKERS_SINCE: Final = 2
 """The version of DescribeCluster (KIP-1073)."""
@@ -36,7 +39,7 @@ def _cluster_id(call: Call) -> None:
 
 
 def _unregister(call: Call) -> None:
-    broker = call.number("id")
+    broker = call.number("id", 0)
     try:
         response = _connect(call).ask_controller(ApiKey.UNREGISTER_BROKER, {"broker_id": broker})
     except Unsupported:
@@ -55,7 +58,9 @@ def _list_endpoints(call: Call) -> None:
     if with_fenced and (client.retry(lambda: client.version(None, ApiKey.DESCRIBE_CLUSTER)) or 0) < _FENCED_BROKERS_SINCE:
         call.print("Brokers before Kafka 4.0 cannot list fenced brokers.")
         return
-    body = {"endpoint_type": CONTROLLER_ENDPOINTS} if of_controllers else {"include_fenced_brokers": with_fenced}
+    body: DescribeClusterRequest.Body = (
+        {"endpoint_type": CONTROLLER_ENDPOINTS} if of_controllers else {"include_fenced_brokers": with_fenced}
+    )
     response = client.ask(ApiKey.DESCRIBE_CLUSTER, body)
     check(response.error_code, response.error_message)
     nodes: dict[int, Any] = {node.broker_id: node for node in response.brokers}

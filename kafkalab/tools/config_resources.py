@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from enum import IntEnum
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.errors import Unsupported, check
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.frame.client import ControllerClient, ToolClient
 from kafkalab.tools.frame.java import hash_order
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeConfigsRequest, DescribeConfigsResponse, IncrementalAlterConfigsRequest
 
 
 class Resource(IntEnum):
@@ -39,9 +42,11 @@ def source_name(source: int) -> str:
     return _SOURCES.get(source, "UNKNOWN")
 
 
-def describe_configs(client: ToolClient, kind: Resource, names: Collection[str], *, synonyms: bool = False) -> dict[str, Any]:
+def describe_configs(
+    client: ToolClient, kind: Resource, names: Collection[str], *, synonyms: bool = False
+) -> dict[str, DescribeConfigsResponse.Result]:
     """The results of DescribeConfigs by the name of the resource; :func:`entries_of` opens one."""
-    by_node: dict[int | None, list[dict[str, object]]] = {}
+    by_node: dict[int | None, list[DescribeConfigsRequest.Resource.Body]] = {}
     for name in names:
         by_node.setdefault(_node_of(kind, name), []).append({"resource_type": kind, "resource_name": name, "configuration_keys": None})
     return {
@@ -51,7 +56,7 @@ def describe_configs(client: ToolClient, kind: Resource, names: Collection[str],
     }
 
 
-def entries_of(result: Any) -> dict[str, Any]:
+def entries_of(result: DescribeConfigsResponse.Result) -> dict[str, Any]:
     """The settings in a result by name, in the Java client's order. The result's error is raised."""
     check(result.error_code, result.error_message)
     entries = {config.name: config for config in result.configs}
@@ -60,9 +65,9 @@ def entries_of(result: Any) -> dict[str, Any]:
 
 def alter_configs(client: ToolClient, kind: Resource, name: str, added: Mapping[str, str], deleted: Collection[str]) -> None:
     """Set and remove settings of one resource."""
-    configs = [{"name": key, "config_operation": 1, "value": ""} for key in deleted]
+    configs: list[IncrementalAlterConfigsRequest.Config.Body] = [{"name": key, "config_operation": 1, "value": ""} for key in deleted]
     configs += [{"name": key, "config_operation": 0, "value": value} for key, value in added.items()]
-    body = {"resources": [{"resource_type": kind, "resource_name": name, "configs": configs}]}
+    body: IncrementalAlterConfigsRequest.Body = {"resources": [{"resource_type": kind, "resource_name": name, "configs": configs}]}
     node_id = _node_of(kind, name)
     if node_id is None or (kind is Resource.BROKER and isinstance(client, ControllerClient)):
         response = client.ask_controller(ApiKey.INCREMENTAL_ALTER_CONFIGS, body, "responses")

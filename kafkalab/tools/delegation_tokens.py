@@ -6,7 +6,7 @@ import base64
 import sys
 import time
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.errors import Unsupported, check
 from kafkalab.engine.protocol.apis import ApiKey
@@ -15,6 +15,14 @@ from kafkalab.tools.frame.call import Call
 from kafkalab.tools.frame.command import Command
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        Api,
+        CreateDelegationTokenRequest,
+        CreateDelegationTokenResponse,
+        DescribeDelegationTokenResponse,
+    )
 
 _ROW: Final = "\n{:15} {:30} {:15} {:15} {:25} {:15} {:15} {:15}"
 _HEADER: Final = _ROW.format("TOKENID", "HMAC", "OWNER", "REQUESTER", "RENEWERS", "ISSUEDATE", "EXPIRYDATE", "MAXDATE")
@@ -44,7 +52,7 @@ def _run(call: Call) -> None:
         _move_expiry(call, action, ApiKey.EXPIRE_DELEGATION_TOKEN, "expiry_time_period")
 
 
-def _principals(call: Call, option: str) -> tuple[list[str], list[dict[str, str]]]:
+def _principals(call: Call, option: str) -> tuple[list[str], list[CreateDelegationTokenRequest.Renewer.Body]]:
     """An option's principals as texts, and as requests have them."""
     parsed = [java.parse_principal(text) for text in call.texts(option)]
     return [":".join(one) for one in parsed], [{"principal_type": kind, "principal_name": name} for kind, name in parsed]
@@ -57,7 +65,12 @@ def _create(call: Call) -> None:
     kind, owner = next(map(java.parse_principal, call.texts("owner-principal")), (None, None))
     if owner and (client.retry(lambda: client.version(None, ApiKey.CREATE_DELEGATION_TOKEN)) or 0) < _OTHER_OWNER_SINCE:
         raise Unsupported("Brokers before Kafka 3.3 cannot create a token for another owner.")
-    body = {"owner_principal_type": kind, "owner_principal_name": owner, "renewers": renewers, "max_lifetime": lifetime_ms}
+    body: CreateDelegationTokenRequest.Body = {
+        "owner_principal_type": kind,
+        "owner_principal_name": owner,
+        "renewers": renewers,
+        "max_lifetime": lifetime_ms,
+    }
     token = client.ask_controller(ApiKey.CREATE_DELEGATION_TOKEN, body)
     check(token.error_code)
     call.layout(f"Created delegation token with tokenId : {token.token_id}", style="good")
@@ -76,7 +89,7 @@ def _describe(call: Call) -> None:
         _print_token(call, token, [f"{one.principal_type}:{one.principal_name}" for one in token.renewers])
 
 
-def _move_expiry(call: Call, action: str, api_key: ApiKey, field: str) -> None:
+def _move_expiry(call: Call, action: str, api_key: Api, field: str) -> None:
     client, text, period_ms = call.client, call.text("hmac", ""), call.number(_NEEDED[action][1], bits=64)
     call.layout(f"Calling {action} token operation with hmac :{text} , {action}-time-period :{period_ms}", style=None)
     try:
@@ -90,7 +103,7 @@ def _move_expiry(call: Call, action: str, api_key: ApiKey, field: str) -> None:
     call.print(done, {"expiry_timestamp": response.expiry_timestamp}, style="good", end="\n" if sys.stdout.isatty() else "")
 
 
-def _print_token(call: Call, token: Any, renewers: Sequence[str]) -> None:
+def _print_token(call: Call, token: DescribeDelegationTokenResponse.Token | CreateDelegationTokenResponse, renewers: Sequence[str]) -> None:
     names = {
         "token_id": token.token_id,
         "hmac": base64.b64encode(token.hmac).decode(),

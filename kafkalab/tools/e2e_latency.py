@@ -6,7 +6,7 @@ import sys
 import time
 from collections import Counter
 from contextlib import closing
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from confluent_kafka import KafkaError, TopicPartition
 
@@ -24,6 +24,9 @@ from kafkalab.tools.frame.call import Call
 from kafkalab.tools.frame.command import Command, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateTopicsRequest
 
 RECEIVE_TIMEOUT_MS: Final = 60_000
 RECORDS_PER_LINE: Final = 1000
@@ -95,7 +98,13 @@ def _log_ends(call: Call) -> list[TopicPartition]:
     client, topic = call.client, call.text("topic", "")
     if topic not in client.retry(client.metadata).topics:
         call.print(f'Topic "{topic}" does not exist. Will create topic with 1 partition(s) and replication factor = 1')
-        new = {"name": topic, "num_partitions": 1, "replication_factor": 1, "configs": [], "assignments": []}
+        new: CreateTopicsRequest.Topic.Body = {
+            "name": topic,
+            "num_partitions": 1,
+            "replication_factor": 1,
+            "configs": [],
+            "assignments": [],
+        }
         result = client.ask_controller(ApiKey.CREATE_TOPICS, {"topics": [new], "timeout": client.broker_timeout_ms}, "topics").topics[0]
         if result.error_code not in (Errors.NONE, Errors.TOPIC_ALREADY_EXISTS):
             call.print(f"Creation of topic {topic} failed")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.errors import Unsupported, check
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, SUPPORTED_FEATURES
@@ -17,6 +17,9 @@ from kafkalab.tools.frame.java import hash_order
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 from kafkalab.version import __version__
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ApiVersionsRequest, UpdateFeaturesRequest
+
 _UPGRADE, _SAFE_DOWNGRADE, _UNSAFE_DOWNGRADE = 1, 2, 3
 
 
@@ -24,7 +27,8 @@ def _describe(call: Call) -> None:
     node_id = call.number("node-id")
     if node_id is not None and node_id < 0:
         raise ToolError(f"Invalid node id {node_id}: must be non-negative.")
-    client, body = call.client, {"client_software_name": "kafkalab", "client_software_version": __version__}
+    client = call.client
+    body: ApiVersionsRequest.Body = {"client_software_name": "kafkalab", "client_software_version": __version__}
     response = client.ask_controller(ApiKey.API_VERSIONS, body) if node_id is None else client.ask(ApiKey.API_VERSIONS, body, node_id)
     check(response.error_code)
     finalized = {one.name: one.max_version_level for one in response.finalized_features}
@@ -75,11 +79,15 @@ def _send_update(call: Call, levels: Mapping[str, int]) -> dict[str, ToolError]:
     kind = _UPGRADE if call.subcommand == "upgrade" else downgrade
     if call.has("dry-run") and client.retry(lambda: client.version(None, ApiKey.UPDATE_FEATURES)) == 0:
         raise Unsupported("Brokers before Kafka 3.3 have no dry run, and would make the change.")
-    updates = [
+    updates: list[UpdateFeaturesRequest.FeatureUpdate.Body] = [
         {"feature": name, "max_version_level": levels[name], "upgrade_type": kind, "allow_downgrade": kind != _UPGRADE}
         for name in hash_order(levels)
     ]
-    body = {"feature_updates": updates, "validate_only": call.has("dry-run"), "timeout": client.broker_timeout_ms}
+    body: UpdateFeaturesRequest.Body = {
+        "feature_updates": updates,
+        "validate_only": call.has("dry-run"),
+        "timeout": client.broker_timeout_ms,
+    }
     response = client.ask_controller(ApiKey.UPDATE_FEATURES, body)
     if response.error_code:
         return dict.fromkeys(levels, refusal(response.error_code, response.error_message))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import ClientError
@@ -20,6 +20,9 @@ from kafkalab.tools.frame.java import show
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 from kafkalab.tools.operations.input_files import read_json, repeated
 from kafkalab.tools.operations.lookups import commas, error_data, partition_hint, partition_order, require_version
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ElectLeadersRequest
 
 _EXAMPLE: Final = '{"partitions":[{"topic":"orders","partition":0}]}'
 _TYPES: Final = ("PREFERRED", "UNCLEAN")
@@ -52,7 +55,11 @@ def _partitions(call: Call) -> list[TopicPartition] | None:
 
 def _elect(call: Call, kind: str, partitions: list[TopicPartition] | None) -> dict[TopicPartition, Any]:
     topics = None if partitions is None else by_topic(((one, one.partition) for one in partition_order(partitions)), "topic")
-    body = {"election_type": _TYPES.index(kind), "topic_partitions": topics, "timeout": call.client.broker_timeout_ms}
+    body: ElectLeadersRequest.Body = {
+        "election_type": _TYPES.index(kind),
+        "topic_partitions": topics,
+        "timeout": call.client.broker_timeout_ms,
+    }
     try:
         if kind == "UNCLEAN":
             require_version(call, ApiKey.ELECT_LEADERS, 1, "unclean elections")

@@ -8,7 +8,7 @@ import time
 import uuid
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.errors import BrokerError, TimedOut, Unreachable
 from kafkalab.engine.client.partition_requests import checked
@@ -21,6 +21,9 @@ from kafkalab.tools.frame.command import Command
 from kafkalab.tools.frame.errors import ToolError, refusal
 from kafkalab.tools.frame.java import parse_int, split
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, DescribeQuorumRequest, DescribeQuorumResponse
 
 _ZERO_ID: Final = uuid.UUID(int=0)
 _VOTERS_HINT: Final = "describe --replication shows the nodes with their directory ids and roles."
@@ -44,7 +47,8 @@ def _describe(call: Call) -> None:
         raise ToolError("Only one of --status or --replication should be specified with describe sub-command")
     if call.has("status") and call.has("human-readable"):
         raise ToolError("The option --human-readable is only supported along with --replication")
-    client, body = call.client, {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
+    client = call.client
+    body: DescribeQuorumRequest.Body = {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
 
     def attempt() -> tuple[Any, Any]:
         response = checked(client.send(client.controller(), ApiKey.DESCRIBE_QUORUM, body))
@@ -65,10 +69,12 @@ def _describe(call: Call) -> None:
         _print_replication(call, quorum, leader)
 
 
-def _print_status(call: Call, quorum: Any, leader: Any, nodes: Sequence[Any]) -> None:
+def _print_status(
+    call: Call, quorum: DescribeQuorumResponse.Partition, leader: DescribeQuorumResponse.CurrentVoter, nodes: Sequence[Any]
+) -> None:
     endpoints = {node.node_id: [_endpoint(one.name, one.host, one.port) for one in node.listeners] for node in nodes}
 
-    def entry(replica: Any) -> dict[str, object]:
+    def entry(replica: DescribeQuorumResponse.CurrentVoter | DescribeQuorumResponse.Observer) -> dict[str, object]:
         details = {
             "directory_id" if call.is_json else "directoryId": replica.replica_directory_id and uuid_to_text(replica.replica_directory_id),
             "endpoints": endpoints.get(replica.replica_id),
@@ -91,7 +97,7 @@ def _print_status(call: Call, quorum: Any, leader: Any, nodes: Sequence[Any]) ->
     call.print("\n".join(lines), status)
 
 
-def _print_replication(call: Call, quorum: Any, leader: Any) -> None:
+def _print_replication(call: Call, quorum: DescribeQuorumResponse.Partition, leader: DescribeQuorumResponse.CurrentVoter) -> None:
     now_ms = int(time.time() * 1000)
 
     def moment(timestamp_ms: int) -> int | str:
@@ -101,12 +107,15 @@ def _print_replication(call: Call, quorum: Any, leader: Any) -> None:
             call.hint("Negative ages mean that the leader's clock is ahead of this computer's.")
         return f"{now_ms - timestamp_ms} ms ago"
 
-    def row(one: Any, status: str) -> Sequence[object]:
+    def row(one: DescribeQuorumResponse.CurrentVoter | DescribeQuorumResponse.Observer, status: str) -> Sequence[object]:
         place = one.log_end_offset, leader.log_end_offset - one.log_end_offset
         times = moment(one.last_fetch_timestamp), moment(one.last_caught_up_timestamp)
         return one.replica_id, uuid_to_text(one.replica_directory_id or _ZERO_ID), *place, *times, status
 
-    others = {"Follower": quorum.current_voters, "Observer": quorum.observers}
+    others: dict[str, Sequence[DescribeQuorumResponse.CurrentVoter | DescribeQuorumResponse.Observer]] = {
+        "Follower": quorum.current_voters,
+        "Observer": quorum.observers,
+    }
     rows = [row(leader, "Leader"), *(row(one, status) for status, replicas in others.items() for one in replicas if one is not leader)]
     header = "NodeId", "DirectoryId", "LogEndOffset", "Lag", "LastFetchTimestamp", "LastCaughtUpTimestamp", "Status"
     call.table(header, rows, separator="\t", end="\t")
@@ -154,11 +163,13 @@ def _listeners(settings: Mapping[str, str]) -> list[dict[str, Any]]:
         raise ToolError(f"Cannot find information about controller listener name: {e.args[0]}", hint="Add it to listeners.") from e
 
 
-def _change_voters(call: Call, api_key: ApiKey, node_id: int, directory_id: uuid.UUID, **fields: object) -> dict[str, object]:
+def _change_voters(call: Call, api_key: Api, node_id: int, directory_id: uuid.UUID, **fields: object) -> dict[str, object]:
     """Send the request unless this is a dry run, and return the result for ``--json``."""
     call.one_of("bootstrap-server", "bootstrap-controller")
     client = call.client
-    body = {"cluster_id": None, "timeout": client.broker_timeout_ms, "voter_id": node_id, "voter_directory_id": directory_id, **fields}
+    body = {"cluster_id": None, "voter_id": node_id, "voter_directory_id": directory_id, **fields}
+    if api_key is ApiKey.ADD_RAFT_VOTER:
+        body["timeout"] = client.broker_timeout_ms
     if not call.has("dry-run"):
         call.progress("Waiting for the quorum to commit the change")
         try:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.group_descriptions import partitions_in
 from kafkalab.engine.client.metadata import by_topic
@@ -28,6 +28,9 @@ from kafkalab.tools.group_tools.options import (
 from kafkalab.tools.group_tools.resets import Reset, named_partitions, print_resets
 from kafkalab.tools.group_tools.tool import STOP_MEMBERS, Row
 from kafkalab.tools.operations.lookups import known
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterShareGroupOffsetsRequest, ShareGroupDescribeResponse
 
 _MEMBER_COLUMNS: Final = "GROUP:15+, CONSUMER-ID:15+, HOST:15+, CLIENT-ID:15+, #PARTITIONS:12, MEMBER-EPOCH:13?, ASSIGNMENT:0"
 _STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, STATE:15, GROUP-EPOCH:12?, ASSIGNMENT-EPOCH:17?, #MEMBERS:0"
@@ -63,7 +66,7 @@ class _ShareGroups(NewerGroupTool):
             elif members := sorted(group.members, key=lambda one: one.member_id):
                 self.table(_MEMBER_COLUMNS, [self._member_row(group.group_id, one) for one in members])
 
-    def _member_row(self, group: str, member: Any) -> Row:
+    def _member_row(self, group: str, member: ShareGroupDescribeResponse.Member) -> Row:
         partitions = partitions_in(member.assignment)
         return {
             "GROUP": group,
@@ -96,7 +99,7 @@ class _ShareGroups(NewerGroupTool):
         offsets = Reset(self).offsets(group, named_partitions(self.client, topics) if topics else self._offsets(group), {})
         if self.call.has("execute"):
             starts = ((one, {"partition_index": one.partition, "start_offset": offset}) for one, offset in offsets.items())
-            body = {"group_id": group, "topics": by_topic(starts, "topic_name")}
+            body: AlterShareGroupOffsetsRequest.Body = {"group_id": group, "topics": by_topic(starts, "topic_name")}
             self.ask(group, ApiKey.ALTER_SHARE_GROUP_OFFSETS, body, lambda one: [one, *by_partition(one.responses, "topic_name").values()])
         print_resets(self, {group: offsets})
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.groups import fetch_offsets
 from kafkalab.engine.client.offsets import log_ranges
@@ -33,6 +33,9 @@ from kafkalab.tools.group_tools.resets import named_partitions, print_resets, re
 from kafkalab.tools.group_tools.tool import Row, nested, quoted
 from kafkalab.tools.operations.lookups import commas, partition_order, partitions_in_topics
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DeleteTopicsRequest, StreamsGroupDescribeResponse
+
 _STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, STATE:25, GROUP-EPOCH:15?, TARGET-ASSIGNMENT-EPOCH:25?, #MEMBERS:0"
 _MEMBER_COLUMNS: Final = (
     "GROUP:15+, TARGET-ASSIGNMENT-EPOCH:25?, TOPOLOGY-EPOCH:14?, MEMBER:15+, MEMBER-PROTOCOL:15?, MEMBER-EPOCH:15?, "
@@ -46,7 +49,7 @@ _INTERNAL_ENDING: Final = (
 _INPUTS: Final = ("all-input-topics", "input-topic")
 
 
-def _subtopologies(group: Any) -> Sequence[Any]:
+def _subtopologies(group: StreamsGroupDescribeResponse.Group) -> Sequence[Any]:
     return (group.topology and group.topology.subtopologies) or ()
 
 
@@ -82,7 +85,7 @@ class _StreamsGroups(NewerGroupTool):
             else:
                 self._print_offsets(group)
 
-    def _member_row(self, group: Any, member: Any) -> Row:
+    def _member_row(self, group: StreamsGroupDescribeResponse.Group, member: StreamsGroupDescribeResponse.Member) -> Row:
         tasks = _tasks(member.assignment) | (_tasks(member.target_assignment, "target_") if self.call.has("verbose", "json") else {})
         text = "".join(
             f"{role.upper().replace('_', '-')}: " + "".join(f"{name}:[{commas(numbers)}]; " for name, numbers in own.items())
@@ -101,7 +104,7 @@ class _StreamsGroups(NewerGroupTool):
             "ASSIGNMENTS": tasks if self.call.is_json else text,
         }
 
-    def _print_offsets(self, group: Any) -> None:
+    def _print_offsets(self, group: StreamsGroupDescribeResponse.Group) -> None:
         sources = {
             one.subtopology_id: [*one.source_topics, *(topic.name for topic in one.repartition_source_topics)]
             for one in _subtopologies(group)
@@ -165,9 +168,13 @@ class _StreamsGroups(NewerGroupTool):
         return topics
 
     def _delete_topics(self, topics: Sequence[str]) -> dict[str, ToolError]:
-        body = {"topics": [{"name": one} for one in topics], "topic_names": topics, "timeout": self.client.broker_timeout_ms}
+        body: DeleteTopicsRequest.Body = {
+            "topics": [{"name": one} for one in topics],
+            "topic_names": topics,
+            "timeout": self.client.broker_timeout_ms,
+        }
         results = self.call.client.ask_controller(ApiKey.DELETE_TOPICS, body, "responses").responses if topics else ()
-        return {one.name: as_tool_error(error) for one in results if (error := error_of(one))}
+        return {one.name or "": as_tool_error(error) for one in results if (error := error_of(one))}
 
     def delete(self) -> list[str]:
         # The topology, which names the topics, goes with the group.

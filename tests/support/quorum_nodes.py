@@ -9,9 +9,9 @@ from typing import Any, Final
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.raft import messages
 from tests.support.apache_kafka import free_port
 from tests.support.lab_nodes import LabNodes
+from tests.support.quorum_requests import partition_request
 from tests.support.raw_client import RawClient
 
 CLUSTER_ID: Final = "MkU3OEVBNTcwNTJENDM2Qk"
@@ -59,4 +59,4 @@ def vote_request(cluster_id: str, epoch: int, candidate_id: int) -> dict[str, An
         "last_offset": 1 << 40,
         "pre_vote": False,
     }
-    return messages.partition_request(cluster_id, vote, voter_id=-1)
+    return partition_request(cluster_id, vote, voter_id=-1)

@@ -10,10 +10,11 @@ from typing import Any, Self
 
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
+from tests.support.message_types import own_fields
 
 
 class RawClient:
-    """One connection."""
+    """One connection. Tests give related APIs one body, so keys that an API does not have are left out."""
 
     def __init__(self, address: str, timeout_s: float = 30.0) -> None:
         host, _, port = address.rpartition(":")
@@ -36,7 +37,7 @@ class RawClient:
         """Send requests one behind the other, and only then wait for the answers."""
         ids = [next(self._correlation_ids) for _ in requests]
         frames = [
-            b"".join(codec.encode_request(*request[:2], number, "raw-client", request[2]))
+            b"".join(codec.encode_request(*request[:2], number, "raw-client", own_fields(request[0], request[2])))
             for number, request in zip(ids, requests, strict=True)
         ]
         self._socket.sendall(b"".join(frames))

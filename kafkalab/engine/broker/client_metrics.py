@@ -15,7 +15,7 @@ from collections import OrderedDict
 from collections.abc import Mapping
 from functools import partial
 from math import inf
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from crc32c import crc32c
 
@@ -30,6 +30,9 @@ from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.otlp import MalformedMetrics, read_metrics
 from kafkalab.engine.record.compression import Codec, decompress
 from kafkalab.engine.telemetry.levels import PushedMetrics
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import GetTelemetrySubscriptionsResponse, PushTelemetryRequest
 
 log = logging.getLogger(__name__)
 
@@ -120,7 +123,7 @@ class ClientMetricsManager:
 
     # --- requests ------------------------------------------------------------------------------
 
-    def subscribe(self, ctx: RequestContext, instance_id: uuid.UUID | None) -> Mapping[str, Any]:
+    def subscribe(self, ctx: RequestContext, instance_id: uuid.UUID | None) -> GetTelemetrySubscriptionsResponse.Body:
         """Return a client's subscription, in the form of the response. A client without an instance id gets one.
 
         :raises ApiError: THROTTLING_QUOTA_EXCEEDED.
@@ -142,7 +145,7 @@ class ClientMetricsManager:
             "requested_metrics": instance.metrics,
         }
 
-    def push(self, ctx: RequestContext, request: Any) -> None:
+    def push(self, ctx: RequestContext, request: PushTelemetryRequest) -> None:
         """Keep the metrics of a request.
 
         :raises ApiError: why the metrics are refused.
@@ -162,7 +165,7 @@ class ClientMetricsManager:
         finally:
             instance.is_terminating = request.terminating
 
-    def _check(self, instance: _Instance, request: Any) -> None:
+    def _check(self, instance: _Instance, request: PushTelemetryRequest) -> None:
         if instance.is_terminating:
             raise ApiError(Errors.INVALID_REQUEST)
         if not instance.may_push(self._clock.now_ms()) and not request.terminating:
@@ -174,7 +177,7 @@ class ClientMetricsManager:
         if len(request.metrics) > self._config.get_int("telemetry.max.bytes"):
             raise ApiError(Errors.TELEMETRY_TOO_LARGE)
 
-    def _read(self, instance_id: uuid.UUID, request: Any) -> PushedMetrics:
+    def _read(self, instance_id: uuid.UUID, request: PushTelemetryRequest) -> PushedMetrics:
         # Decompressed metrics that are too large are INVALID_RECORD too, as in Kafka.
         data = decompress(request.compression_type, request.metrics, bytes_max=self._config.get_int("telemetry.max.bytes"))
         try:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any, Generic, Protocol
 
 from kafkalab.engine.common.acls import CLUSTER_NAME, AclOperation, ResourceType
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.security.principal import ANONYMOUS, Principal
 from kafkalab.engine.security.protocols import SecurityProtocol
 from kafkalab.engine.telemetry.levels import NEVER_THROTTLED, AppliedQuota, PushedMetrics
@@ -158,7 +159,7 @@ class Quota(Protocol):
     def mutate(self, partitions: int, *, may_refuse: bool) -> None: ...
 
 
-class RequestContext:
+class RequestContext(Generic[BodyT]):
     """One request. Exactly one of the ``respond`` methods or :meth:`close` must be called, once."""
 
     __slots__ = (
@@ -216,7 +217,7 @@ class RequestContext:
         """The client's identity, also where a broker has forwarded the request."""
         return self.connection.principal
 
-    def respond(self, body: Mapping[str, Any]) -> None:
+    def respond(self, body: BodyT) -> None:
         """Send the response."""
         self.channel.send_response(self, body)
 
@@ -233,4 +234,4 @@ class RequestContext:
         self.channel.close(reason, detail)
 
 
-Respond = Callable[[Mapping[str, Any]], None]
+Respond = Callable[[BodyT], None]

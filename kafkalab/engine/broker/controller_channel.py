@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from ipaddress import ip_address
-from typing import Any, Final, Protocol
+from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import DecodeError, decode_response, encode_request, read_response_header
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.protocol.network import Network
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor, EnvelopeRequest, EnvelopeResponse
 
 RETRY_BACKOFF_MS: Final = 50.0
 LEADER_LOOK_MS: Final = 100.0
@@ -21,7 +25,7 @@ NOT_CONTROLLER."""
 FORWARD_TIMEOUT_MS: Final = 30_000.0
 FRAME_SIZE_BYTES: Final = 4
 
-OnResponse = Callable[[Any | None], None]
+OnResponse = Callable[[DecodedT | None], None]
 
 
 class LeaderSource(Protocol):
@@ -41,7 +45,9 @@ class ControllerChannel:
         self._raft = raft
         self._closed = False
 
-    def send(self, api_key: ApiKey, body: Mapping[str, Any], on_response: OnResponse, *, timeout_ms: float = 10_000.0) -> None:
+    def send(
+        self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], on_response: OnResponse[DecodedT], *, timeout_ms: float = 10_000.0
+    ) -> None:
         """Send a request; ``on_response`` gets None if no controller has responded before the deadline.
 
         Only NOT_CONTROLLER is retried; other errors are responses. A controller that was replaced before it responded may
@@ -49,7 +55,7 @@ class ControllerChannel:
         """
         self._attempt(api_key, body, on_response, self._clock.now_ms() + timeout_ms)
 
-    def _attempt(self, api_key: ApiKey, body: Mapping[str, Any], on_response: OnResponse, deadline_ms: float) -> None:
+    def _attempt(self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], on_response: OnResponse[DecodedT], deadline_ms: float) -> None:
         if self._closed:
             return
         left_ms = deadline_ms - self._clock.now_ms()
@@ -67,7 +73,7 @@ class ControllerChannel:
         is_over = is_replaced = False
         timer: Timer
 
-        def answered(response: Any | None) -> None:
+        def answered(response: DecodedT | None) -> None:
             nonlocal is_over
             if self._closed or is_over:
                 return
@@ -121,9 +127,9 @@ class ControllerChannel:
         self, ctx: RequestContext, frame: bytes, on_answer: Callable[[bytes], None], refuse: Callable[[Errors, str], None]
     ) -> None:
         address = _packed(ctx.connection.client_host)
-        body = {"request_data": frame, "request_principal": ctx.principal.encode(), "client_host_address": address}
+        body: EnvelopeRequest.Body = {"request_data": frame, "request_principal": ctx.principal.encode(), "client_host_address": address}
 
-        def answered(response: Any | None) -> None:
+        def answered(response: EnvelopeResponse | None) -> None:
             if response is not None and response.error_code == Errors.NONE and not _is_answer(ctx, response.response_data):
                 refuse(Errors.UNKNOWN_SERVER_ERROR, "The active controller's answer cannot be read.")
             elif response is None:
@@ -131,6 +137,7 @@ class ControllerChannel:
             elif response.error_code != Errors.NONE:
                 refuse(Errors.of(response.error_code), "The active controller could not read the forwarded request.")
             else:
+                assert response.response_data is not None, "it was checked above"
                 on_answer(response.response_data)
 
         self.send(ApiKey.ENVELOPE, body, answered, timeout_ms=FORWARD_TIMEOUT_MS)

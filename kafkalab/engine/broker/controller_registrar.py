@@ -9,7 +9,7 @@ from __future__ import annotations
 import logging
 import uuid
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import SUPPORTED_FEATURES
@@ -19,6 +19,9 @@ from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataDel
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.replica.controller_sender import ControllerSender
 from kafkalab.engine.security.protocols import SecurityProtocol
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ControllerRegistrationRequest, ControllerRegistrationResponse
 
 log = logging.getLogger(__name__)
 
@@ -66,7 +69,7 @@ class ControllerRegistrar:
         if self._is_registered or self._is_under_way or self._is_closed:
             return
         self._is_under_way = True
-        body = {
+        body: ControllerRegistrationRequest.Body = {
             "controller_id": self._node_id,
             "incarnation_id": self._incarnation_id,
             "zk_migration_ready": False,
@@ -81,7 +84,7 @@ class ControllerRegistrar:
         }
         self._channel.send(ApiKey.CONTROLLER_REGISTRATION, body, self._answered, timeout_ms=ANSWER_TIMEOUT_MS)
 
-    def _answered(self, response: Any | None) -> None:
+    def _answered(self, response: ControllerRegistrationResponse | None) -> None:
         self._is_under_way = False
         if self._is_closed:
             return

@@ -7,9 +7,9 @@ log in with them by SCRAM (:mod:`~kafkalab.engine.security.accounts`).
 from __future__ import annotations
 
 import hmac
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final, TypedDict
 
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.router import ErrorResponse
@@ -22,6 +22,9 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.metadata_records import DelegationTokenRecord
 from kafkalab.engine.security.accounts import TOKEN_SECRET, token_hmac
 from kafkalab.engine.security.principal import ANONYMOUS, Principal
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateDelegationTokenRequest, DescribeDelegationTokenRequest
 
 TOKENS_SINCE: Final = 14
 """The metadata.version 3.6-IV2."""
@@ -90,21 +93,38 @@ def plan_expiry(token: DelegationTokenRecord, now_ms: int, period_ms: int) -> Pl
     )
 
 
-def principal_fields(principal: Principal, prefix: str = "") -> dict[str, str]:
+def principal_fields(principal: Principal) -> CreateDelegationTokenRequest.Renewer.Body:
     """A principal as the two fields that messages have for it."""
-    return {f"{prefix}principal_type": principal.type, f"{prefix}principal_name": principal.name}
+    return {"principal_type": principal.type, "principal_name": principal.name}
 
 
-def principals_in(entries: Any) -> list[Principal]:
+def principals_in(entries: Iterable[CreateDelegationTokenRequest.Renewer | DescribeDelegationTokenRequest.Owner]) -> list[Principal]:
     """The principals in a list of a request."""
     return [Principal(entry.principal_type, entry.principal_name) for entry in entries]
 
 
-def token_fields(token: DelegationTokenRecord, secret: bytes) -> Body:
+class TokenFields(TypedDict):
+    """What CreateDelegationToken and DescribeDelegationToken both say of a token."""
+
+    principal_type: str
+    principal_name: str
+    token_requester_principal_type: str
+    token_requester_principal_name: str
+    issue_timestamp: int
+    expiry_timestamp: int
+    max_timestamp: int
+    token_id: str
+    hmac: bytes
+
+
+def token_fields(token: DelegationTokenRecord, secret: bytes) -> TokenFields:
     """A token in a response."""
+    owner, requester = Principal.parse(token.owner), Principal.parse(token.requester)
     return {
-        **principal_fields(Principal.parse(token.owner)),
-        **principal_fields(Principal.parse(token.requester), "token_requester_"),
+        "principal_type": owner.type,
+        "principal_name": owner.name,
+        "token_requester_principal_type": requester.type,
+        "token_requester_principal_name": requester.name,
         "issue_timestamp": token.issue_timestamp,
         "expiry_timestamp": token.expiration_timestamp,
         "max_timestamp": token.max_timestamp,

@@ -11,7 +11,7 @@ import logging
 import uuid
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
-from typing import Any, Final, Protocol
+from typing import TYPE_CHECKING, Final, Protocol
 
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.config import BrokerConfig
@@ -22,6 +22,14 @@ from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.security.protocols import protocol_of
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        BrokerHeartbeatRequest,
+        BrokerHeartbeatResponse,
+        BrokerRegistrationRequest,
+        BrokerRegistrationResponse,
+    )
 
 log = logging.getLogger(__name__)
 
@@ -139,7 +147,7 @@ class BrokerLifecycle:
         body = self._registration()
         self._channel.send(ApiKey.BROKER_REGISTRATION, body, self._registered, timeout_ms=min(left_ms, self._answer_within_ms))
 
-    def _registration(self) -> Mapping[str, Any]:
+    def _registration(self) -> BrokerRegistrationRequest.Body:
         return {
             "broker_id": self._node_id,
             "cluster_id": self._cluster_id,
@@ -152,13 +160,13 @@ class BrokerLifecycle:
                 {"name": name, "min_supported_version": low, "max_supported_version": high}
                 for name, (low, high) in SUPPORTED_FEATURES.items()
             ],
-            "rack": self._config.get("broker.rack"),
+            "rack": rack if isinstance(rack := self._config.get("broker.rack"), str) else None,
             "is_migrating_zk_broker": False,
             "log_dirs": self._directories.live_ids,
             "previous_broker_epoch": self._previous_broker_epoch,
         }
 
-    def _registered(self, response: Any | None) -> None:
+    def _registered(self, response: BrokerRegistrationResponse | None) -> None:
         if self.state is not BrokerState.STARTING:
             return
         if response is not None and response.error_code == Errors.NONE:
@@ -212,7 +220,7 @@ class BrokerLifecycle:
             return
         self._is_telling = True
 
-        def told(response: Any | None) -> None:
+        def told(response: BrokerRegistrationResponse | None) -> None:
             self._is_telling = False
             if response is None or response.error_code != Errors.NONE:
                 self._clock.call_later(REGISTRATION_RETRY_MS, lambda: self._tell_directories(self._image))
@@ -267,7 +275,7 @@ class BrokerLifecycle:
         # The interval is measured between requests, however long the response takes.
         self._schedule(self._interval_ms)
         offline_ids = self._directories.offline_ids
-        body = {
+        body: BrokerHeartbeatRequest.Body = {
             "broker_id": self._node_id,
             "broker_epoch": self.broker_epoch,
             "current_metadata_offset": self._image.offset,
@@ -278,7 +286,7 @@ class BrokerLifecycle:
             "cordoned_log_dirs": self._directories.ids_of(self._config.get_list("cordoned.log.dirs")) if self._caught_up else None,
         }
 
-        def answered(response: Any | None) -> None:
+        def answered(response: BrokerHeartbeatResponse | None) -> None:
             if response is not None and response.error_code == Errors.NONE:
                 self._told_offline.update(offline_ids)
             self._heartbeat_answered(response)
@@ -309,7 +317,7 @@ class BrokerLifecycle:
 
         self._told_timers.append(self._clock.call_later(timeout_ms, check))
 
-    def _heartbeat_answered(self, response: Any | None) -> None:
+    def _heartbeat_answered(self, response: BrokerHeartbeatResponse | None) -> None:
         self._heartbeat_under_way = False
         if response is None or response.error_code != Errors.NONE:
             if response is not None and response.error_code != Errors.NOT_CONTROLLER:

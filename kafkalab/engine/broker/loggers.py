@@ -8,11 +8,14 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Iterable, Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.config_resources import broker_id_of
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.configs import Operation
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import IncrementalAlterConfigsRequest
 
 log = logging.getLogger(__name__)
 
@@ -34,7 +37,7 @@ def logger_levels() -> dict[str, str]:
     return {name: _name_of(_logger(name).getEffectiveLevel()) for name in names}
 
 
-def change_levels(node_id: int, resource: Any, *, validate_only: bool) -> None:
+def change_levels(node_id: int, resource: IncrementalAlterConfigsRequest.Resource, *, validate_only: bool) -> None:
     """Apply the changes of IncrementalAlterConfigs to a node's loggers.
 
     :raises ApiError: with Kafka's message when a change is invalid; then none is applied.
@@ -45,12 +48,12 @@ def change_levels(node_id: int, resource: Any, *, validate_only: bool) -> None:
     if validate_only:
         return
     for config in resource.configs:
-        level = LEVELS[config.value] if config.config_operation == Operation.SET else logging.NOTSET
+        level = LEVELS[config.value or ""] if config.config_operation == Operation.SET else logging.NOTSET
         _logger(config.name).setLevel(level)
         log.info("node %d: logger %s has level %s now", node_id, config.name, config.value or "that of the logger above it")
 
 
-def _check(configs: Iterable[Any]) -> None:
+def _check(configs: Iterable[IncrementalAlterConfigsRequest.Config]) -> None:
     known = {ROOT, *logging.Logger.manager.loggerDict}
     for config in configs:
         name, operation = config.name, config.config_operation

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AllocateProducerIdsRequest, AllocateProducerIdsResponse
 
 PREFETCH_AT: Final = 0.9
 """The next block is requested when this part of the current one is used."""
@@ -54,10 +57,10 @@ class ProducerIds:
         if self._asking:
             return
         self._asking = True
-        body = {"broker_id": self._node_id, "broker_epoch": self._broker_epoch()}
+        body: AllocateProducerIdsRequest.Body = {"broker_id": self._node_id, "broker_epoch": self._broker_epoch()}
         self._channel.send(ApiKey.ALLOCATE_PRODUCER_IDS, body, self._answered, timeout_ms=ALLOCATE_TIMEOUT_MS)
 
-    def _answered(self, response: Any | None) -> None:
+    def _answered(self, response: AllocateProducerIdsResponse | None) -> None:
         self._asking = False
         if response is not None and response.error_code == Errors.NONE and response.producer_id_len > 0:
             block = (response.producer_id_start, response.producer_id_len)

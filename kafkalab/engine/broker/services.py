@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.client_metrics import ClientMetricsManager
 from kafkalab.engine.broker.context import RequestContext, Respond
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.broker.producer_ids import ProducerIds
-from kafkalab.engine.broker.router import ErrorResponse, Router
+from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.topic_creation import TopicCreation
 from kafkalab.engine.broker.transaction_verifier import TransactionVerifier
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Plan
@@ -23,6 +23,7 @@ from kafkalab.engine.coordinator.group import GroupCoordinator
 from kafkalab.engine.coordinator.transaction import TransactionCoordinator
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import API_SPECS
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.replica.manager import ReplicaManager
 from kafkalab.engine.security.authorizer import Authorizer
@@ -73,13 +74,13 @@ class ControllerServices:
 
     def submit(
         self,
-        ctx: RequestContext,
-        request: Any,
-        plan: Callable[[QuorumController, Any], Plan],
-        error_response: ErrorResponse,
+        ctx: RequestContext[BodyT],
+        request: DecodedT,
+        plan: Callable[[QuorumController, DecodedT], Plan[BodyT]],
+        error_response: Callable[[DecodedT, Errors, str | None, int], BodyT],
         *,
         timeout_ms: float | None = None,
-        respond: Respond | None = None,
+        respond: Respond[BodyT] | None = None,
     ) -> None:
         """Queue a request at the controller. The response is sent when the request's records are committed.
 

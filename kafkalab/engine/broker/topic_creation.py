@@ -6,8 +6,8 @@ emitted as an event, but not repeated while it stays the same.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any, Final
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.config import BrokerConfig
@@ -18,6 +18,9 @@ from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import TopicCreationFailed
 from kafkalab.engine.telemetry.hub import TelemetrySink
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateTopicsRequest, CreateTopicsResponse
 
 TIMEOUT_MS: Final = 30_000.0
 FAILURES_KEPT_MAX: Final = 1_000
@@ -58,9 +61,13 @@ class TopicCreation:
         if not wanted:
             return
         self._asked.update(wanted)
-        body = {"topics": [self._wanted(name) for name in wanted], "timeout": int(TIMEOUT_MS), "validate_only": False}
+        body: CreateTopicsRequest.Body = {
+            "topics": [self._wanted(name) for name in wanted],
+            "timeout": int(TIMEOUT_MS),
+            "validate_only": False,
+        }
 
-        def answered(response: Any | None) -> None:
+        def answered(response: CreateTopicsResponse | None) -> None:
             self._asked.difference_update(wanted)
             # Without a response there is no active controller, which is reported elsewhere.
             for topic in () if response is None else response.topics:
@@ -68,7 +75,7 @@ class TopicCreation:
 
         self._channel.send(ApiKey.CREATE_TOPICS, body, answered, timeout_ms=TIMEOUT_MS)
 
-    def _wanted(self, name: str) -> Mapping[str, Any]:
+    def _wanted(self, name: str) -> CreateTopicsRequest.Topic.Body:
         config = self._config
         if name not in _REPLICATION_FACTORS:
             # Values that are not set on this broker are left to the controller.

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.config import BrokerConfig
     from kafkalab.engine.common.time import Clock
     from kafkalab.engine.log.transaction_checks import Verification
+    from kafkalab.engine.protocol.messages import AddPartitionsToTxnRequest, AddPartitionsToTxnResponse
     from kafkalab.engine.protocol.network import Network
     from kafkalab.engine.replica.hosted import PartitionKey
     from kafkalab.engine.replica.partition import Partition
@@ -168,7 +169,7 @@ class TransactionVerifier:
             timeout_ms=self._config.get_int("request.timeout.ms"),
         )
 
-    def _answered(self, coordinator: int, requests: list[_Request], response: Any | None) -> None:
+    def _answered(self, coordinator: int, requests: list[_Request], response: AddPartitionsToTxnResponse | None) -> None:
         self._busy.discard(coordinator)
         # Questions that have come meanwhile go out first: what follows may append much.
         self._flush(coordinator)
@@ -228,7 +229,7 @@ class TransactionVerifier:
             self._finish(request, {})
 
 
-def _question(request: _Request) -> Mapping[str, Any]:
+def _question(request: _Request) -> AddPartitionsToTxnRequest.Transaction.Body:
     topics: dict[str, list[int]] = {}
     for name, index in request.pending:
         topics.setdefault(name, []).append(index)

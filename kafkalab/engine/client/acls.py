@@ -5,12 +5,15 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import ClientError, check
 from kafkalab.engine.common.acls import Acl, AclFilter
 from kafkalab.engine.protocol.apis import ApiKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateAclsRequest, DeleteAclsRequest
 
 SPREAD_TIMEOUT_S: Final = 10.0
 POLL_S: Final = 0.01
@@ -43,7 +46,8 @@ def delete_acls(client: KafkaClient, filters: Sequence[AclFilter]) -> list[Acl]:
     def attempt() -> list[Acl]:
         deleted = []
         for result in client.send(None, ApiKey.DELETE_ACLS, {"filters": [filter_body(one) for one in filters]}).filter_results:
-            for part in (result, *result.matching_acls):
+            check(result.error_code, result.error_message)
+            for part in result.matching_acls:
                 check(part.error_code, part.error_message)
             deleted += [Acl.of(entry, entry, entry.pattern_type) for entry in result.matching_acls]
         return deleted
@@ -64,11 +68,27 @@ def await_acl(client: KafkaClient, acl: Acl, *, exists: bool) -> None:
                 client.pause(POLL_S)
 
 
-def creation_body(acl: Acl) -> dict[str, Any]:
+def creation_body(acl: Acl) -> CreateAclsRequest.Creation.Body:
     """An entry as CreateAcls has it."""
-    return {**acl._asdict(), "resource_pattern_type": acl.pattern_type}
+    return {
+        "resource_type": acl.resource_type,
+        "resource_name": acl.resource_name,
+        "resource_pattern_type": acl.pattern_type,
+        "principal": acl.principal,
+        "host": acl.host,
+        "operation": acl.operation,
+        "permission_type": acl.permission_type,
+    }
 
 
-def filter_body(wanted: AclFilter) -> dict[str, Any]:
+def filter_body(wanted: AclFilter) -> DeleteAclsRequest.Filter.Body:
     """A filter as DescribeAcls and DeleteAcls have it."""
-    return {name if name in ("operation", "permission_type") else f"{name}_filter": value for name, value in wanted._asdict().items()}
+    return {
+        "resource_type_filter": wanted.resource_type,
+        "resource_name_filter": wanted.resource_name,
+        "pattern_type_filter": wanted.pattern_type,
+        "principal_filter": wanted.principal,
+        "host_filter": wanted.host,
+        "operation": wanted.operation,
+        "permission_type": wanted.permission_type,
+    }

@@ -17,7 +17,7 @@ import threading
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import Any, Final, Self, TypeVar
+from typing import TYPE_CHECKING, Final, Self, TypeVar
 
 from kafkalab.engine.client.connection import Connection
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, ConnectionFailed, NotKafka, TimedOut, Unreachable, check
@@ -30,7 +30,10 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.protocol.codec import Body
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor, MetadataRequest
 
 T = TypeVar("T")
 
@@ -105,8 +108,14 @@ class KafkaClient:
     # --- one attempt -----------------------------------------------------------------------------
 
     def send(
-        self, node_id: int | None, api_key: ApiKey, body: Body, *, timeout_s: float | None = None, version_max: int | None = None
-    ) -> Any:
+        self,
+        node_id: int | None,
+        api_key: Api[BodyT, DecodedT],
+        body: BodyFor[BodyT],
+        *,
+        timeout_s: float | None = None,
+        version_max: int | None = None,
+    ) -> DecodedT:
         """Send a request to a broker, or with None to any that can be reached, and return the response."""
         with self._connection(node_id) as connection:
             return connection.call(api_key, body, timeout_s=timeout_s, version_max=version_max)
@@ -121,7 +130,9 @@ class KafkaClient:
         with self._connection(None) as connection:
             # Before version 4, naming a topic may create it.
             can_name = (connection.version(ApiKey.METADATA) or 0) >= 4
-            named = [{"name": name} for name in topics] if topics is not None and can_name else None
+            named: list[MetadataRequest.Topic.Body] | None = (
+                [{"name": name} for name in topics] if topics is not None and can_name else None
+            )
             metadata = read_metadata(connection.call(ApiKey.METADATA, {"topics": named, "allow_auto_topic_creation": False}))
         with self._lock:
             self._addresses = {node_id: broker.address for node_id, broker in metadata.brokers.items()}
@@ -171,7 +182,7 @@ class KafkaClient:
         if node_id is None:
             response = self.send(None, ApiKey.FIND_COORDINATOR, {"key": key, "key_type": key_type})
             check(response.error_code, response.error_message)
-            node_id = self._coordinators[key_type, key] = int(response.node_id)
+            node_id = self._coordinators[key_type, key] = response.node_id
         return node_id
 
     def controller(self) -> int | None:

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import check
 from kafkalab.engine.common.config.definition import ConfigSource
 from kafkalab.engine.common.config.topic_definitions import HOUR_MS, MINUTE_MS, TOPIC_CONFIGS
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.protocol.codec import Body
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeConfigsRequest, DescribeConfigsResponse, IncrementalAlterConfigsRequest
 
 TOPIC_RESOURCE: Final = 2
 BROKER_RESOURCE: Final = 4
@@ -43,7 +45,11 @@ class Setting(NamedTuple):
 
 def describe_topic(client: KafkaClient, topic: str) -> dict[str, Setting]:
     """All settings of a topic, by name."""
-    body = {"resources": [_resource(TOPIC_RESOURCE, topic, None)], "include_synonyms": True, "include_documentation": True}
+    body: DescribeConfigsRequest.Body = {
+        "resources": [_resource(TOPIC_RESOURCE, topic, None)],
+        "include_synonyms": True,
+        "include_documentation": True,
+    }
 
     def attempt() -> dict[str, Setting]:
         result = client.send(None, ApiKey.DESCRIBE_CONFIGS, body).results[0]
@@ -55,7 +61,7 @@ def describe_topic(client: KafkaClient, topic: str) -> dict[str, Setting]:
 
 def topic_values(client: KafkaClient, topics: Collection[str], names: Sequence[str]) -> dict[str, dict[str, str]]:
     """Some settings of many topics. A topic that is gone or forbidden is left out."""
-    body = {"resources": [_resource(TOPIC_RESOURCE, topic, names) for topic in topics]}
+    body: DescribeConfigsRequest.Body = {"resources": [_resource(TOPIC_RESOURCE, topic, names) for topic in topics]}
     results = client.retry(lambda: client.send(None, ApiKey.DESCRIBE_CONFIGS, body)).results
     return {one.resource_name: {config.name: config.value or "" for config in one.configs} for one in results if not one.error_code}
 
@@ -73,9 +79,9 @@ def own_values(client: KafkaClient, owner: str | int, names: Sequence[str]) -> d
     return client.retry(attempt)
 
 
-def alter_request(resource_type: int, changes: Mapping[str, Changes]) -> Body:
+def alter_request(resource_type: int, changes: Mapping[str, Changes]) -> IncrementalAlterConfigsRequest.Body:
     """The body of IncrementalAlterConfigs for changes by the name of the resource."""
-    resources = [
+    resources: list[IncrementalAlterConfigsRequest.Resource.Body] = [
         {
             "resource_type": resource_type,
             "resource_name": name,
@@ -98,16 +104,16 @@ def alter_broker(client: KafkaClient, broker: int, changes: Changes) -> None:
     _alter(client, broker, alter_request(BROKER_RESOURCE, {str(broker): changes}))
 
 
-def _alter(client: KafkaClient, node_id: int | None, body: Body) -> None:
+def _alter(client: KafkaClient, node_id: int | None, body: IncrementalAlterConfigsRequest.Body) -> None:
     for result in client.send(node_id, ApiKey.INCREMENTAL_ALTER_CONFIGS, body).responses:
         check(result.error_code, result.error_message)
 
 
-def _resource(resource_type: int, name: str, keys: Sequence[str] | None) -> Body:
+def _resource(resource_type: int, name: str, keys: Sequence[str] | None) -> DescribeConfigsRequest.Resource.Body:
     return {"resource_type": resource_type, "resource_name": name, "configuration_keys": keys}
 
 
-def _setting(config: Any) -> Setting:
+def _setting(config: DescribeConfigsResponse.Config) -> Setting:
     definition = TOPIC_CONFIGS.get(config.name)
     default = config.value
     if config.config_source == ConfigSource.TOPIC_CONFIG:

@@ -9,7 +9,7 @@ import ssl
 import struct
 import time
 from collections.abc import Callable, Mapping
-from typing import Any, Final, Self
+from typing import TYPE_CHECKING, Any, Final, Self
 
 from kafkalab.engine.client.errors import ClientError, ConnectionFailed, NotKafka, TlsFailed, TlsRequired, Unreachable, Unsupported
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
@@ -21,7 +21,11 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.codec import Body, DecodeError, decode_response, encode_request, read_response_header
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.version import __version__
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, ApiVersionsRequest, ApiVersionsResponse, BodyFor
 
 RESPONSE_SIZE_MAX: Final = 256 * 1024 * 1024
 """Below every number that four letters spell, so that the greeting of an HTTP or SSH server is refused at once."""
@@ -130,13 +134,15 @@ class Connection:
         version = min(high, spec.max_version, preferred_version(api_key) if version_max is None else version_max)
         return version if version >= max(low, spec.min_version) else None
 
-    def call(self, api_key: ApiKey, body: Body, *, timeout_s: float | None = None, version_max: int | None = None) -> Any:
+    def call(
+        self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], *, timeout_s: float | None = None, version_max: int | None = None
+    ) -> DecodedT:
         """Send a request and return its response, whatever error codes are in it; None for Produce with acks=0.
 
         The broker's last throttle time passes first, and is no part of ``timeout_s``.
         """
         self._throttles.wait(self._address, self._is_cancelled)
-        response = self._exchange(api_key, body, timeout_s=timeout_s, version_max=version_max)
+        response: DecodedT = self._exchange(api_key, body, timeout_s=timeout_s, version_max=version_max)
         if self.versions.get(ApiKey.API_VERSIONS, (0, 0))[1] >= _THROTTLES_CLIENTS_SINCE:
             self._throttles.note(self._address, getattr(response, "throttle_time", 0))
         return response
@@ -184,7 +190,7 @@ class Connection:
 
     def _open(self, address: Address) -> dict[int, tuple[int, int]]:
         timeout_s = min(CONNECT_TIMEOUT_S, self._timeout_s)
-        software = {"client_software_name": "kafkalab", "client_software_version": __version__}
+        software: ApiVersionsRequest.Body = {"client_software_name": "kafkalab", "client_software_version": __version__}
         try:
             self._transport.connect(address, timeout_s)
             if self._security.tls is not None:
@@ -195,7 +201,7 @@ class Connection:
                 # The error code comes first in every version; an older broker refuses in the layout of version 0.
                 if int.from_bytes(frame[body_at : body_at + 2]) != Errors.UNSUPPORTED_VERSION:
                     break
-            response = decode_response(ApiKey.API_VERSIONS, version, frame, body_at)
+            response: ApiVersionsResponse = decode_response(ApiKey.API_VERSIONS, version, frame, body_at)
         except DecodeError as e:
             text = translatable("The program at {address} is not a Kafka broker. Check the port.")
             raise NotKafka(text.format(address=self._name)) from e

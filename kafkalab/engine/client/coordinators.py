@@ -3,23 +3,35 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from kafkalab.engine.client.client import GROUP_KEY, KafkaClient
-from kafkalab.engine.client.partition_requests import checked
-from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.protocol.codec import Body
+from kafkalab.engine.client.partition_requests import HasErrorCode, ResultT, checked
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 
-Results = Callable[[Any], Iterable[Any]]
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor
+
+Results = Callable[[DecodedT], Iterable[HasErrorCode]]
 """Picks the parts of a response whose error codes fail the request."""
 
 
+def itself(response: Any) -> list[HasErrorCode]:
+    """The results of a response that has one error code."""
+    return [response]
+
+
 def ask_coordinator(
-    client: KafkaClient, key: str, api_key: ApiKey, body: Body, results: Results = lambda one: [one], key_type: int = GROUP_KEY
-) -> Any:
+    client: KafkaClient,
+    key: str,
+    api_key: Api[BodyT, DecodedT],
+    body: BodyFor[BodyT],
+    results: Results[DecodedT] = itself,
+    key_type: int = GROUP_KEY,
+) -> DecodedT:
     """The response of the coordinator of a group or a transactional id."""
 
-    def attempt() -> Any:
+    def attempt() -> DecodedT:
         response = client.send(client.coordinator(key, key_type), api_key, body)
         for result in results(response):
             checked(result)
@@ -28,6 +40,6 @@ def ask_coordinator(
     return client.retry(attempt)
 
 
-def ask_all_coordinators(client: KafkaClient, api_key: ApiKey, body: Body) -> dict[int, Any]:
+def ask_all_coordinators(client: KafkaClient, api_key: Api[BodyT, ResultT], body: BodyFor[BodyT]) -> dict[int, ResultT]:
     """The responses of all brokers in service, by id. After a failure all are asked again, since they take over each other's keys."""
     return client.retry(lambda: {broker: checked(client.send(broker, api_key, body)) for broker in sorted(client.metadata(()).brokers)})

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import cache
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.coordinators import ask_all_coordinators, ask_coordinator
@@ -15,6 +15,9 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import DecodeError
 from kafkalab.engine.protocol.compiler import Reader, compile_reader, read_with
 from kafkalab.engine.protocol.layout import layout_of_schema
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, ConsumerGroupDescribeResponse, DescribeGroupsResponse, ShareGroupDescribeResponse
 
 CONSUMER_PROTOCOLS: Final = ("consumer", "")
 """A group that only stores offsets has no protocol."""
@@ -61,7 +64,7 @@ def list_groups(client: KafkaClient) -> list[GroupListing]:
     return [GroupListing(name, one.group_type.title() or "Classic", one.protocol_type, one.group_state) for name, one in listed.items()]
 
 
-def describe_by(client: KafkaClient, api_key: ApiKey, group: str) -> Any:
+def describe_by(client: KafkaClient, api_key: Api, group: str) -> Any:
     """A group's part of the response to DescribeGroups, or to the describing API of a newer type of group."""
     body = {"groups" if api_key is ApiKey.DESCRIBE_GROUPS else "group_ids": [group]}
     return ask_coordinator(client, group, api_key, body, lambda response: response.groups).groups[0]
@@ -86,12 +89,16 @@ def describe_group(client: KafkaClient, group: str) -> GroupDescription:
         raise (not_found if not_found and e.error is not_found.error else e) from None
 
 
-def partitions_in(assignment: Any) -> list[TopicPartition]:
+def partitions_in(
+    assignment: ConsumerGroupDescribeResponse.Assignment
+    | ConsumerGroupDescribeResponse.TargetAssignment
+    | ShareGroupDescribeResponse.Assignment,
+) -> list[TopicPartition]:
     """The partitions of an assignment in ConsumerGroupDescribe or ShareGroupDescribe, in order."""
     return sorted(TopicPartition(topic.topic_name, number) for topic in assignment.topic_partitions for number in topic.partitions)
 
 
-def _consumer_group(group: Any) -> GroupDescription:
+def _consumer_group(group: ConsumerGroupDescribeResponse.Group) -> GroupDescription:
     members = [
         MemberDescription(
             one.member_id,
@@ -125,7 +132,7 @@ def _decode_assignment(data: bytes) -> list[TopicPartition]:
     return sorted(TopicPartition(one.topic, number) for one in assignment.assigned_partitions for number in one.partitions)
 
 
-def _classic_group(group: Any) -> GroupDescription:
+def _classic_group(group: DescribeGroupsResponse.Group) -> GroupDescription:
     members = []
     for one in group.members:
         assignment = _decode_assignment(one.member_assignment) if group.protocol_type in CONSUMER_PROTOCOLS else []

@@ -4,19 +4,28 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.coordinators import ask_coordinator
 from kafkalab.engine.client.errors import BrokerError, ClientError
 from kafkalab.engine.client.group_descriptions import describe_group
 from kafkalab.engine.client.metadata import by_topic
-from kafkalab.engine.client.partition_requests import by_partition, checked
+from kafkalab.engine.client.partition_requests import HasErrorCode, by_partition, checked
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.protocol.codec import Body
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        LeaveGroupRequest,
+        LeaveGroupResponse,
+        OffsetCommitResponse,
+        OffsetDeleteResponse,
+        OffsetFetchRequest,
+        OffsetFetchResponse,
+    )
 
 _HAS_MEMBERS: Final = (Errors.UNKNOWN_MEMBER_ID, Errors.REBALANCE_IN_PROGRESS, Errors.NON_EMPTY_GROUP, Errors.GROUP_SUBSCRIBED_TO_TOPIC)
 _LEAVE_MANY_FROM: Final = 3
@@ -38,9 +47,9 @@ class Member(NamedTuple):
     client_id: str
 
 
-def fetch_offsets(client: KafkaClient, group: str) -> dict[TopicPartition, Any]:
+def fetch_offsets(client: KafkaClient, group: str) -> dict[TopicPartition, OffsetFetchResponse.TopicPartition]:
     """The entries of OffsetFetch for all offsets of a group; none for a group that does not exist."""
-    body = {"group_id": group, "topics": None}
+    body: OffsetFetchRequest.Body = {"group_id": group, "topics": None}
     response = ask_coordinator(client, group, ApiKey.OFFSET_FETCH, body, lambda one: [one, *_partitions(one)])
     return {partition: one for partition, one in by_partition(response.topics).items() if one.committed_offset >= 0}
 
@@ -62,7 +71,9 @@ def commit_offsets(client: KafkaClient, group: str, offsets: Mapping[TopicPartit
         ask_coordinator(client, group, ApiKey.OFFSET_COMMIT, {"group_id": group, "topics": topics}, _partitions)
 
 
-def delete_offsets(client: KafkaClient, group: str, partitions: Iterable[TopicPartition]) -> dict[TopicPartition, Any]:
+def delete_offsets(
+    client: KafkaClient, group: str, partitions: Iterable[TopicPartition]
+) -> dict[TopicPartition, OffsetDeleteResponse.Partition]:
     """Delete offsets, and return each partition's entry of the response, which may have an error."""
     topics = by_topic((one, {"partition_index": one.partition}) for one in partitions)
     return by_partition(ask_coordinator(client, group, ApiKey.OFFSET_DELETE, {"group_id": group, "topics": topics}).topics)
@@ -89,19 +100,22 @@ def remove_members(client: KafkaClient, group: str, name: str | None) -> list[st
     members = [member for member in members_of(client, group) if name is None or name in member]
     if name is not None and not members:
         raise ClientError(translatable("Group {group} has no member {member}.").format(group=group, member=name))
-    leaving = [
+    leaving: list[LeaveGroupRequest.Member.Body] = [
         {"member_id": one.member_id, "group_instance_id": one.instance_id, "reason": "removed by an administrator"} for one in members
     ]
     takes_many = (client.retry(lambda: client.version(client.coordinator(group), ApiKey.LEAVE_GROUP)) or 0) >= _LEAVE_MANY_FROM
-    bodies: Iterable[Body] = [{"members": leaving}] if takes_many and leaving else leaving
+    bodies: list[LeaveGroupRequest.Body] = [{"group_id": group, "members": leaving}]
+    if not takes_many or not leaving:
+        bodies = [{"group_id": group, "member_id": one.member_id} for one in members]
 
-    def results(response: Any) -> list[Any]:
+    def results(response: LeaveGroupResponse) -> list[HasErrorCode]:
+        parts: list[HasErrorCode] = [response, *response.members]
         # An unknown member has left meanwhile, or by an earlier attempt.
-        return [one for one in (response, *response.members) if one.error_code != Errors.UNKNOWN_MEMBER_ID]
+        return [one for one in parts if one.error_code != Errors.UNKNOWN_MEMBER_ID]
 
     with _explained(group):
         for body in bodies:
-            ask_coordinator(client, group, ApiKey.LEAVE_GROUP, {"group_id": group, **body}, results)
+            ask_coordinator(client, group, ApiKey.LEAVE_GROUP, body, results)
     return [member.member_id for member in members]
 
 
@@ -116,7 +130,7 @@ def request_deletion(client: KafkaClient, group: str) -> None:
     ask_coordinator(client, group, ApiKey.DELETE_GROUPS, {"groups_names": [group]}, lambda one: one.results)
 
 
-def _partitions(response: Any) -> list[Any]:
+def _partitions(response: OffsetFetchResponse | OffsetCommitResponse) -> list[HasErrorCode]:
     return [one for topic in response.topics for one in topic.partitions]
 
 

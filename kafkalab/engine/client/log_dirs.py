@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from functools import partial
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError
@@ -12,6 +12,9 @@ from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.client.partition_requests import by_partition, checked, error_of
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterReplicaLogDirsRequest, DescribeLogDirsResponse
 
 
 class Replica(NamedTuple):
@@ -31,7 +34,9 @@ class ReplicaDirs(NamedTuple):
     future: dict[Replica, str]
 
 
-def describe_log_dirs(client: KafkaClient, broker: int, partitions: Collection[TopicPartition] | None = None) -> Sequence[Any]:
+def describe_log_dirs(
+    client: KafkaClient, broker: int, partitions: Collection[TopicPartition] | None = None
+) -> Sequence[DescribeLogDirsResponse.Result]:
     """A broker's directories as DescribeLogDirs has them, with these partitions or with all."""
     topics = None if partitions is None else by_topic(((one, one.partition) for one in partitions), "topic")
     return tuple(client.retry(lambda: checked(client.send(broker, ApiKey.DESCRIBE_LOG_DIRS, {"topics": topics}))).results)
@@ -54,7 +59,7 @@ def move_to_dirs(client: KafkaClient, targets: Mapping[Replica, str]) -> dict[Re
         wanted.setdefault(broker, {}).setdefault(path, []).append((partition, partition.partition))
     refusals = {}
     for broker, paths in wanted.items():
-        body = {"dirs": [{"path": path, "topics": by_topic(entries)} for path, entries in paths.items()]}
+        body: AlterReplicaLogDirsRequest.Body = {"dirs": [{"path": path, "topics": by_topic(entries)} for path, entries in paths.items()]}
         response = client.retry(partial(client.send, broker, ApiKey.ALTER_REPLICA_LOG_DIRS, body))
         for partition, result in by_partition(response.results, "topic_name").items():
             if error := error_of(result):

@@ -5,13 +5,16 @@ from __future__ import annotations
 import re
 import uuid
 from collections.abc import Iterable, Mapping
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from kafkalab.engine.client.errors import ClientError
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import MetadataResponse
 
 DEFAULT_PORT: Final = 9092
 _ADDRESS: Final = re.compile(r"(?:\w+://)?(?:\[([\w:.%]+)\]|([\w.-]+))(?::([0-9]{1,5}))?/?")
@@ -55,7 +58,7 @@ class ClusterMetadata(NamedTuple):
     topics: Mapping[str, TopicMetadata]
 
 
-def read_metadata(response: Any) -> ClusterMetadata:
+def read_metadata(response: MetadataResponse) -> ClusterMetadata:
     """The content of a Metadata response."""
     brokers = {one.node_id: BrokerMetadata(one.node_id, (one.host, one.port), one.rack) for one in response.brokers}
     topics = {}
@@ -64,7 +67,9 @@ def read_metadata(response: Any) -> ClusterMetadata:
             PartitionMetadata(one.partition_index, one.leader_id, one.leader_epoch, one.replica_nodes, one.isr_nodes, one.offline_replicas)
             for one in topic.partitions
         )
-        topics[topic.name] = TopicMetadata(topic.name, topic.topic_id, topic.is_internal, tuple(partitions), Errors.of(topic.error_code))
+        # Only a topic that is asked for by id can lack a name.
+        name = topic.name or ""
+        topics[name] = TopicMetadata(name, topic.topic_id, topic.is_internal, tuple(partitions), Errors.of(topic.error_code))
     return ClusterMetadata(response.cluster_id, response.controller_id, brokers, topics)
 
 
@@ -79,7 +84,7 @@ def parse_bootstrap_servers(text: str) -> list[Address]:
     return addresses
 
 
-def by_topic(entries: Iterable[tuple[TopicPartition, Any]], name: str = "name", partitions: str = "partitions") -> list[dict[str, Any]]:
+def by_topic(entries: Iterable[tuple[TopicPartition, Any]], name: str = "name", partitions: str = "partitions") -> list[Any]:
     """Entries for partitions, nested under their topics as requests have them; the arguments name the two fields."""
     topics: dict[str, list[Any]] = {}
     for partition, entry in entries:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed, check
@@ -14,6 +14,9 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_records
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ListOffsetsRequest, ListOffsetsResponse
 
 LATEST: Final = -1
 EARLIEST: Final = -2
@@ -68,11 +71,11 @@ def list_each_offset(client: KafkaClient, timestamps: Mapping[TopicPartition, in
 
 
 def _asking_for(client: KafkaClient, timestamps: Mapping[TopicPartition, int], read_committed: bool) -> Ask:
-    options = {"replica_id": -1, "isolation_level": int(read_committed), "timeout": client.broker_timeout_ms}
+    options: ListOffsetsRequest.Body = {"replica_id": -1, "isolation_level": int(read_committed), "timeout": client.broker_timeout_ms}
 
-    def ask(leader: int, led: Iterable[TopicPartition]) -> Any:
+    def ask(leader: int, led: Iterable[TopicPartition]) -> Sequence[ListOffsetsResponse.Topic]:
         topics = by_topic((one, {"partition_index": one.partition, "timestamp": timestamps[one]}) for one in led)
-        return client.send(leader, ApiKey.LIST_OFFSETS, {**options, "topics": topics}).topics
+        return client.send(leader, ApiKey.LIST_OFFSETS, options | {"topics": topics}).topics
 
     return ask
 

@@ -3,13 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol, TypeVar
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed, NotKafka, TimedOut
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 
+
+class HasErrorCode(Protocol):
+    """A response, or a part of one, that can fail."""
+
+    error_code: int
+
+
+ResultT = TypeVar("ResultT", bound=HasErrorCode)
 Ask = Callable[[int, Sequence[TopicPartition]], Iterable[Any]]
 """Sends a broker the request for some partitions, and returns the topics of the response."""
 
@@ -32,12 +40,12 @@ def by_partition(topics: Iterable[Any], name: str = "name") -> dict[TopicPartiti
     return {TopicPartition(getattr(topic, name), one.partition_index): one for topic in topics for one in topic.partitions}
 
 
-def error_of(result: Any) -> BrokerError | None:
+def error_of(result: HasErrorCode) -> BrokerError | None:
     """The error in a response or in a part of one, with the broker's message where the API has one."""
     return BrokerError(Errors.of(result.error_code), getattr(result, "error_message", None)) if result.error_code else None
 
 
-def checked(result: Any) -> Any:
+def checked(result: ResultT) -> ResultT:
     """A response or a part of one; raises its error if it has one."""
     if error := error_of(result):
         raise error

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.configs import Changes
@@ -16,6 +16,9 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterPartitionReassignmentsRequest, ListPartitionReassignmentsResponse
+
 THROTTLED_REPLICAS: Final = ("leader.replication.throttled.replicas", "follower.replication.throttled.replicas")
 THROTTLED_RATES: Final = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
 
@@ -27,7 +30,7 @@ class Move(NamedTuple):
     adding: tuple[int, ...]
 
 
-def list_reassignments(client: KafkaClient) -> dict[TopicPartition, Any]:
+def list_reassignments(client: KafkaClient) -> dict[TopicPartition, ListPartitionReassignmentsResponse.Partition]:
     """The entries of ListPartitionReassignments."""
     response = client.retry(lambda: checked(client.send(client.controller(), ApiKey.LIST_PARTITION_REASSIGNMENTS, {"topics": None})))
     return by_partition(response.topics)
@@ -87,7 +90,7 @@ def alter_reassignments(
 ) -> dict[TopicPartition, BrokerError]:
     """One attempt of :func:`reassign`, which returns the refusals of single partitions."""
     topics = by_topic((one, {"partition_index": one.partition, "replicas": replicas}) for one, replicas in plan.items())
-    body = {"topics": topics, "allow_replication_factor_change": may_change_factor}
+    body: AlterPartitionReassignmentsRequest.Body = {"topics": topics, "allow_replication_factor_change": may_change_factor}
     response = checked(client.send(client.controller(), ApiKey.ALTER_PARTITION_REASSIGNMENTS, body))
     return {partition: error for partition, result in by_partition(response.responses).items() if (error := error_of(result))}
 

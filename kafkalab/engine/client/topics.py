@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import Any, Final
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, check
@@ -14,18 +14,33 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.protocol.codec import Body
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        Api,
+        CreatePartitionsRequest,
+        DeleteRecordsResponse,
+        DescribeTopicPartitionsRequest,
+        DescribeTopicPartitionsResponse,
+    )
 
 PAGE_PARTITIONS: Final = 2000
 """Kafka's default, for clients and for a broker's max.request.partition.size.limit."""
 
 
-def described_topics(ask: Callable[[ApiKey, Body], Any], names: Iterable[str], page_partitions: int = PAGE_PARTITIONS) -> Iterator[Any]:
+def described_topics(
+    ask: Callable[[Api, Any], DescribeTopicPartitionsResponse], names: Iterable[str], page_partitions: int = PAGE_PARTITIONS
+) -> Iterator[DescribeTopicPartitionsResponse.Topic]:
     """The topics in all pages of DescribeTopicPartitions. A topic comes once for each page that has some of its partitions."""
-    left, cursor = sorted(names), None
+    left = sorted(names)
+    cursor: DescribeTopicPartitionsRequest.Cursor.Body | None = None
     seen: set[tuple[str, int]] = set()
     while left:
-        body = {"topics": [{"name": name} for name in left], "response_partition_limit": max(1, page_partitions), "cursor": cursor}
+        body: DescribeTopicPartitionsRequest.Body = {
+            "topics": [{"name": name} for name in left],
+            "response_partition_limit": max(1, page_partitions),
+            "cursor": cursor,
+        }
         response = ask(ApiKey.DESCRIBE_TOPIC_PARTITIONS, body)
         yield from response.topics
         if response.next_cursor is None:
@@ -42,7 +57,10 @@ def add_partitions(client: KafkaClient, topic: str, total: int) -> None:
     before = len(client.retry(lambda: client.topic(topic, fresh=True)).partitions)
     if total <= before:
         raise ClientError(translatable("{topic} has {count} partitions, and Kafka can only add more.").format(topic=topic, count=before))
-    body = {"topics": [{"name": topic, "count": total, "assignments": None}], "timeout": client.broker_timeout_ms}
+    body: CreatePartitionsRequest.Body = {
+        "topics": [{"name": topic, "count": total, "assignments": None}],
+        "timeout": client.broker_timeout_ms,
+    }
     is_repeated = False
 
     def attempt() -> None:
@@ -82,7 +100,7 @@ def delete_records(client: KafkaClient, before: Mapping[TopicPartition, int]) ->
 def delete_records_in_each(client: KafkaClient, before: Mapping[TopicPartition, int]) -> Outcomes:
     """Move the log starts of those partitions whose leaders agree; -1 stands for the high watermark."""
 
-    def ask(leader: int, led: Iterable[TopicPartition]) -> Any:
+    def ask(leader: int, led: Iterable[TopicPartition]) -> Sequence[DeleteRecordsResponse.Topic]:
         topics = by_topic((one, {"partition_index": one.partition, "offset": before[one]}) for one in led)
         return client.send(leader, ApiKey.DELETE_RECORDS, {"topics": topics, "timeout": client.broker_timeout_ms}).topics
 

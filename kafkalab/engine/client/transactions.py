@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any, Unpack
 
 from kafkalab.engine.client.client import TRANSACTION_KEY, KafkaClient
 from kafkalab.engine.client.coordinators import ask_all_coordinators, ask_coordinator
@@ -14,33 +14,46 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        DescribeProducersResponse,
+        DescribeTransactionsRequest,
+        DescribeTransactionsResponse,
+        InitProducerIdRequest,
+        ListTransactionsRequest,
+        ListTransactionsResponse,
+        WriteTxnMarkersRequest,
+    )
 
-def list_transactions(client: KafkaClient, **filters: Any) -> list[tuple[int, Any]]:
+
+def list_transactions(
+    client: KafkaClient, **filters: Unpack[ListTransactionsRequest.Body]
+) -> list[tuple[int, ListTransactionsResponse.TransactionState]]:
     """The entries of ListTransactions, each with its coordinator's id. ``filters`` are fields of the request."""
     responses = ask_all_coordinators(client, ApiKey.LIST_TRANSACTIONS, filters)
     return [(broker, one) for broker, response in responses.items() for one in response.transaction_states]
 
 
-def describe_transaction(client: KafkaClient, transactional_id: str) -> Any:
+def describe_transaction(client: KafkaClient, transactional_id: str) -> DescribeTransactionsResponse.TransactionState:
     """The entry of DescribeTransactions."""
-    body = {"transactional_ids": [transactional_id]}
+    body: DescribeTransactionsRequest.Body = {"transactional_ids": [transactional_id]}
     response = ask_coordinator(
         client, transactional_id, ApiKey.DESCRIBE_TRANSACTIONS, body, lambda one: one.transaction_states, TRANSACTION_KEY
     )
     return response.transaction_states[0]
 
 
-def added_partitions(transaction: Any) -> list[TopicPartition]:
+def added_partitions(transaction: DescribeTransactionsResponse.TransactionState) -> list[TopicPartition]:
     """The partitions of a described transaction."""
     return [TopicPartition(topic.topic, number) for topic in transaction.topics for number in topic.partitions]
 
 
 def describe_producers(
     client: KafkaClient, partitions: Sequence[TopicPartition], broker: int | None = None
-) -> list[tuple[TopicPartition, Any]]:
+) -> list[tuple[TopicPartition, DescribeProducersResponse.ActiveProducer]]:
     """The producers that the leaders of partitions remember, or their replicas on one broker."""
 
-    def ask(node_id: int, asked: Sequence[TopicPartition]) -> Any:
+    def ask(node_id: int, asked: Sequence[TopicPartition]) -> Sequence[DescribeProducersResponse.Topic]:
         return client.send(node_id, ApiKey.DESCRIBE_PRODUCERS, {"topics": _topics(asked)}).topics
 
     if broker is None:
@@ -50,7 +63,9 @@ def describe_producers(
     return [(partition, producer) for partition, result in results.items() for producer in checked(result).active_producers]
 
 
-def hanging_among(client: KafkaClient, producers: Collection[tuple[TopicPartition, Any]]) -> list[tuple[TopicPartition, Any]]:
+def hanging_among(
+    client: KafkaClient, producers: Collection[tuple[TopicPartition, DescribeProducersResponse.ActiveProducer]]
+) -> list[tuple[TopicPartition, DescribeProducersResponse.ActiveProducer]]:
     """Of producers with an open transaction in a partition, those to which no coordinator will ever send a marker."""
     if not producers:
         return []
@@ -68,7 +83,7 @@ def write_abort_marker(
     client: KafkaClient, partition: TopicPartition, producer_id: int, producer_epoch: int, coordinator_epoch: int
 ) -> None:
     """Abort a producer's transaction in one partition, without its coordinator."""
-    marker = {
+    marker: WriteTxnMarkersRequest.Marker.Body = {
         "producer_id": producer_id,
         "producer_epoch": producer_epoch,
         "coordinator_epoch": coordinator_epoch,
@@ -82,9 +97,9 @@ def write_abort_marker(
 
 def fence_producer(client: KafkaClient, transactional_id: str) -> None:
     """Take over a transactional id: its coordinator aborts the open transaction, and refuses the former producer from then on."""
-    body = {"transactional_id": transactional_id, "transaction_timeout": int(client.request_timeout_s * 1000)}
+    body: InitProducerIdRequest.Body = {"transactional_id": transactional_id, "transaction_timeout": int(client.request_timeout_s * 1000)}
     ask_coordinator(client, transactional_id, ApiKey.INIT_PRODUCER_ID, body, key_type=TRANSACTION_KEY)
 
 
-def _topics(partitions: Sequence[TopicPartition]) -> list[dict[str, Any]]:
+def _topics(partitions: Sequence[TopicPartition]) -> list[Any]:
     return by_topic(((one, one.partition) for one in partitions), partitions="partition_indexes")

@@ -10,7 +10,7 @@ import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.configs import TOPIC_RESOURCE, alter_request
@@ -25,6 +25,20 @@ from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import make_ready
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        AlterPartitionReassignmentsRequest,
+        Api,
+        BodyFor,
+        CreateTopicsRequest,
+        DeleteTopicsRequest,
+        DescribeConfigsRequest,
+        ElectLeadersRequest,
+        MetadataRequest,
+        ProduceRequest,
+    )
 
 CLIENT_ID: Final = "kafkalab-host"
 RETRY_WAIT_S: Final = 0.02
@@ -51,7 +65,11 @@ def _same(told: str | None, given: str) -> bool:
 
 def _has_configs(connection: Connection, topic: str, configs: Mapping[str, str | None]) -> bool:
     """Whether a topic has these settings of its own, according to a broker; None means that it must not have the setting."""
-    resource = {"resource_type": TOPIC_RESOURCE, "resource_name": topic, "configuration_keys": list(configs)}
+    resource: DescribeConfigsRequest.Resource.Body = {
+        "resource_type": TOPIC_RESOURCE,
+        "resource_name": topic,
+        "configuration_keys": list(configs),
+    }
     result = connection.call(ApiKey.DESCRIBE_CONFIGS, {"resources": [resource], "include_synonyms": True}).results[0]
     # The source shows whether a change has arrived: the value alone may be the default.
     own = {config.name: config.value for config in result.configs if config.config_source == ConfigSource.TOPIC_CONFIG}
@@ -100,15 +118,15 @@ class AdminClient:
         """
         what = f"Creating topic {name!r}"
         deadline = time.monotonic() + timeout_s
-        entries = [{"name": key, "value": value} for key, value in configs.items()]
-        topic = {
+        entries: list[CreateTopicsRequest.Config.Body] = [{"name": key, "value": value} for key, value in configs.items()]
+        topic: CreateTopicsRequest.Topic.Body = {
             "name": name,
             "num_partitions": partitions,
             "replication_factor": replication_factor,
             "configs": entries,
             "assignments": [],
         }
-        body = {"topics": [topic], "timeout": int(timeout_s * 1000), "validate_only": False}
+        body: CreateTopicsRequest.Body = {"topics": [topic], "timeout": int(timeout_s * 1000), "validate_only": False}
 
         def ask(connection: Connection) -> tuple[int, str | None]:
             result = connection.call(ApiKey.CREATE_TOPICS, body).topics[0]
@@ -141,7 +159,11 @@ class AdminClient:
 
         :raises RequestRefused: when the controller refuses, or there is no such topic.
         """
-        body = {"topics": [{"name": name, "topic_id": None}], "topic_names": [name], "timeout": int(timeout_s * 1000)}
+        body: DeleteTopicsRequest.Body = {
+            "topics": [{"name": name, "topic_id": None}],
+            "topic_names": [name],
+            "timeout": int(timeout_s * 1000),
+        }
 
         def ask(connection: Connection) -> tuple[int, str | None]:
             result = connection.call(ApiKey.DELETE_TOPICS, body).responses[0]
@@ -197,8 +219,10 @@ class AdminClient:
         by_topic: dict[str, list[int]] = {}
         for topic, partition in partitions or ():
             by_topic.setdefault(topic, []).append(partition)
-        asked = [{"topic": topic, "partitions": numbers} for topic, numbers in by_topic.items()]
-        body = {
+        asked: list[ElectLeadersRequest.TopicPartition.Body] = [
+            {"topic": topic, "partitions": numbers} for topic, numbers in by_topic.items()
+        ]
+        body: ElectLeadersRequest.Body = {
             "election_type": _UNCLEAN if unclean else _PREFERRED,
             "topic_partitions": None if partitions is None else asked,
             "timeout": int(timeout_s * 1000),
@@ -219,8 +243,14 @@ class AdminClient:
 
         :raises RequestRefused: when the controller refuses.
         """
-        moved = {"partition_index": partition, "replicas": None if replicas is None else list(replicas)}
-        body = {"timeout": int(timeout_s * 1000), "topics": [{"name": topic, "partitions": [moved]}]}
+        moved: AlterPartitionReassignmentsRequest.Partition.Body = {
+            "partition_index": partition,
+            "replicas": None if replicas is None else list(replicas),
+        }
+        body: AlterPartitionReassignmentsRequest.Body = {
+            "timeout": int(timeout_s * 1000),
+            "topics": [{"name": topic, "partitions": [moved]}],
+        }
 
         def is_taken_back(error: Errors) -> bool:
             return replicas is None and error is Errors.NO_REASSIGNMENT_IN_PROGRESS
@@ -241,7 +271,7 @@ class AdminClient:
         """
 
         def ask(connection: Connection) -> tuple[int, str | None]:
-            body = {"topics": [{"name": topic}], "allow_auto_topic_creation": False}
+            body: MetadataRequest.Body = {"topics": [{"name": topic}], "allow_auto_topic_creation": False}
             metadata = connection.call(ApiKey.METADATA, body)
             found = metadata.topics[0]
             if found.error_code:
@@ -251,8 +281,7 @@ class AdminClient:
             if leader is None:
                 return Errors.LEADER_NOT_AVAILABLE, None
             with self._connect((leader.host, leader.port), timeout_s) as to_leader:
-                partition = {"index": 0, "records": batch}
-                topics = [{"name": topic, "partition_data": [partition]}]
+                topics: list[ProduceRequest.TopicData.Body] = [{"name": topic, "partition_data": [{"index": 0, "records": batch}]}]
                 answer = to_leader.call(
                     ApiKey.PRODUCE,
                     {"transactional_id": None, "acks": -1, "timeout": int(timeout_s * 1000), "topic_data": topics},
@@ -262,7 +291,9 @@ class AdminClient:
 
         self._retry(f"Writing to topic {topic!r}", ask, timeout_s)
 
-    def ask(self, what: str, api_key: ApiKey, body: Mapping[str, Any], take: Callable[[Any], Any], *, timeout_s: float) -> Any:
+    def ask(
+        self, what: str, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], take: Callable[[DecodedT], Any], *, timeout_s: float
+    ) -> Any:
         """Send any request. ``take`` picks the part of the response that has the error code; that part is returned.
 
         :raises RequestRefused: when the error is not retriable.

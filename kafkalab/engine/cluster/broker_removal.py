@@ -8,7 +8,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Mapping
 from itertools import groupby
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.errors import HostError, RequestRefused
@@ -21,6 +21,9 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse
 
 REPLAN_S: Final = 1.0
 """While replicas move, the plan is made again this often: topics are created and brokers die meanwhile."""
@@ -101,24 +104,30 @@ class BrokerRemoval:
                 raise HostError(text.format(node=self._broker_id, count=len(partitions_on(self._broker_id, self._hub.levels()))))
 
     def _reassign(self, moves: Moves) -> None:
-        topics = [
+        topics: list[AlterPartitionReassignmentsRequest.Topic.Body] = [
             {"name": topic, "partitions": [{"partition_index": key.partition, "replicas": list(moves[key])} for key in keys]}
             for topic, keys in groupby(moves, lambda key: key.topic)
         ]
 
-        def first_failure(response: Any) -> Any:
+        def first_failure(response: AlterPartitionReassignmentsResponse) -> Any:
             results = (one for topic in response.responses for one in topic.partitions)
             # A topic that was deleted meanwhile needs no move.
             return next((one for one in results if one.error_code not in (0, Errors.UNKNOWN_TOPIC_OR_PARTITION)), response)
 
-        body = {"timeout": int(self._request_s * 1000), "allow_replication_factor_change": True, "topics": topics}
+        body: AlterPartitionReassignmentsRequest.Body = {
+            "timeout": int(self._request_s * 1000),
+            "allow_replication_factor_change": True,
+            "topics": topics,
+        }
         what = f"Moving the replicas of broker {self._broker_id}"
         self._admin.ask(what, ApiKey.ALTER_PARTITION_REASSIGNMENTS, body, first_failure, timeout_s=self._request_s)
 
     def _unregister(self) -> None:
-        what, body = f"Unregistering broker {self._broker_id}", {"broker_id": self._broker_id}
+        what = f"Unregistering broker {self._broker_id}"
         try:
-            self._admin.ask(what, ApiKey.UNREGISTER_BROKER, body, lambda response: response, timeout_s=self._request_s)
+            self._admin.ask(
+                what, ApiKey.UNREGISTER_BROKER, {"broker_id": self._broker_id}, lambda response: response, timeout_s=self._request_s
+            )
         except RequestRefused as refusal:
             if refusal.error is not Errors.BROKER_ID_NOT_REGISTERED:
                 raise

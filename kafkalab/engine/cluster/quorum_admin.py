@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 import uuid
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.errors import HostError, RequestRefused
@@ -14,6 +14,17 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        AddRaftVoterRequest,
+        Api,
+        BodyFor,
+        DescribeQuorumRequest,
+        RemoveRaftVoterRequest,
+        UpdateFeaturesRequest,
+    )
 
 RETRY_WAIT_S: Final = 0.1
 _UPGRADE: Final = 1
@@ -39,7 +50,7 @@ class QuorumAdmin:
 
         :raises HostError: when no broker answered in time.
         """
-        body = {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
+        body: DescribeQuorumRequest.Body = {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
         partition = self._admin.ask(
             "Describing the quorum", ApiKey.DESCRIBE_QUORUM, body, lambda response: response.topics[0].partitions[0], timeout_s=timeout_s
         )
@@ -54,8 +65,12 @@ class QuorumAdmin:
 
         :raises HostError: when that was not possible in time.
         """
-        update = {"feature": KRAFT_VERSION_FEATURE, "max_version_level": 1, "upgrade_type": _UPGRADE}
-        body = {"timeout": int(timeout_s * 1000), "feature_updates": [update], "validate_only": False}
+        update: UpdateFeaturesRequest.FeatureUpdate.Body = {
+            "feature": KRAFT_VERSION_FEATURE,
+            "max_version_level": 1,
+            "upgrade_type": _UPGRADE,
+        }
+        body: UpdateFeaturesRequest.Body = {"timeout": int(timeout_s * 1000), "feature_updates": [update], "validate_only": False}
         deadline = time.monotonic() + timeout_s
         while True:
             try:
@@ -78,7 +93,7 @@ class QuorumAdmin:
                 raise HostError(f"Controller {node_id} did not catch up with the quorum within {timeout_s:g} s.")
             time.sleep(RETRY_WAIT_S)
         host, port = address
-        body = {
+        body: AddRaftVoterRequest.Body = {
             "cluster_id": None,
             "timeout": int(timeout_s * 1000),
             "voter_id": node_id,
@@ -97,10 +112,10 @@ class QuorumAdmin:
         members = self.members(timeout_s)
         if node_id not in members.voters:
             raise HostError(f"Controller {node_id} is none of the voters {', '.join(map(str, sorted(members.voters)))}.")
-        body = {"cluster_id": None, "voter_id": node_id, "voter_directory_id": members.voters[node_id]}
+        body: RemoveRaftVoterRequest.Body = {"cluster_id": None, "voter_id": node_id, "voter_directory_id": members.voters[node_id]}
         self._change(f"Removing controller {node_id}", ApiKey.REMOVE_RAFT_VOTER, body, timeout_s, Errors.VOTER_NOT_FOUND)
 
-    def _change(self, what: str, api_key: ApiKey, body: dict[str, Any], timeout_s: float, done: Errors | None = None) -> None:
+    def _change(self, what: str, api_key: Api[BodyT], body: BodyFor[BodyT], timeout_s: float, done: Errors | None = None) -> None:
         """Send a change. The error ``done`` means that an earlier attempt, whose response was lost, has made it."""
         try:
             self._admin.ask(what, api_key, body, lambda response: response, timeout_s=timeout_s)

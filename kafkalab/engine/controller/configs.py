@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from enum import IntEnum
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.config import (
     BROKER_CONFIGS,
@@ -28,7 +28,7 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.elections import MIN_ISR, PartitionElections
 from kafkalab.engine.controller.levels import CORDONED_DIRECTORIES_SINCE, metadata_version_of
 from kafkalab.engine.controller.names import validate_topic_name
-from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Body, Plan
+from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.metadata_records import (
     CONFIG_BROKER,
@@ -39,6 +39,9 @@ from kafkalab.engine.protocol.metadata_records import (
     ConfigRecord,
     MetadataRecord,
 )
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterConfigsRequest, AlterConfigsResponse, IncrementalAlterConfigsRequest
 
 VALUE_LENGTH_MAX: Final = 32_767
 _CORDONED: Final = "cordoned.log.dirs"
@@ -80,14 +83,20 @@ class ConfigChanges:
         self._elections = elections
         self._controller_ids = controller_ids
 
-    def plan(self, request: Any, changes_of: Callable[[Any, Mapping[str, str]], Changes], *, is_forwarded: bool) -> Plan:
+    def plan(
+        self,
+        request: AlterConfigsRequest | IncrementalAlterConfigsRequest,
+        changes_of: Callable[[Any, Mapping[str, str]], Changes],
+        *,
+        is_forwarded: bool,
+    ) -> Plan[AlterConfigsResponse.Body]:
         """Validate and record the changes of a request.
 
         :param changes_of: the changes of one resource in the request, given its current settings.
         :param is_forwarded: a broker has validated its own settings.
         """
         counts = Counter((resource.resource_type, resource.resource_name) for resource in request.resources)
-        rows: dict[tuple[int, str], Mapping[str, Any]] = {}
+        rows: dict[tuple[int, str], AlterConfigsResponse.Response.Body] = {}
         records: list[ConfigRecord | ClearElrRecord] = []
         for resource in request.resources:
             kind, name = key = (resource.resource_type, resource.resource_name)
@@ -216,7 +225,7 @@ def ineffective_settings(records: Iterable[MetadataRecord]) -> list[tuple[str, l
     return list(found.items())
 
 
-def result_row(kind: int, name: str, refusal: ApiError | None) -> Mapping[str, Any]:
+def result_row(kind: int, name: str, refusal: ApiError | None) -> AlterConfigsResponse.Response.Body:
     """The result for one resource in a response."""
     return {
         "error_code": 0 if refusal is None else int(refusal.error),
@@ -226,7 +235,9 @@ def result_row(kind: int, name: str, refusal: ApiError | None) -> Mapping[str, A
     }
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: AlterConfigsRequest | IncrementalAlterConfigsRequest, error: Errors, message: str | None, version: int
+) -> AlterConfigsResponse.Body:
     """The error is returned for each resource."""
     refusal = ApiError(error, message)
     rows = [result_row(resource.resource_type, resource.resource_name, refusal) for resource in request.resources]

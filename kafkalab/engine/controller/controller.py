@@ -33,6 +33,7 @@ from kafkalab.engine.telemetry.hub import TelemetrySink
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import AlterConfigsRequest, AlterConfigsResponse, IncrementalAlterConfigsRequest
 
 log = logging.getLogger(__name__)
 
@@ -151,7 +152,13 @@ class QuorumController:
 
     # --- requests ------------------------------------------------------------------------------
 
-    def plan_config_changes(self, request: Any, changes_of: Callable[[Any, Mapping[str, str]], Changes], *, is_forwarded: bool) -> Plan:
+    def plan_config_changes(
+        self,
+        request: AlterConfigsRequest | IncrementalAlterConfigsRequest,
+        changes_of: Callable[[Any, Mapping[str, str]], Changes],
+        *,
+        is_forwarded: bool,
+    ) -> Plan[AlterConfigsResponse.Body]:
         """As :meth:`ConfigChanges.plan`. When unclean elections become allowed, partitions without a leader elect one at once."""
         plan = self._configs.plan(request, changes_of, is_forwarded=is_forwarded)
         if any(isinstance(record, ConfigRecord) and record.name == UNCLEAN_ELECTION for record in plan.records):

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final
+from typing import Any, Final, Generic
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicIdPartition
+from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.protocol.metadata_records import MetadataRecord
 
 RECORDS_PER_REQUEST_MAX: Final = 10_000
@@ -15,14 +16,14 @@ RECORDS_PER_REQUEST_MAX: Final = 10_000
 TOO_MANY_RECORDS: Final = "Unable to perform excessively large batch operation."
 
 Body = Mapping[str, Any]
-Respond = Callable[[Body], None]
+Respond = Callable[[BodyT], None]
 
 
 @dataclass(slots=True, kw_only=True)
-class Plan:
+class Plan(Generic[BodyT]):
     """The records of an operation, and the response to send when they are committed."""
 
-    response: Body = field(default_factory=dict)
+    response: BodyT | None = None
     records: Sequence[MetadataRecord] = ()
     cause: str = ""
     """Why partitions change, for the timeline in the window."""

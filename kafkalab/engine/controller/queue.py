@@ -100,7 +100,7 @@ class OperationQueue:
         if not plan.records:
             if plan.on_committed is not None:
                 plan.on_committed(self._image.offset)
-            operation.respond(plan.response)
+            operation.respond(plan.response or {})
             return
         self._pending = operation
         try:
@@ -132,5 +132,5 @@ class OperationQueue:
         assert plan is not None, "an operation with records has a plan"
         if plan.on_committed is not None:
             plan.on_committed(operation.last_offset)
-        operation.respond(plan.response)
+        operation.respond(plan.response or {})
         self._drain()

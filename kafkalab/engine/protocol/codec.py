@@ -4,18 +4,21 @@ Decoded messages are small objects with kio's field names and plain values: dura
 error codes are ints, ``records`` are bytes, and the zero uuid is None. Fields that the decoded version does not have
 carry their defaults. Messages to encode are nested dicts with the field names of the newest version: keys that the
 encoded version does not have are ignored, and missing keys are filled with defaults, as in Kafka's generated classes.
+Keys that no version has are refused in tests and in the simulator: see :func:`check_keys`.
 """
 
 from __future__ import annotations
 
+import os
 import struct
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from typing import Any, Final, Protocol
 
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.compiler import Reader, Writer, compile_reader, compile_writer, read_with, write_with
-from kafkalab.engine.protocol.layout import Layout, layout_of_schema, with_record_views
+from kafkalab.engine.protocol.known_keys import refusing_unknown_keys
+from kafkalab.engine.protocol.layout import Layout, Schema, layout_of_schema, with_record_views
 from kafkalab.engine.protocol.primitives import DecodeError, bad_length, skip_tags
 from kafkalab.engine.protocol.schemas import request_schema, response_schema
 
@@ -27,6 +30,7 @@ __all__ = [
     "DecodeError",
     "FileBytes",
     "RequestHeader",
+    "check_keys",
     "decode_request",
     "decode_response",
     "encode_request",
@@ -59,6 +63,9 @@ JOIN_BELOW_BYTES: Final = 16_384
 
 _REQUEST_HEADER: Final = struct.Struct(">hhih")
 _CORRELATION: Final = struct.Struct(">i")
+
+# The tests set the variable, so that nodes in child processes check too.
+_key_checks: Final[set[object]] = {"environment"} if os.environ.get("KAFKALAB_CHECK_MESSAGES") == "1" else set()
 
 
 class RequestHeader:
@@ -96,14 +103,33 @@ def _viewing_response_reader(api_key: int, version: int) -> Reader:
     return compile_reader(with_record_views(_response_layout(api_key, version)))
 
 
+def _writer(schema_of: Callable[[int, int], Schema], api_key: int, version: int) -> Writer:
+    write = compile_writer(layout_of_schema(schema_of(api_key, version)))
+    return refusing_unknown_keys(write, schema_of, api_key, version) if _key_checks else write
+
+
 @cache
 def _request_writer(api_key: int, version: int) -> Writer:
-    return compile_writer(layout_of_schema(request_schema(api_key, version)))
+    return _writer(request_schema, api_key, version)
 
 
 @cache
 def _response_writer(api_key: int, version: int) -> Writer:
-    return compile_writer(layout_of_schema(response_schema(api_key, version)))
+    return _writer(response_schema, api_key, version)
+
+
+def check_keys() -> Callable[[], None]:
+    """Make all writers of this process refuse unknown keys, until the returned function is called."""
+
+    def switch(change: Callable[[object], None]) -> None:
+        checked = bool(_key_checks)
+        change(switch)
+        if checked != bool(_key_checks):
+            for cached in (_request_writer, _response_writer, _request_parts, _response_parts):
+                cached.cache_clear()
+
+    switch(_key_checks.add)
+    return lambda: switch(_key_checks.discard)
 
 
 def make_ready(api_key: int, version: int) -> None:

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any, Protocol
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Protocol
 
-from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor
 
 
 class Network(Protocol):
@@ -14,9 +17,9 @@ class Network(Protocol):
     def send(
         self,
         node_id: int,
-        api_key: ApiKey,
-        body: Mapping[str, Any],
-        on_response: Callable[[Any | None], None],
+        api_key: Api[BodyT, DecodedT],
+        body: BodyFor[BodyT],
+        on_response: Callable[[DecodedT | None], None],
         *,
         timeout_ms: float,
         version: int | None = None,

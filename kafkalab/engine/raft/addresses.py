@@ -7,11 +7,14 @@ in the settings, for static voters); and the bootstrap servers, at first without
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.raft import messages
 from kafkalab.engine.raft.voter_history import VoterHistory
 from kafkalab.engine.raft.voters import Address, Voter
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import BeginQuorumEpochRequest
 
 BOOTSTRAP_ID_FIRST: Final = -2
 """Bootstrap servers get negative ids until their real ones are known, as in Kafka."""
@@ -78,7 +81,7 @@ class AddressBook:
         """The nodes to ask for the current leader: the bootstrap servers and all other voters."""
         return [*(node_id for node_id, address in self._bootstrap.items() if address != self._own), *self.other_voters]
 
-    def own_endpoints(self) -> list[messages.Body]:
+    def own_endpoints(self) -> list[BeginQuorumEpochRequest.LeaderEndpoint.Body]:
         """This member's listeners, as its requests contain them."""
         voter = self._history.voters.get(self._local.key.id)
         known = {} if voter is None else voter.endpoints

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock
@@ -11,10 +11,15 @@ from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.states import LeaderState, ReplicaProgress
 from kafkalab.engine.raft.voters import VoterKey
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeQuorumRequest, DescribeQuorumResponse
 
-def describe_quorum(quorum: QuorumState, request: Any, *, log_end_offset: int, clock: Clock) -> messages.Body:
+
+def describe_quorum(
+    quorum: QuorumState, request: DescribeQuorumRequest, *, log_end_offset: int, clock: Clock
+) -> DescribeQuorumResponse.Body:
     """Answer DescribeQuorum; only the leader can. Voters' directory ids are included only if the log contains them."""
-    if messages.only_partition(request) is None:
+    if not messages.is_for_the_log(request):
         return _no_such_log(request)
     state, local = quorum.state, quorum.local_key
     if not isinstance(state, LeaderState):
@@ -22,7 +27,7 @@ def describe_quorum(quorum: QuorumState, request: Any, *, log_end_offset: int, c
     wall_ms = clock.wall_ms()
     state.forget_silent_observers(clock.now_ms())
     own_voter = quorum.voters.get(local.id) if state.is_voter else None
-    own = {
+    own: DescribeQuorumResponse.CurrentVoter.Body = {
         "replica_id": local.id,
         "replica_directory_id": own_voter.key.directory_id if own_voter is not None else local.directory_id,
         "log_end_offset": log_end_offset,
@@ -49,11 +54,20 @@ def describe_quorum(quorum: QuorumState, request: Any, *, log_end_offset: int, c
     )
 
 
-def _no_such_log(request: Any) -> messages.Body:
+def _no_such_log(request: DescribeQuorumRequest) -> DescribeQuorumResponse.Body:
     """Reject every partition in the request."""
-    nothing = {"leader_id": 0, "leader_epoch": 0, "high_watermark": 0, "current_voters": [], "observers": []}
-    error = {"error_code": Errors.UNKNOWN_TOPIC_OR_PARTITION, "error_message": "This server does not host this topic-partition."}
-    topics = [
+    nothing: DescribeQuorumResponse.Partition.Body = {
+        "leader_id": 0,
+        "leader_epoch": 0,
+        "high_watermark": 0,
+        "current_voters": [],
+        "observers": [],
+    }
+    error: DescribeQuorumResponse.Partition.Body = {
+        "error_code": Errors.UNKNOWN_TOPIC_OR_PARTITION,
+        "error_message": "This server does not host this topic-partition.",
+    }
+    topics: list[DescribeQuorumResponse.Topic.Body] = [
         {
             "topic_name": topic.topic_name,
             "partitions": [{"partition_index": partition.partition_index, **error, **nothing} for partition in topic.partitions],
@@ -63,11 +77,11 @@ def _no_such_log(request: Any) -> messages.Body:
     return {"error_code": Errors.NONE, "error_message": None, "topics": topics, "nodes": []}
 
 
-def _by_id(replica: messages.Body) -> int:
-    return int(replica["replica_id"])
+def _by_id(replica: DescribeQuorumResponse.CurrentVoter.Body) -> int:
+    return replica["replica_id"]
 
 
-def _replica(key: VoterKey, progress: ReplicaProgress) -> messages.Body:
+def _replica(key: VoterKey, progress: ReplicaProgress) -> DescribeQuorumResponse.CurrentVoter.Body:
     return {
         "replica_id": key.id,
         "replica_directory_id": key.directory_id,

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Sequence
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.raft import messages
 from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.elections import Elections
@@ -20,6 +21,16 @@ from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import UNKNOWN_LEADER, FollowerState, ProspectiveState
 from kafkalab.engine.raft.voter_history import VoterHistory
 from kafkalab.engine.raft.voters import VoterKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        BeginQuorumEpochRequest,
+        BeginQuorumEpochResponse,
+        EndQuorumEpochRequest,
+        EndQuorumEpochResponse,
+        VoteRequest,
+        VoteResponse,
+    )
 
 
 class ElectionRequests:
@@ -44,17 +55,31 @@ class ElectionRequests:
         self._reporter = reporter
         self._config = config
 
-    def _refusal(self, request: Any) -> messages.Body | None:
-        """The error response if this member cannot answer the request, or it is not about the metadata log alone."""
+    def _refusal(self, request: VoteRequest | BeginQuorumEpochRequest | EndQuorumEpochRequest) -> Errors:
+        """The error if this member cannot answer the request, or it is not about the metadata log alone."""
         if self._quorum.is_closed:
-            return messages.top_level_error(Errors.BROKER_NOT_AVAILABLE)
+            return Errors.BROKER_NOT_AVAILABLE
         if messages.is_foreign(request, self._cluster_id):
-            return messages.top_level_error(Errors.INCONSISTENT_CLUSTER_ID)
-        return messages.top_level_error(Errors.INVALID_REQUEST) if messages.only_partition(request) is None else None
+            return Errors.INCONSISTENT_CLUSTER_ID
+        return Errors.NONE if messages.is_for_the_log(request) else Errors.INVALID_REQUEST
 
-    def _response(self, error: Errors, **fields: Any) -> messages.Body:
+    def _partition(self, error: Errors) -> BeginQuorumEpochResponse.Partition.Body:
         state = self._quorum.state
-        return messages.partition_response(self._quorum.leader_address, error, state.leader_id, state.epoch, **fields)
+        return {"partition_index": 0, "error_code": error, "leader_id": state.leader_id, "leader_epoch": state.epoch}
+
+    def _response(self, error: Errors) -> BeginQuorumEpochResponse.Body:
+        """EndQuorumEpoch has the same response."""
+        leader = messages.node_endpoints(self._quorum.state.leader_id, self._quorum.leader_address)
+        return {
+            "error_code": Errors.NONE,
+            "topics": [{"topic_name": METADATA_TOPIC, "partitions": [self._partition(error)]}],
+            "node_endpoints": leader,
+        }
+
+    def _vote(self, error: Errors, *, is_granted: bool = False) -> VoteResponse.Body:
+        leader = messages.node_endpoints(self._quorum.state.leader_id, self._quorum.leader_address)
+        partition: VoteResponse.Partition.Body = {**self._partition(error), "vote_granted": is_granted}
+        return {"error_code": Errors.NONE, "topics": [{"topic_name": METADATA_TOPIC, "partitions": [partition]}], "node_endpoints": leader}
 
     def _is_local_key(self, voter_id: int, directory_id: uuid.UUID | None) -> bool:
         """Whether a request is addressed to this node with this directory id."""
@@ -68,27 +93,27 @@ class ElectionRequests:
     def _has_static_voters(self) -> bool:
         return self._history.kraft_version == 0 and len(self._history.voters) > 0
 
-    def handle_vote(self, request: Any) -> messages.Body:
+    def handle_vote(self, request: VoteRequest) -> VoteResponse.Body:
         """Answer a vote or pre-vote request."""
         quorum = self._quorum
-        if (refusal := self._refusal(request)) is not None:
-            return refusal
+        if refusal := self._refusal(request):
+            return {"error_code": refusal}
         vote = request.topics[0].partitions[0]
         candidate = VoterKey.of(vote.replica_id, vote.replica_directory_id)
         epoch, is_pre_vote = vote.replica_epoch, vote.pre_vote
         newest_allowed = epoch if is_pre_vote else epoch - 1
         if vote.last_offset < 0 or not 0 <= vote.last_offset_epoch <= newest_allowed:
-            return self._response(Errors.INVALID_REQUEST, vote_granted=False)
+            return self._vote(Errors.INVALID_REQUEST)
         if epoch < quorum.state.epoch:
-            return self._response(Errors.FENCED_LEADER_EPOCH, vote_granted=False)
+            return self._vote(Errors.FENCED_LEADER_EPOCH)
         if candidate.id < 0:
-            return self._response(Errors.INVALID_REQUEST, vote_granted=False)
+            return self._vote(Errors.INVALID_REQUEST)
         if candidate.id == quorum.node_id:
-            return self._response(Errors.INCONSISTENT_VOTER_SET, vote_granted=False)
+            return self._vote(Errors.INCONSISTENT_VOTER_SET)
         if epoch > quorum.state.epoch:
             quorum.transition_to_unattached(epoch, f"controller {candidate.id} started an election")
         if not self._is_local_key(request.voter_id, vote.voter_directory_id):
-            return self._response(Errors.INVALID_VOTER_KEY, vote_granted=False)
+            return self._vote(Errors.INVALID_VOTER_KEY)
         is_granted = (is_pre_vote or not quorum.state.voted_for_other_disk(*candidate)) and quorum.state.grants_vote(
             candidate.id,
             is_log_up_to_date=(vote.last_offset_epoch, vote.last_offset) >= self._log.end_position,
@@ -103,10 +128,11 @@ class ElectionRequests:
             # The candidate rejected this member's pre-vote while it still had a leader. Now it has none, and its log is
             # behind, so it will grant the pre-vote.
             self._elections.request_vote(state, candidate.id)
-        return self._response(Errors.NONE, vote_granted=is_granted)
+        return self._vote(Errors.NONE, is_granted=is_granted)
 
-    def _handle_leader_claim(self, request: Any, partition: Any, claim: str) -> Errors:
+    def _handle_leader_claim(self, request: BeginQuorumEpochRequest | EndQuorumEpochRequest, claim: str) -> Errors:
         """The common part of BeginQuorumEpoch and EndQuorumEpoch: the sender claims to be, or to have been, the leader."""
+        partition = request.topics[0].partitions[0]
         state, leader_id, epoch = self._quorum.state, partition.leader_id, partition.leader_epoch
         if epoch < state.epoch:
             return Errors.FENCED_LEADER_EPOCH
@@ -119,23 +145,23 @@ class ElectionRequests:
         self._quorum.maybe_transition(leader_id, epoch, f"controller {leader_id} {claim}", address)
         return Errors.NONE
 
-    def handle_begin_quorum_epoch(self, request: Any) -> messages.Body:
+    def handle_begin_quorum_epoch(self, request: BeginQuorumEpochRequest) -> BeginQuorumEpochResponse.Body:
         """A new leader announces its epoch."""
-        if (refusal := self._refusal(request)) is not None:
-            return refusal
+        if refusal := self._refusal(request):
+            return {"error_code": refusal}
         partition = request.topics[0].partitions[0]
-        error = self._handle_leader_claim(request, partition, "was elected")
+        error = self._handle_leader_claim(request, "was elected")
         if error is Errors.NONE and not self._is_local_key(request.voter_id, partition.voter_directory_id):
             # The receiver is wrong, but the leader and its epoch are not.
             error = Errors.INVALID_VOTER_KEY
         return self._response(error)
 
-    def handle_end_quorum_epoch(self, request: Any) -> messages.Body:
+    def handle_end_quorum_epoch(self, request: EndQuorumEpochRequest) -> EndQuorumEpochResponse.Body:
         """A leader announces its resignation and its preferred successors."""
-        if (refusal := self._refusal(request)) is not None:
-            return refusal
+        if refusal := self._refusal(request):
+            return {"error_code": refusal}
         partition = request.topics[0].partitions[0]
-        error = self._handle_leader_claim(request, partition, "was the leader")
+        error = self._handle_leader_claim(request, "was the leader")
         state = self._quorum.state
         if error is Errors.NONE and isinstance(state, FollowerState) and self._quorum.can_start_election:
             # A leader that resigned never leads the same epoch again, so this member may vote for others.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
@@ -24,6 +25,9 @@ from kafkalab.engine.raft.states import (
     State,
     UnattachedState,
 )
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import VoteRequest, VoteResponse
 
 
 class Elections:
@@ -146,19 +150,21 @@ class Elections:
             return
         last_epoch, end_offset = self._log.end_position
         voter = self._quorum.voters.get(voter_id)
-        body = messages.partition_request(
-            self._cluster_id,
-            {
-                "replica_epoch": state.epoch,
-                "replica_id": self._quorum.node_id,
-                "replica_directory_id": self._quorum.local_key.directory_id,
-                "voter_directory_id": None if voter is None else voter.key.directory_id,
-                "last_offset_epoch": last_epoch,
-                "last_offset": end_offset,
-                "pre_vote": isinstance(state, ProspectiveState),
-            },
-            voter_id=voter_id,
-        )
+        partition: VoteRequest.Partition.Body = {
+            "partition_index": 0,
+            "replica_epoch": state.epoch,
+            "replica_id": self._quorum.node_id,
+            "replica_directory_id": self._quorum.local_key.directory_id,
+            "voter_directory_id": None if voter is None else voter.key.directory_id,
+            "last_offset_epoch": last_epoch,
+            "last_offset": end_offset,
+            "pre_vote": isinstance(state, ProspectiveState),
+        }
+        body: VoteRequest.Body = {
+            "cluster_id": self._cluster_id,
+            "voter_id": voter_id,
+            "topics": [{"topic_name": METADATA_TOPIC, "partitions": [partition]}],
+        }
         self._network.send(
             voter_id,
             ApiKey.VOTE,
@@ -167,10 +173,13 @@ class Elections:
             timeout_ms=self._config.request_timeout_ms,
         )
 
-    def _handle_vote_response(self, state: ProspectiveState | CandidateState, voter_id: int, attempt: int, response: Any | None) -> None:
+    def _handle_vote_response(
+        self, state: ProspectiveState | CandidateState, voter_id: int, attempt: int, response: VoteResponse | None
+    ) -> None:
         if self._quorum.is_closed:
             return
-        partition = messages.only_response_partition(response) if response is not None else None
+        partitions = response.topics[0].partitions if response is not None and len(response.topics) == 1 else ()
+        partition = partitions[0] if len(partitions) == 1 else None
         if response is not None and Errors.UNSUPPORTED_VERSION in (response.error_code, partition.error_code if partition else 0):
             if self._quorum.state is state and isinstance(state, ProspectiveState):
                 # The voter's version is too old for pre-votes, so start the election itself.

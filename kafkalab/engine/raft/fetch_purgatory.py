@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.time import Clock, Timer
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchResponse
 
 
 @dataclass(slots=True, eq=False)
@@ -16,7 +19,7 @@ class DelayedFetch:
     offset: int
     high_watermark: int
     max_bytes: int
-    respond: Callable[[dict[str, Any]], None]
+    respond: Callable[[FetchResponse.Body], None]
     timer: Timer | None = None
 
 
@@ -41,7 +44,7 @@ class FetchPurgatory:
         self._fetches[fetch] = None
         fetch.timer = self._clock.call_later(max_wait_ms, expire)
 
-    def release(self, answer: Callable[[DelayedFetch], dict[str, Any] | None]) -> None:
+    def release(self, answer: Callable[[DelayedFetch], FetchResponse.Body | None]) -> None:
         """Offer every fetch to ``answer``; those that get a response are completed."""
         for fetch in tuple(self._fetches):
             # Answering one fetch can complete others.

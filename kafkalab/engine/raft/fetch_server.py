@@ -6,8 +6,8 @@ epoch, a snapshot to fetch instead of the log, or a higher high watermark; other
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock
@@ -20,6 +20,9 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import LeaderState, leader_refusal
 from kafkalab.engine.raft.voters import VoterKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchRequest, FetchResponse
 
 
 class FetchServer:
@@ -41,7 +44,7 @@ class FetchServer:
         self._config = config
         self._waiting = FetchPurgatory(clock)
 
-    def handle_fetch(self, request: Any, respond: Callable[[Mapping[str, Any]], None]) -> None:
+    def handle_fetch(self, request: FetchRequest, respond: Callable[[FetchResponse.Body], None]) -> None:
         """Answer a fetch, at once or when there are new records."""
         if messages.is_foreign(request, self._cluster_id):
             respond(messages.fetch_error(Errors.INCONSISTENT_CLUSTER_ID))
@@ -84,13 +87,13 @@ class FetchServer:
         else:
             self._waiting.add(fetch, request.max_wait, lambda late: late.respond(self._answer(Errors.NONE)))
 
-    def _refusal(self, request: Any, partition: Any) -> Errors:
+    def _refusal(self, request: FetchRequest, partition: FetchRequest.Partition) -> Errors:
         epoch = partition.current_leader_epoch
         if request.max_wait < 0 or partition.fetch_offset < 0 or epoch < 0 or not 0 <= partition.last_fetched_epoch <= epoch:
             return Errors.INVALID_REQUEST
         return leader_refusal(self._quorum.state, epoch, is_serving=self._quorum.is_serving)
 
-    def _update_progress(self, state: LeaderState, request: Any, partition: Any) -> bool:
+    def _update_progress(self, state: LeaderState, request: FetchRequest, partition: FetchRequest.Partition) -> bool:
         """Update the replica's progress; returns whether a voter advanced."""
         key = VoterKey.of(max(request.replica_state.replica_id, getattr(request, "replica_id", -1)), partition.replica_directory_id)
         now_ms = self._clock.now_ms()
@@ -102,7 +105,7 @@ class FetchServer:
         progress.advance(partition.fetch_offset, self._log.log_end_offset, now_ms=now_ms, wall_ms=self._clock.wall_ms())
         return progress.end_offset > old_end and state.voter(key) is progress
 
-    def _response_if_ready(self, fetch: DelayedFetch) -> messages.Body | None:
+    def _response_if_ready(self, fetch: DelayedFetch) -> FetchResponse.Body | None:
         """The response to a valid fetch; None while there is nothing new."""
         if fetch.offset < self._log.log_start_offset:
             # The beginning of the log was deleted while the fetch waited, which happens only to a replica that is far
@@ -116,7 +119,7 @@ class FetchServer:
 
     def _answer(
         self, error: Errors, *, records: bytes = b"", diverging: tuple[int, int] | None = None, snapshot_id: SnapshotId | None = None
-    ) -> messages.Body:
+    ) -> FetchResponse.Body:
         state = self._quorum.state
         is_leader = isinstance(state, LeaderState)
         return messages.fetch_response(

@@ -9,7 +9,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.time import Clock, Timer
@@ -31,6 +31,7 @@ from kafkalab.engine.record.batch import before_epoch_after, iter_headers
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import FetchResponse
 
 log = logging.getLogger(__name__)
 
@@ -153,7 +154,7 @@ class Fetcher:
             max_bytes=self._config.fetch_max_bytes,
         )
 
-        def handle_response(response: Any | None) -> None:
+        def handle_response(response: FetchResponse | None) -> None:
             if response is not None:
                 if target == self._silent_id:
                     self._silent_id = -1
@@ -174,7 +175,7 @@ class Fetcher:
         self._failures += 1
         self._retry = self._clock.call_later(delay_ms, self._send)
 
-    def _handle_response(self, response: Any | None, generation: int) -> None:
+    def _handle_response(self, response: FetchResponse | None, generation: int) -> None:
         if generation != self._generation:
             return
         if response is None or response.error_code != Errors.NONE:
@@ -220,7 +221,7 @@ class Fetcher:
         self._reporter.level_changed()
         self._quorum.advance_high_watermark(min(high_watermark, self._log.log_end_offset))
 
-    def _fetch_snapshot(self, leader_id: int, snapshot_id: Any) -> None:
+    def _fetch_snapshot(self, leader_id: int, snapshot_id: FetchResponse.SnapshotId) -> None:
         wanted = SnapshotId(epoch=snapshot_id.epoch, end_offset=snapshot_id.end_offset)
         if wanted.epoch < 0 or wanted.end_offset < 0 or not self._snapshots.start(leader_id, wanted):
             log.error(
@@ -238,7 +239,7 @@ class Fetcher:
         else:
             self._retry_later()
 
-    def _apply(self, partition: Any) -> bool:
+    def _apply(self, partition: FetchResponse.Partition) -> bool:
         """Apply the leader's response to the log; False when it cannot be used."""
         diverging = partition.diverging_epoch
         if diverging.epoch >= 0:
@@ -293,5 +294,5 @@ class Fetcher:
         return True
 
 
-def _has_snapshot(snapshot_id: Any) -> bool:
+def _has_snapshot(snapshot_id: FetchResponse.SnapshotId) -> bool:
     return bool(snapshot_id.epoch >= 0 or snapshot_id.end_offset >= 0)

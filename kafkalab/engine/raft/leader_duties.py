@@ -4,9 +4,10 @@ announce the resignation."""
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
@@ -16,6 +17,14 @@ from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.states import LeaderState, ResignedState
 from kafkalab.engine.raft.voters import VoterKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        BeginQuorumEpochRequest,
+        BeginQuorumEpochResponse,
+        EndQuorumEpochRequest,
+        EndQuorumEpochResponse,
+    )
 
 CHECK_QUORUM_FACTOR: Final = 1.5
 """In fetch timeouts: how long a leader waits for the fetches of a majority, as in Kafka."""
@@ -88,18 +97,20 @@ class LeaderDuties:
 
     def _announce(self, state: LeaderState, voter_id: int) -> None:
         voter = self._quorum.voters.get(voter_id)
-        body = messages.partition_request(
-            self._cluster_id,
-            {
-                "voter_directory_id": None if voter is None else voter.key.directory_id,
-                "leader_id": self._quorum.node_id,
-                "leader_epoch": state.epoch,
-            },
-            voter_id=voter_id,
-            leader_endpoints=self._addresses.own_endpoints(),
-        )
+        partition: BeginQuorumEpochRequest.Partition.Body = {
+            "partition_index": 0,
+            "voter_directory_id": None if voter is None else voter.key.directory_id,
+            "leader_id": self._quorum.node_id,
+            "leader_epoch": state.epoch,
+        }
+        body: BeginQuorumEpochRequest.Body = {
+            "cluster_id": self._cluster_id,
+            "voter_id": voter_id,
+            "leader_endpoints": self._addresses.own_endpoints(),
+            "topics": [{"topic_name": METADATA_TOPIC, "partitions": [partition]}],
+        }
 
-        def handle_response(response: Any | None) -> None:
+        def handle_response(response: BeginQuorumEpochResponse | None) -> None:
             self._note_leader(response, voter_id)
 
         self._network.send(
@@ -110,16 +121,16 @@ class LeaderDuties:
             timeout_ms=self._config.request_timeout_ms,
         )
 
-    def _note_leader(self, response: Any | None, voter_id: int) -> bool:
+    def _note_leader(self, response: BeginQuorumEpochResponse | EndQuorumEpochResponse | None, voter_id: int) -> bool:
         """Note the epoch and leader in a response; returns whether the request was accepted."""
         if response is None or self._quorum.is_closed:
             return False
-        partition = messages.only_response_partition(response)
-        if partition is None or response.error_code != Errors.NONE:
+        if response.error_code != Errors.NONE or len(response.topics) != 1 or len(response.topics[0].partitions) != 1:
             return False
+        partition = response.topics[0].partitions[0]
         address = messages.leader_address_in(response, partition.leader_id)
         self._quorum.maybe_transition(partition.leader_id, partition.leader_epoch, f"learned from controller {voter_id}", address)
-        return bool(partition.error_code == Errors.NONE)
+        return partition.error_code == Errors.NONE
 
     def _check_quorum(self, state: LeaderState) -> None:
         """Resign when a majority has stopped fetching: it may have elected another leader."""
@@ -144,20 +155,22 @@ class LeaderDuties:
     def _announce_resignation_to(self, state: ResignedState, voter_id: int, attempt: int) -> None:
         if self._quorum.state is not state or self._quorum.is_closed:
             return
-        body = messages.partition_request(
-            self._cluster_id,
-            {
-                "leader_id": self._quorum.node_id,
-                "leader_epoch": state.epoch,
-                "preferred_successors": state.preferred_successors,
-                "preferred_candidates": [
-                    {"candidate_id": key.id, "candidate_directory_id": key.directory_id} for key in self._preferred_candidates(state)
-                ],
-            },
-            leader_endpoints=self._addresses.own_endpoints(),
-        )
+        partition: EndQuorumEpochRequest.Partition.Body = {
+            "partition_index": 0,
+            "leader_id": self._quorum.node_id,
+            "leader_epoch": state.epoch,
+            "preferred_successors": state.preferred_successors,
+            "preferred_candidates": [
+                {"candidate_id": key.id, "candidate_directory_id": key.directory_id} for key in self._preferred_candidates(state)
+            ],
+        }
+        body: EndQuorumEpochRequest.Body = {
+            "cluster_id": self._cluster_id,
+            "leader_endpoints": self._addresses.own_endpoints(),
+            "topics": [{"topic_name": METADATA_TOPIC, "partitions": [partition]}],
+        }
 
-        def handle_response(response: Any | None) -> None:
+        def handle_response(response: EndQuorumEpochResponse | None) -> None:
             is_accepted = self._note_leader(response, voter_id)
             if self._quorum.state is not state or self._quorum.is_closed:
                 return

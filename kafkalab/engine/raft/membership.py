@@ -8,11 +8,14 @@ removal of that entry.
 from __future__ import annotations
 
 import logging
-from typing import Any, Final
+from collections.abc import Callable
+from functools import partial
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.protocol.network import Network
 from kafkalab.engine.raft import voter_messages
 from kafkalab.engine.raft.config import RaftConfig
@@ -20,6 +23,9 @@ from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.states import FollowerState
 from kafkalab.engine.raft.voter_history import VoterHistory
 from kafkalab.engine.raft.voters import Voter
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AddRaftVoterResponse, Api, BodyFor, RemoveRaftVoterResponse, UpdateRaftVoterResponse
 
 log = logging.getLogger(__name__)
 
@@ -74,15 +80,20 @@ class Membership:
         self._schedule_check(state)
         if self._quorum.is_voter:
             if self._should_update():
-                body = voter_messages.update_request(self._cluster_id, self._local, epoch=state.epoch)
-                self._send(state, ApiKey.UPDATE_RAFT_VOTER, body)
+                update = voter_messages.update_request(self._cluster_id, self._local, epoch=state.epoch)
+                self._send(state, ApiKey.UPDATE_RAFT_VOTER, update, self._updated)
         elif self._is_joining and self._history.kraft_version > 0:
             old = self._history.voters.get(self._local.key.id)
             if old is not None:
-                self._send(state, ApiKey.REMOVE_RAFT_VOTER, voter_messages.remove_request(self._cluster_id, old.key))
+                self._send(
+                    state,
+                    ApiKey.REMOVE_RAFT_VOTER,
+                    voter_messages.remove_request(self._cluster_id, old.key),
+                    partial(_note_refusal, ApiKey.REMOVE_RAFT_VOTER),
+                )
             else:
                 body = voter_messages.add_request(self._cluster_id, self._local, timeout_ms=self._config.request_timeout_ms)
-                self._send(state, ApiKey.ADD_RAFT_VOTER, body)
+                self._send(state, ApiKey.ADD_RAFT_VOTER, body, partial(_note_refusal, ApiKey.ADD_RAFT_VOTER))
 
     def _should_update(self) -> bool:
         if self._history.kraft_version == 0:
@@ -90,24 +101,21 @@ class Membership:
             return not self._has_updated_leader
         return self._history.voters.needs_change(self._local)
 
-    def _send(self, state: FollowerState, api_key: ApiKey, body: dict[str, Any]) -> None:
-        self._network.send(
-            state.leader_id,
-            api_key,
-            body,
-            lambda response: self._handle_response(state, api_key, response),
-            timeout_ms=self._config.request_timeout_ms,
-        )
+    def _send(self, state: FollowerState, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], handle: Callable[[DecodedT], None]) -> None:
+        def answered(response: DecodedT | None) -> None:
+            if response is not None and self._quorum.state is state:
+                handle(response)
 
-    def _handle_response(self, state: FollowerState, api_key: ApiKey, response: Any | None) -> None:
-        if response is None or self._quorum.state is not state:
-            return
-        error = response.error_code
-        if api_key is ApiKey.UPDATE_RAFT_VOTER:
-            leader = response.current_leader
-            address = (leader.host, leader.port) if leader.host else None
-            self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, "learned from the leader's response", address)
-            # A leader that does not support the request gets no further one.
-            self._has_updated_leader = error in (Errors.NONE, Errors.UNSUPPORTED_VERSION)
-        elif error not in _EXPECTED:
-            log.warning("The leader rejected %s with error %s: %s", api_key.name, error, response.error_message)
+        self._network.send(state.leader_id, api_key, body, answered, timeout_ms=self._config.request_timeout_ms)
+
+    def _updated(self, response: UpdateRaftVoterResponse) -> None:
+        leader = response.current_leader
+        address = (leader.host, leader.port) if leader.host else None
+        self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, "learned from the leader's response", address)
+        # A leader that does not support the request gets no further one.
+        self._has_updated_leader = response.error_code in (Errors.NONE, Errors.UNSUPPORTED_VERSION)
+
+
+def _note_refusal(api_key: ApiKey, response: AddRaftVoterResponse | RemoveRaftVoterResponse) -> None:
+    if response.error_code not in _EXPECTED:
+        log.warning("The leader rejected %s with error %s: %s", api_key.name, response.error_code, response.error_message)

@@ -4,35 +4,50 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import TYPE_CHECKING, Protocol
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC, METADATA_TOPIC_ID
 from kafkalab.engine.raft.snapshot_store import SnapshotId
 from kafkalab.engine.raft.voters import Address
 
-Body = dict[str, Any]
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        AddRaftVoterRequest,
+        BeginQuorumEpochRequest,
+        BeginQuorumEpochResponse,
+        DescribeQuorumRequest,
+        DescribeQuorumResponse,
+        EndQuorumEpochRequest,
+        EndQuorumEpochResponse,
+        FetchRequest,
+        FetchResponse,
+        FetchSnapshotResponse,
+        VoteRequest,
+        VoteResponse,
+    )
 
 
-def is_foreign(request: Any, cluster_id: str | None) -> bool:
+class _NamesCluster(Protocol):
+    @property
+    def cluster_id(self) -> str | None: ...
+
+
+def is_foreign(request: _NamesCluster, cluster_id: str | None) -> bool:
     """Whether a request is for another cluster. Requests without a cluster id, as old versions send them, are accepted."""
     return request.cluster_id is not None and cluster_id is not None and request.cluster_id != cluster_id
 
 
-def only_partition(request: Any) -> Any | None:
-    """The partition of the metadata log in a request; None when the request contains anything else."""
-    topics = request.topics
-    if len(topics) != 1:
-        return None
-    topic = topics[0]
-    if getattr(topic, "topic_name", METADATA_TOPIC) != METADATA_TOPIC or len(topic.partitions) != 1:
-        return None
-    partition = topic.partitions[0]
-    return partition if partition.partition_index == 0 else None
+def is_for_the_log(request: VoteRequest | BeginQuorumEpochRequest | EndQuorumEpochRequest | DescribeQuorumRequest) -> bool:
+    """Whether a request names the partition of the metadata log, and nothing else."""
+    if len(request.topics) != 1:
+        return False
+    topic = request.topics[0]
+    return topic.topic_name == METADATA_TOPIC and len(topic.partitions) == 1 and topic.partitions[0].partition_index == 0
 
 
-def only_fetch_partition(request: Any) -> Any | None:
-    """Like :func:`only_partition`, for Fetch. Its topics have an id, or a name in old versions."""
+def only_fetch_partition(request: FetchRequest) -> FetchRequest.Partition | None:
+    """The partition of the metadata log; None when the request has anything else. Old versions name the topic."""
     topics = request.topics
     if len(topics) != 1 or len(topics[0].partitions) != 1:
         return None
@@ -42,52 +57,19 @@ def only_fetch_partition(request: Any) -> Any | None:
     return partition if named and partition.partition == 0 else None
 
 
-def only_response_partition(response: Any) -> Any | None:
-    """The only partition of a Vote, BeginQuorumEpoch or EndQuorumEpoch response; None when there is not exactly one."""
-    if len(response.topics) != 1 or len(response.topics[0].partitions) != 1:
-        return None
-    return response.topics[0].partitions[0]
-
-
-def partition_request(cluster_id: str | None, partition: Body, **fields: Any) -> Body:
-    """A Vote, BeginQuorumEpoch or EndQuorumEpoch request."""
-    return {
-        "cluster_id": cluster_id,
-        "topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0, **partition}]}],
-        **fields,
-    }
-
-
-def top_level_error(error: Errors) -> Body:
-    """A response with a top-level error and no partitions."""
-    return {"error_code": error, "topics": []}
-
-
-def partition_response(leader_address: Address | None, error: Errors, leader_id: int, epoch: int, **fields: Any) -> Body:
-    """A Vote, BeginQuorumEpoch or EndQuorumEpoch response."""
-    return {
-        "error_code": Errors.NONE,
-        "topics": [
-            {
-                "topic_name": METADATA_TOPIC,
-                "partitions": [{"partition_index": 0, "error_code": error, "leader_id": leader_id, "leader_epoch": epoch, **fields}],
-            }
-        ],
-        "node_endpoints": node_endpoints(leader_id, leader_address),
-    }
-
-
-def listeners(endpoints: Mapping[str, Address]) -> list[Body]:
+def listeners(endpoints: Mapping[str, Address]) -> list[AddRaftVoterRequest.Listener.Body]:
     """The listeners of a node, as it reports them in its own requests."""
     return [{"name": name, "host": host, "port": port} for name, (host, port) in endpoints.items()]
 
 
-def node_endpoints(leader_id: int, address: Address | None) -> list[Body]:
+def node_endpoints(leader_id: int, address: Address | None) -> list[VoteResponse.NodeEndpoint.Body]:
     """The leader's address for a response; empty when unknown."""
     return [] if address is None or leader_id < 0 else [{"node_id": leader_id, "host": address[0], "port": address[1]}]
 
 
-def leader_address_in(response: Any, leader_id: int) -> Address | None:
+def leader_address_in(
+    response: VoteResponse | BeginQuorumEpochResponse | EndQuorumEpochResponse | FetchResponse | FetchSnapshotResponse, leader_id: int
+) -> Address | None:
     """The leader's address in a response; None when it contains none."""
     for node in response.node_endpoints:
         if node.node_id == leader_id and node.host and node.port > 0:
@@ -95,7 +77,7 @@ def leader_address_in(response: Any, leader_id: int) -> Address | None:
     return None
 
 
-def claimed_address(request: Any, listener_name: str) -> Address | None:
+def claimed_address(request: BeginQuorumEpochRequest | EndQuorumEpochRequest, listener_name: str) -> Address | None:
     """The leader's own address in its BeginQuorumEpoch or EndQuorumEpoch request."""
     for endpoint in request.leader_endpoints:
         if endpoint.name == listener_name and endpoint.host and endpoint.port > 0:
@@ -114,7 +96,7 @@ def fetch_request(
     high_watermark: int,
     max_wait_ms: int,
     max_bytes: int,
-) -> Body:
+) -> FetchRequest.Body:
     """A follower's fetch without a fetch session."""
     return {
         "cluster_id": cluster_id,
@@ -158,9 +140,9 @@ def fetch_response(
     records: bytes = b"",
     diverging: tuple[int, int] | None = None,
     snapshot_id: SnapshotId | None = None,
-) -> Body:
+) -> FetchResponse.Body:
     """The response to a follower's fetch. It always contains the leader and the epoch."""
-    partition: Body = {
+    partition: FetchResponse.Partition.Body = {
         "partition_index": 0,
         "error_code": error,
         "high_watermark": high_watermark,
@@ -180,11 +162,11 @@ def fetch_response(
         "error_code": Errors.NONE,
         "session_id": 0,
         "responses": [{"topic": METADATA_TOPIC, "topic_id": METADATA_TOPIC_ID, "partitions": [partition]}],
-        "node_endpoints": node_endpoints(leader_id, leader_address),
+        "node_endpoints": [{**one, "rack": None} for one in node_endpoints(leader_id, leader_address)],
     }
 
 
-def fetch_error(error: Errors) -> Body:
+def fetch_error(error: Errors) -> FetchResponse.Body:
     """A fetch response with a top-level error and no partitions."""
     return {"throttle_time": 0, "error_code": error, "session_id": 0, "responses": []}
 
@@ -196,10 +178,10 @@ def describe_quorum_response(
     leader_id: int = -1,
     epoch: int = -1,
     high_watermark: int = -1,
-    voters: Iterable[Body] = (),
-    observers: Iterable[Body] = (),
-    nodes: Iterable[Body] = (),
-) -> Body:
+    voters: Iterable[DescribeQuorumResponse.CurrentVoter.Body] = (),
+    observers: Iterable[DescribeQuorumResponse.Observer.Body] = (),
+    nodes: Iterable[DescribeQuorumResponse.Node.Body] = (),
+) -> DescribeQuorumResponse.Body:
     """The response of DescribeQuorum."""
     return {
         "error_code": Errors.NONE,

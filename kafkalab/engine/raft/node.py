@@ -21,11 +21,10 @@ from __future__ import annotations
 import logging
 import uuid
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.network import Network
-from kafkalab.engine.raft import messages
 from kafkalab.engine.raft.addresses import AddressBook
 from kafkalab.engine.raft.commits import CommitFeed
 from kafkalab.engine.raft.config import RaftConfig
@@ -56,6 +55,26 @@ from kafkalab.engine.telemetry.hub import TelemetrySink
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import (
+        AddRaftVoterRequest,
+        AddRaftVoterResponse,
+        BeginQuorumEpochRequest,
+        BeginQuorumEpochResponse,
+        DescribeQuorumRequest,
+        DescribeQuorumResponse,
+        EndQuorumEpochRequest,
+        EndQuorumEpochResponse,
+        FetchRequest,
+        FetchResponse,
+        FetchSnapshotRequest,
+        FetchSnapshotResponse,
+        RemoveRaftVoterRequest,
+        RemoveRaftVoterResponse,
+        UpdateRaftVoterRequest,
+        UpdateRaftVoterResponse,
+        VoteRequest,
+        VoteResponse,
+    )
 
 log = logging.getLogger(__name__)
 
@@ -464,38 +483,38 @@ class RaftNode:
 
     # --- requests ----------------------------------------------------------------------------------
 
-    def handle_vote(self, request: Any) -> messages.Body:
+    def handle_vote(self, request: VoteRequest) -> VoteResponse.Body:
         """Answer a vote or pre-vote request."""
         return self._requests.handle_vote(request)
 
-    def handle_begin_quorum_epoch(self, request: Any) -> messages.Body:
+    def handle_begin_quorum_epoch(self, request: BeginQuorumEpochRequest) -> BeginQuorumEpochResponse.Body:
         """A new leader announces its epoch."""
         return self._requests.handle_begin_quorum_epoch(request)
 
-    def handle_end_quorum_epoch(self, request: Any) -> messages.Body:
+    def handle_end_quorum_epoch(self, request: EndQuorumEpochRequest) -> EndQuorumEpochResponse.Body:
         """A leader announces its resignation and its preferred successors."""
         return self._requests.handle_end_quorum_epoch(request)
 
-    def handle_fetch(self, request: Any, respond: Callable[[Mapping[str, Any]], None]) -> None:
+    def handle_fetch(self, request: FetchRequest, respond: Callable[[FetchResponse.Body], None]) -> None:
         """Answer a fetch of the metadata log, at once or when there are new records."""
         self._fetch_server.handle_fetch(request, respond)
 
-    def handle_fetch_snapshot(self, request: Any) -> messages.Body:
+    def handle_fetch_snapshot(self, request: FetchSnapshotRequest) -> FetchSnapshotResponse.Body:
         """Return a part of a snapshot."""
         return self._snapshot_server.handle(request)
 
-    def handle_add_voter(self, request: Any, respond: Callable[[Mapping[str, Any]], None]) -> None:
+    def handle_add_voter(self, request: AddRaftVoterRequest, respond: Callable[[AddRaftVoterResponse.Body], None]) -> None:
         """AddRaftVoter."""
         self._changes.handle_add(request, respond)
 
-    def handle_remove_voter(self, request: Any, respond: Callable[[Mapping[str, Any]], None]) -> None:
+    def handle_remove_voter(self, request: RemoveRaftVoterRequest, respond: Callable[[RemoveRaftVoterResponse.Body], None]) -> None:
         """RemoveRaftVoter."""
         self._changes.handle_remove(request, respond)
 
-    def handle_update_voter(self, request: Any) -> messages.Body:
+    def handle_update_voter(self, request: UpdateRaftVoterRequest) -> UpdateRaftVoterResponse.Body:
         """UpdateRaftVoter."""
         return self._changes.handle_update(request)
 
-    def handle_describe_quorum(self, request: Any) -> messages.Body:
+    def handle_describe_quorum(self, request: DescribeQuorumRequest) -> DescribeQuorumResponse.Body:
         """Answer DescribeQuorum."""
         return describe_quorum(self._quorum, request, log_end_offset=self._log.log_end_offset, clock=self._clock)

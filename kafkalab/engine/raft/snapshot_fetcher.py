@@ -11,7 +11,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import Any, Final, NoReturn
+from typing import TYPE_CHECKING, Final, NoReturn
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
@@ -25,6 +25,9 @@ from kafkalab.engine.raft.snapshot_records import CorruptMetadataSnapshot, Snaps
 from kafkalab.engine.raft.snapshot_store import SnapshotFile, SnapshotId
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.voter_history import VoterHistory
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchSnapshotRequest, FetchSnapshotResponse
 
 log = logging.getLogger(__name__)
 
@@ -100,7 +103,7 @@ class SnapshotFetcher:
         file = self._file
         assert file is not None, "there is a snapshot to be fetched"
         snapshot_id = file.snapshot_id
-        body: messages.Body = {
+        body: FetchSnapshotRequest.Body = {
             "cluster_id": self._cluster_id,
             "replica_id": self._quorum.node_id,
             "max_bytes": self._config.fetch_snapshot_max_bytes,
@@ -153,7 +156,7 @@ class SnapshotFetcher:
         self._on_fatal(why)
         raise ApiError(Errors.KAFKA_STORAGE_ERROR, why) from error
 
-    def _handle_response(self, response: Any | None, file: SnapshotFile) -> None:
+    def _handle_response(self, response: FetchSnapshotResponse | None, file: SnapshotFile) -> None:
         if file is not self._file:
             return
         if response is None or response.error_code != Errors.NONE:

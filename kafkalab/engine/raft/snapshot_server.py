@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
@@ -15,7 +15,8 @@ from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import LeaderState, leader_refusal
 from kafkalab.engine.raft.voters import VoterKey
 
-NO_SNAPSHOT: Final[messages.Body] = {"end_offset": 0, "epoch": 0}
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchSnapshotRequest, FetchSnapshotResponse
 
 
 class SnapshotServer:
@@ -28,17 +29,24 @@ class SnapshotServer:
         self._clock = clock
         self._config = config
 
-    def handle(self, request: Any) -> messages.Body:
+    def handle(self, request: FetchSnapshotRequest) -> FetchSnapshotResponse.Body:
         """Answer FetchSnapshot, versions 0 and 1."""
         if messages.is_foreign(request, self._cluster_id):
-            return messages.top_level_error(Errors.INCONSISTENT_CLUSTER_ID)
+            return {"error_code": Errors.INCONSISTENT_CLUSTER_ID}
         if len(request.topics) != 1 or len(request.topics[0].partitions) != 1:
-            return messages.top_level_error(Errors.INVALID_REQUEST)
+            return {"error_code": Errors.INVALID_REQUEST}
         topic, partition = request.topics[0], request.topics[0].partitions[0]
         if topic.name != METADATA_TOPIC or partition.partition != 0:
             return {
                 "error_code": Errors.NONE,
-                "topics": [{"name": topic.name, "partitions": [_partition(partition.partition, Errors.UNKNOWN_TOPIC_OR_PARTITION)]}],
+                "topics": [
+                    {
+                        "name": topic.name,
+                        "partitions": [
+                            {"index": partition.partition, "error_code": Errors.UNKNOWN_TOPIC_OR_PARTITION, "unaligned_records": b""}
+                        ],
+                    }
+                ],
             }
         error = leader_refusal(self._quorum.state, partition.current_leader_epoch, is_serving=self._quorum.is_serving)
         if error is not Errors.NONE:
@@ -56,29 +64,25 @@ class SnapshotServer:
         state.note_alive(replica, self._clock.now_ms())
         return self._answer(
             Errors.NONE,
-            snapshot_id={"end_offset": snapshot_id.end_offset, "epoch": snapshot_id.epoch},
-            size=size,
-            position=partition.position,
-            unaligned_records=data,
+            {
+                "snapshot_id": {"end_offset": snapshot_id.end_offset, "epoch": snapshot_id.epoch},
+                "size": size,
+                "position": partition.position,
+                "unaligned_records": data,
+            },
         )
 
-    def _answer(self, error: Errors, **fields: Any) -> messages.Body:
+    def _answer(self, error: Errors, chunk: FetchSnapshotResponse.Partition.Body | None = None) -> FetchSnapshotResponse.Body:
         state = self._quorum.state
-        fields["current_leader"] = {"leader_id": state.leader_id, "leader_epoch": state.epoch}
+        partition: FetchSnapshotResponse.Partition.Body = {
+            "index": 0,
+            "error_code": error,
+            "current_leader": {"leader_id": state.leader_id, "leader_epoch": state.epoch},
+            "unaligned_records": b"",
+        }
+        partition.update(chunk or {})
         return {
             "error_code": Errors.NONE,
-            "topics": [{"name": METADATA_TOPIC, "partitions": [_partition(0, error, **fields)]}],
+            "topics": [{"name": METADATA_TOPIC, "partitions": [partition]}],
             "node_endpoints": messages.node_endpoints(state.leader_id, self._quorum.leader_address),
         }
-
-
-def _partition(index: int, error: Errors, **fields: Any) -> messages.Body:
-    return {
-        "index": index,
-        "error_code": error,
-        "snapshot_id": NO_SNAPSHOT,
-        "size": 0,
-        "position": 0,
-        "unaligned_records": b"",
-        **fields,
-    }

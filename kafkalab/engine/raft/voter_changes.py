@@ -9,9 +9,9 @@ only kept in memory, for the upgrade of kraft.version.
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE
@@ -22,7 +22,7 @@ from kafkalab.engine.raft import voter_messages as messages
 from kafkalab.engine.raft.addresses import AddressBook
 from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.leader_log import LeaderLog
-from kafkalab.engine.raft.messages import Body, is_foreign
+from kafkalab.engine.raft.messages import is_foreign
 from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.states import LeaderState, leader_refusal
 from kafkalab.engine.raft.voter_history import BOOTSTRAP_OFFSET, VoterHistory, voters_value
@@ -31,12 +31,23 @@ from kafkalab.engine.record.control import ControlType
 from kafkalab.engine.record.quorum_records import encode_kraft_version
 from kafkalab.version import __version__
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        AddRaftVoterRequest,
+        AddRaftVoterResponse,
+        ApiVersionsResponse,
+        RemoveRaftVoterRequest,
+        UpdateRaftVoterRequest,
+        UpdateRaftVoterResponse,
+    )
+
 log = logging.getLogger(__name__)
 
 _API_VERSIONS_VERSION: Final = 4
 """The version in which a new voter is asked: a controller of Apache Kafka 4.3 refuses version 5."""
 
-Respond = Callable[[Mapping[str, Any]], None]
+Respond = Callable[["AddRaftVoterResponse.Body"], None]
+"""RemoveRaftVoter has the same response."""
 _NO_COMMIT_YET: Final = "Request timed out waiting for leader to establish HWM and fence previous voter changes"
 
 
@@ -115,7 +126,7 @@ class VoterChanges:
 
     # --- requests ------------------------------------------------------------------------------
 
-    def handle_add(self, request: Any, respond: Respond) -> None:
+    def handle_add(self, request: AddRaftVoterRequest, respond: Respond) -> None:
         """Answer AddRaftVoter: make a caught-up observer a voter."""
         state = self._leading(request, respond)
         if state is None:
@@ -148,7 +159,7 @@ class VoterChanges:
             version=_API_VERSIONS_VERSION,
         )
 
-    def _handle_api_versions(self, pending: _Pending, state: LeaderState, response: Any | None) -> None:
+    def _handle_api_versions(self, pending: _Pending, state: LeaderState, response: ApiVersionsResponse | None) -> None:
         if self._pending is not pending or self._quorum.state is not state:
             return
         key = pending.key
@@ -177,7 +188,7 @@ class VoterChanges:
             respond, pending.respond = pending.respond, None
             respond(messages.voter_response(Errors.NONE))
 
-    def handle_remove(self, request: Any, respond: Respond) -> None:
+    def handle_remove(self, request: RemoveRaftVoterRequest, respond: Respond) -> None:
         """Answer RemoveRaftVoter."""
         if self._leading(request, respond) is None:
             return
@@ -196,7 +207,7 @@ class VoterChanges:
         pending = self._begin("remove", key, respond, {}, ack_when_committed=True)
         pending.last_offset = self._append(remaining)
 
-    def handle_update(self, request: Any) -> Body:
+    def handle_update(self, request: UpdateRaftVoterRequest) -> UpdateRaftVoterResponse.Body:
         """Answer UpdateRaftVoter: a voter reports its endpoints and its supported kraft.version levels."""
         if is_foreign(request, self._cluster_id):
             return self._update_response(Errors.INCONSISTENT_CLUSTER_ID)
@@ -268,7 +279,7 @@ class VoterChanges:
 
     # --- helpers ------------------------------------------------------------------------------
 
-    def _leading(self, request: Any, respond: Respond) -> LeaderState | None:
+    def _leading(self, request: AddRaftVoterRequest | RemoveRaftVoterRequest, respond: Respond) -> LeaderState | None:
         """The leader state; None when the request has been refused."""
         state = self._quorum.state
         if is_foreign(request, self._cluster_id):
@@ -334,7 +345,7 @@ class VoterChanges:
         if pending.respond is not None:
             pending.respond(messages.voter_response(error, message))
 
-    def _update_response(self, error: Errors) -> Body:
+    def _update_response(self, error: Errors) -> UpdateRaftVoterResponse.Body:
         state, address = self._quorum.state, self._quorum.leader_address
         return messages.update_response(error, state.leader_id, state.epoch, address)
 
@@ -344,5 +355,5 @@ def _shown(kraft_version: int) -> str:
     return f"KRAFT_VERSION_{kraft_version}"
 
 
-def _endpoints(listeners: Any) -> dict[str, Address]:
+def _endpoints(listeners: Iterable[AddRaftVoterRequest.Listener | UpdateRaftVoterRequest.Listener]) -> dict[str, Address]:
     return {listener.name: (listener.host, listener.port) for listener in listeners}

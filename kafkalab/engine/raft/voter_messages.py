@@ -2,12 +2,23 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.raft.messages import Body, listeners
+from kafkalab.engine.raft.messages import listeners
 from kafkalab.engine.raft.voters import Address, Voter, VoterKey
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        AddRaftVoterRequest,
+        AddRaftVoterResponse,
+        RemoveRaftVoterRequest,
+        UpdateRaftVoterRequest,
+        UpdateRaftVoterResponse,
+    )
 
-def add_request(cluster_id: str | None, voter: Voter, *, timeout_ms: int) -> Body:
+
+def add_request(cluster_id: str | None, voter: Voter, *, timeout_ms: int) -> AddRaftVoterRequest.Body:
     """AddRaftVoter from a controller that adds itself. It needs a response only to the append, not to the commit."""
     return {
         "cluster_id": cluster_id,
@@ -19,11 +30,11 @@ def add_request(cluster_id: str | None, voter: Voter, *, timeout_ms: int) -> Bod
     }
 
 
-def remove_request(cluster_id: str | None, key: VoterKey) -> Body:
+def remove_request(cluster_id: str | None, key: VoterKey) -> RemoveRaftVoterRequest.Body:
     return {"cluster_id": cluster_id, "voter_id": key.id, "voter_directory_id": key.directory_id}
 
 
-def update_request(cluster_id: str | None, voter: Voter, *, epoch: int) -> Body:
+def update_request(cluster_id: str | None, voter: Voter, *, epoch: int) -> UpdateRaftVoterRequest.Body:
     """UpdateRaftVoter from the voter itself."""
     return {
         "cluster_id": cluster_id,
@@ -35,12 +46,12 @@ def update_request(cluster_id: str | None, voter: Voter, *, epoch: int) -> Body:
     }
 
 
-def voter_response(error: Errors, message: str | None = None) -> Body:
+def voter_response(error: Errors, message: str | None = None) -> AddRaftVoterResponse.Body:
     """The response to AddRaftVoter and RemoveRaftVoter."""
     return {"throttle_time": 0, "error_code": error, "error_message": message}
 
 
-def update_response(error: Errors, leader_id: int, epoch: int, address: Address | None) -> Body:
+def update_response(error: Errors, leader_id: int, epoch: int, address: Address | None) -> UpdateRaftVoterResponse.Body:
     """The response to UpdateRaftVoter, which contains the leader."""
     host, port = ("", 0) if address is None else address
     return {

@@ -10,13 +10,15 @@ import logging
 import uuid
 from collections.abc import Callable
 from itertools import islice
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import ZERO_UUID
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock, Timer
+    from kafkalab.engine.protocol.messages import AssignReplicasToDirsRequest, AssignReplicasToDirsResponse
     from kafkalab.engine.replica.controller_sender import ControllerSender
 
 log = logging.getLogger(__name__)
@@ -91,7 +93,7 @@ class DirectoryAssignments:
         tree: dict[uuid.UUID, dict[uuid.UUID, list[int]]] = {}
         for (topic_id, index), assignment in batch.items():
             tree.setdefault(assignment.directory, {}).setdefault(topic_id, []).append(index)
-        body = {
+        body: AssignReplicasToDirsRequest.Body = {
             "broker_id": self._node_id,
             "broker_epoch": self._broker_epoch(),
             "directories": [
@@ -107,7 +109,7 @@ class DirectoryAssignments:
         }
         self._channel.send(ApiKey.ASSIGN_REPLICAS_TO_DIRS, body, self._answered, timeout_ms=REQUEST_TIMEOUT_MS)
 
-    def _answered(self, response: Any | None) -> None:
+    def _answered(self, response: AssignReplicasToDirsResponse | None) -> None:
         if self._is_closed:
             return
         batch, self._in_flight = self._in_flight, {}
@@ -116,7 +118,9 @@ class DirectoryAssignments:
             for directory in response.directories:
                 for topic in directory.topics:
                     for answer in topic.partitions:
-                        if answer.error_code in _SETTLED and (done := batch.pop((topic.topic_id, answer.partition_index), None)):
+                        if answer.error_code in _SETTLED and (
+                            done := batch.pop((topic.topic_id or ZERO_UUID, answer.partition_index), None)
+                        ):
                             recorded.append(done)
         elif response is not None:
             log.info(

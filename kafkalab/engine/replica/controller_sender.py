@@ -2,15 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, Protocol
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Protocol
+
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.apis import ApiKey
+    from kafkalab.engine.protocol.messages import Api, BodyFor
 
 
 class ControllerSender(Protocol):
     """The connection to the active controller."""
 
-    def send(self, api_key: ApiKey, body: Mapping[str, Any], on_response: Callable[[Any | None], None], *, timeout_ms: float = ...) -> None:
+    def send(
+        self,
+        api_key: Api[BodyT, DecodedT],
+        body: BodyFor[BodyT],
+        on_response: Callable[[DecodedT | None], None],
+        *,
+        timeout_ms: float = ...,
+    ) -> None:
         """Send a request. ``on_response`` gets None if no controller answers in time."""

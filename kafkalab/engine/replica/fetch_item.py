@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any
+import uuid
+from typing import TYPE_CHECKING, TypeAlias
 
-PartitionResponse = dict[str, Any]
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchResponse
+
+PartitionResponse: TypeAlias = "FetchResponse.Partition.Body"
 """One partition of a fetch response, with the codec's field names."""
 
 
@@ -29,7 +33,7 @@ class FetchItem:
     def __init__(
         self,
         key: tuple[str, int],
-        topic_id: Any,
+        topic_id: uuid.UUID | None,
         fetch_offset: int,
         max_bytes: int,
         current_leader_epoch: int = -1,

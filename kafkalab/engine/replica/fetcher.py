@@ -16,9 +16,10 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final, Protocol
+from typing import TYPE_CHECKING, Final, Protocol
 
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.ids import ZERO_UUID
 from kafkalab.engine.log.validator import UnexpectedOffset
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.replica.fetch_session import INITIAL_EPOCH, NO_SESSION
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     import uuid
 
     from kafkalab.engine.common.time import Clock, Timer
+    from kafkalab.engine.protocol.messages import FetchRequest, FetchResponse, ListOffsetsRequest, ListOffsetsResponse
     from kafkalab.engine.protocol.network import Network
     from kafkalab.engine.replica.partition import Partition
     from kafkalab.engine.replica.quota import ReplicationQuota
@@ -211,7 +213,7 @@ class ReplicaFetcher:
                 self._restart_session(session.session_id)
             return
         config = self._config
-        topics: dict[uuid.UUID, list[dict[str, int]]] = {}
+        topics: dict[uuid.UUID, list[FetchRequest.Partition.Body]] = {}
         for key in session.changed:
             copy = self._copies[key]
             replica_log = copy.partition.log
@@ -228,7 +230,7 @@ class ReplicaFetcher:
                 }
             )
         forgotten = session.sent()
-        body = {
+        body: FetchRequest.Body = {
             "max_wait": config.max_wait_ms,
             "min_bytes": config.min_bytes,
             "max_bytes": config.max_bytes,
@@ -265,7 +267,7 @@ class ReplicaFetcher:
 
     # --- responses -------------------------------------------------------------------------------
 
-    def _answered(self, response: Any | None, generation: int) -> None:
+    def _answered(self, response: FetchResponse | None, generation: int) -> None:
         if generation != self._generation:
             return
         self._is_in_flight = False
@@ -283,7 +285,7 @@ class ReplicaFetcher:
         was_full = self._session.epoch == INITIAL_EPOCH
         answered: set[PartitionId] = set()
         for topic in response.responses:
-            topic_id = topic.topic_id
+            topic_id = topic.topic_id or ZERO_UUID
             for data in topic.partitions:
                 key = (topic_id, data.partition_index)
                 copy = copies.get(key)
@@ -315,7 +317,7 @@ class ReplicaFetcher:
 
         self._retry = self._clock.call_later(delay_ms, again)
 
-    def _process(self, key: PartitionId, copy: _Copy, data: Any) -> None:
+    def _process(self, key: PartitionId, copy: _Copy, data: FetchResponse.Partition) -> None:
         partition = copy.partition
         error = data.error_code
         if not error:
@@ -340,7 +342,7 @@ class ReplicaFetcher:
             # The leader does not know the partition yet, or is not its leader any more. Metadata is on its way to one of us.
             self._delay(key, copy)
 
-    def _follow(self, key: PartitionId, copy: _Copy, data: Any) -> None:
+    def _follow(self, key: PartitionId, copy: _Copy, data: FetchResponse.Partition) -> None:
         """Truncate the log or append to it, as the response says.
 
         :raises ApiError: if the records are refused or the log cannot be written.
@@ -523,7 +525,7 @@ class ReplicaFetcher:
     def _request_offset(self, key: PartitionId, copy: _Copy, timestamp: int, then: Callable[[int | None], None]) -> None:
         partition = copy.partition
         topic, index = partition.topic_partition
-        body = {
+        body: ListOffsetsRequest.Body = {
             "replica_id": self._node_id,
             "isolation_level": 0,
             "topics": [
@@ -534,7 +536,7 @@ class ReplicaFetcher:
             ],
         }
 
-        def answered(response: Any | None) -> None:
+        def answered(response: ListOffsetsResponse | None) -> None:
             if self._is_closed or self._copies.get(key) is not copy:
                 return
             offset: int | None = None

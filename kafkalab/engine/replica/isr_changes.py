@@ -7,14 +7,17 @@ without a response is sent again: its epochs prevent that it is applied twice.
 from __future__ import annotations
 
 import logging
+import uuid
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import ZERO_UUID
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock, Timer
+    from kafkalab.engine.protocol.messages import AlterPartitionRequest, AlterPartitionResponse
     from kafkalab.engine.replica.controller_sender import ControllerSender
     from kafkalab.engine.replica.isr import IsrProposal
     from kafkalab.engine.replica.partition import Partition
@@ -79,7 +82,7 @@ class IsrChanges:
         if not batch:
             return
         self._in_flight = batch
-        topics: dict[Any, list[dict[str, Any]]] = {}
+        topics: dict[uuid.UUID, list[AlterPartitionRequest.Partition.Body]] = {}
         for partition, proposal in batch.items():
             topics.setdefault(partition.topic_id, []).append(
                 {
@@ -93,14 +96,14 @@ class IsrChanges:
                     "partition_epoch": proposal.partition_epoch,
                 }
             )
-        body = {
+        body: AlterPartitionRequest.Body = {
             "broker_id": self._node_id,
             "broker_epoch": self._broker_epoch(),
             "topics": [{"topic_id": topic_id, "partitions": partitions} for topic_id, partitions in topics.items()],
         }
         self._channel.send(ApiKey.ALTER_PARTITION, body, self._answered, timeout_ms=REQUEST_TIMEOUT_MS)
 
-    def _answered(self, response: Any | None) -> None:
+    def _answered(self, response: AlterPartitionResponse | None) -> None:
         if self._is_closed:
             return
         batch, self._in_flight = self._in_flight, {}
@@ -114,7 +117,7 @@ class IsrChanges:
             now_ms = self._clock.now_ms()
             for topic in response.topics:
                 for answer in topic.partitions:
-                    partition = by_key.pop((topic.topic_id, answer.partition_index), None)
+                    partition = by_key.pop((topic.topic_id or ZERO_UUID, answer.partition_index), None)
                     if partition is None:
                         continue
                     proposal = batch[partition]

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from kafkalab.engine.metadata.image import MetadataImage
+    from kafkalab.engine.protocol.messages import FetchResponse
 
 
 class LeaderHints:
@@ -16,7 +17,7 @@ class LeaderHints:
         self._listener_name = listener_name
         self._leaders: dict[int, None] = {}
 
-    def leader_of(self, topic: str, partition: int) -> dict[str, int]:
+    def leader_of(self, topic: str, partition: int) -> FetchResponse.CurrentLeader.Body:
         """The partition's leader and leader epoch, -1 if there is none."""
         registration = self._image.partition(topic, partition)
         if registration is None:
@@ -25,9 +26,9 @@ class LeaderHints:
             self._leaders[registration.leader] = None
         return {"leader_id": registration.leader, "leader_epoch": registration.leader_epoch}
 
-    def endpoints(self) -> list[dict[str, Any]]:
+    def endpoints(self) -> list[FetchResponse.NodeEndpoint.Body]:
         """The addresses of these leaders on the listener that the client is connected to."""
-        found: list[dict[str, Any]] = []
+        found: list[FetchResponse.NodeEndpoint.Body] = []
         for broker_id in self._leaders:
             broker = self._image.brokers.get(broker_id)
             address = None if broker is None else broker.listeners.get(self._listener_name)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.replica.deletion import maybe_settle_deletions
@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from kafkalab.engine.log.region import FileRegion
+    from kafkalab.engine.protocol.messages import FetchResponse
     from kafkalab.engine.replica.delayed_fetch import FetchOperation
     from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
 
@@ -138,16 +139,16 @@ def read(partition: Partition, fetch: FetchOperation, item: FetchItem, max_bytes
         if diverging is not None:
             if diverging[1] < 0:
                 raise ApiError(Errors.OFFSET_OUT_OF_RANGE, f"The end of leader epoch {item.last_fetched_epoch} is not known here")
-            return _without_records(partition, diverging_epoch={"epoch": diverging[0], "end_offset": diverging[1]})
+            return _without_records(partition, {"diverging_epoch": {"epoch": diverging[0], "end_offset": diverging[1]}})
     if offset > log_end or offset < log_start_offset:
         raise ApiError(
             Errors.OFFSET_OUT_OF_RANGE, f"Offset {offset} of {partition.topic_partition} is not in {log_start_offset} to {log_end}"
         )
-    aborted: Sequence[PartitionResponse] | None = () if fetch.read_committed else None
+    aborted: Sequence[FetchResponse.AbortedTransaction.Body] | None = () if fetch.read_committed else None
     # A consumer whose fetch has waited here for data gets it here.
     preferred = preferred_replica(partition, fetch.rack, offset) if fetch.rack and partition.is_leader and fetch.host is None else None
     if preferred is not None:
-        return _without_records(partition, aborted_transactions=aborted, preferred_read_replica=preferred)
+        return _without_records(partition, {"aborted_transactions": aborted, "preferred_read_replica": preferred})
     records: bytes | FileRegion
     if max_bytes < 0 and offset < bound:
         raise ApiError(Errors.UNKNOWN_SERVER_ERROR, f"Invalid max size {max_bytes} for a read of {partition.topic_partition}")
@@ -174,7 +175,7 @@ def read(partition: Partition, fetch: FetchOperation, item: FetchItem, max_bytes
     }
 
 
-def _without_records(partition: Partition, **fields: Any) -> PartitionResponse:
+def _without_records(partition: Partition, fields: PartitionResponse) -> PartitionResponse:
     """A response that names another place to read from: an earlier offset, or another replica."""
     high_watermark = partition.high_watermark
     return {

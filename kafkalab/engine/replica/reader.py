@@ -157,7 +157,7 @@ class ReplicaReader:
                     self._hosted.storage_failed(partition, e)
                     result = failed_fetch(item, Errors.KAFKA_STORAGE_ERROR)
                 else:
-                    if result is not None and (n := len(result["records"])):
+                    if result is not None and (n := len(result["records"] or b"")):
                         size += n
                         left = left - n if n < left else 0
                 if left < 0:

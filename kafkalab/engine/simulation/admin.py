@@ -7,16 +7,32 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.cluster.commands import setting_text
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.configs import Operation
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.simulation.client import BACKOFF_MS, REQUEST_TIMEOUT_MS, SimClient
 from kafkalab.engine.simulation.environment import SimEnvironment
 from kafkalab.engine.simulation.loop import Address
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        AddRaftVoterRequest,
+        AlterPartitionReassignmentsRequest,
+        AlterPartitionReassignmentsResponse,
+        Api,
+        BodyFor,
+        CreateTopicsRequest,
+        CreateTopicsResponse,
+        DeleteTopicsRequest,
+        IncrementalAlterConfigsRequest,
+        IncrementalAlterConfigsResponse,
+        RemoveRaftVoterRequest,
+    )
 
 ANSWER_WITHIN_MS: Final = 60_000.0
 VOTERS_WITHIN_MS: Final = 10_000.0
@@ -30,9 +46,9 @@ class SimAdmin(SimClient):
 
     def request(
         self,
-        api_key: ApiKey,
-        body: Mapping[str, Any],
-        on_answer: Callable[[Any], bool],
+        api_key: Api[BodyT, DecodedT],
+        body: BodyFor[BodyT],
+        on_answer: Callable[[DecodedT], bool],
         *,
         version: int | None = None,
         within_ms: float = ANSWER_WITHIN_MS,
@@ -50,7 +66,7 @@ class SimAdmin(SimClient):
                 self.rng.choice(list(self._bootstrap)), api_key, body, answered, timeout_ms=REQUEST_TIMEOUT_MS, version=version
             )
 
-        def answered(response: Any | None) -> None:
+        def answered(response: DecodedT | None) -> None:
             if response is None or not on_answer(response):
                 self.later(BACKOFF_MS * (0.5 + self.rng.random()), attempt)
 
@@ -70,8 +86,10 @@ class SimAdmin(SimClient):
 
         :param assignments: the replicas of each partition, instead of a number of partitions and a replication factor.
         """
-        placed = [{"partition_index": index, "broker_ids": list(replicas)} for index, replicas in sorted(assignments.items())]
-        topic = {
+        placed: list[CreateTopicsRequest.Assignment.Body] = [
+            {"partition_index": index, "broker_ids": list(replicas)} for index, replicas in sorted(assignments.items())
+        ]
+        topic: CreateTopicsRequest.Topic.Body = {
             "name": name,
             "num_partitions": -1 if placed else partitions,
             "replication_factor": -1 if placed else replication_factor,
@@ -79,7 +97,7 @@ class SimAdmin(SimClient):
             "configs": [{"name": key, "value": setting_text(value)} for key, value in config.items()],
         }
 
-        def answered(response: Any) -> bool:
+        def answered(response: CreateTopicsResponse) -> bool:
             error = Errors(response.topics[0].error_code)
             if error not in (Errors.NONE, Errors.TOPIC_ALREADY_EXISTS, Errors.NOT_CONTROLLER, Errors.REQUEST_TIMED_OUT):
                 self.world.fail("refused", f"topic {name}: {error.name} {response.topics[0].error_message}")
@@ -89,7 +107,7 @@ class SimAdmin(SimClient):
 
     def delete_topic(self, name: str) -> None:
         """Delete a topic."""
-        body = {"topics": [{"name": name, "topic_id": None}], "topic_names": [name], "timeout": 30_000}
+        body: DeleteTopicsRequest.Body = {"topics": [{"name": name, "topic_id": None}], "topic_names": [name], "timeout": 30_000}
         self.request(
             ApiKey.DELETE_TOPICS,
             body,
@@ -98,7 +116,7 @@ class SimAdmin(SimClient):
 
     def alter_config(self, resource_type: int, name: str, config: Mapping[str, object], on_done: Callable[[], None] = lambda: None) -> None:
         """Change settings of a topic or of brokers; None removes one."""
-        configs = [
+        configs: list[IncrementalAlterConfigsRequest.Config.Body] = [
             {
                 "name": key,
                 "config_operation": Operation.DELETE if value is None else Operation.SET,
@@ -107,13 +125,16 @@ class SimAdmin(SimClient):
             for key, value in config.items()
         ]
 
-        def answered(response: Any) -> bool:
+        def answered(response: IncrementalAlterConfigsResponse) -> bool:
             if Errors(response.responses[0].error_code) is not Errors.NONE:
                 return False
             on_done()
             return True
 
-        body = {"resources": [{"resource_type": resource_type, "resource_name": name, "configs": configs}], "validate_only": False}
+        body: IncrementalAlterConfigsRequest.Body = {
+            "resources": [{"resource_type": resource_type, "resource_name": name, "configs": configs}],
+            "validate_only": False,
+        }
         self.request(ApiKey.INCREMENTAL_ALTER_CONFIGS, body, answered)
 
     def reassign(
@@ -131,8 +152,11 @@ class SimAdmin(SimClient):
         :param answered: called with each response's error; returns whether it is final. The request is repeated until
         then.
         """
-        moved = {"partition_index": partition, "replicas": None if replicas is None else list(replicas)}
-        body = {
+        moved: AlterPartitionReassignmentsRequest.Partition.Body = {
+            "partition_index": partition,
+            "replicas": None if replicas is None else list(replicas),
+        }
+        body: AlterPartitionReassignmentsRequest.Body = {
             "timeout": 10_000,
             "allow_replication_factor_change": True,
             "topics": [{"name": topic, "partitions": [moved]}],
@@ -152,7 +176,7 @@ class SimAdmin(SimClient):
     ) -> None:
         """Add a controller to the voters."""
         host, port = address
-        body = {
+        body: AddRaftVoterRequest.Body = {
             "cluster_id": cluster_id,
             "timeout": 5_000,
             "voter_id": node_id,
@@ -164,11 +188,11 @@ class SimAdmin(SimClient):
 
     def remove_voter(self, cluster_id: str, node_id: int, directory_id: uuid.UUID | None, on_answer: Callable[[Errors], None]) -> None:
         """Remove a controller from the voters."""
-        body = {"cluster_id": cluster_id, "voter_id": node_id, "voter_directory_id": directory_id}
+        body: RemoveRaftVoterRequest.Body = {"cluster_id": cluster_id, "voter_id": node_id, "voter_directory_id": directory_id}
         self.request(ApiKey.REMOVE_RAFT_VOTER, body, lambda response: _report(on_answer, response), within_ms=VOTERS_WITHIN_MS)
 
 
-def _reassignment_error(response: Any) -> Errors:
+def _reassignment_error(response: AlterPartitionReassignmentsResponse) -> Errors:
     """The error in the response to a reassignment of one partition."""
     if response.error_code or not response.responses:
         return Errors(response.error_code)

@@ -5,15 +5,19 @@ from __future__ import annotations
 import uuid
 from collections.abc import Callable, Mapping
 from random import Random
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.server.node_network import NodeNetwork
 from kafkalab.engine.simulation.environment import SimEnvironment
 from kafkalab.engine.simulation.machine import SimClock
 from kafkalab.engine.simulation.scheduler import Handle
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor, MetadataRequest, MetadataResponse
 
 BACKOFF_MS: Final = 100.0
 METADATA_TIMEOUT_MS: Final = 5_000.0
@@ -90,7 +94,12 @@ class SimClient:
         return self.rng.choice(known)
 
     def ask(
-        self, node_id: int, api_key: ApiKey, body: Mapping[str, Any], on_response: Callable[[Any | None], None], timeout_ms: float
+        self,
+        node_id: int,
+        api_key: Api[BodyT, DecodedT],
+        body: BodyFor[BodyT],
+        on_response: Callable[[DecodedT | None], None],
+        timeout_ms: float,
     ) -> None:
         """Send one request; the callback gets None when there was no response in time."""
         self.network.send(node_id, api_key, body, on_response, timeout_ms=timeout_ms, version=VERSIONS.get(api_key))
@@ -107,13 +116,16 @@ class SimClient:
         self.later(delay_ms, self._ask_metadata)
 
     def _ask_metadata(self) -> None:
-        body = {"topics": [{"topic_id": None, "name": topic} for topic in self.topics], "allow_auto_topic_creation": False}
+        body: MetadataRequest.Body = {
+            "topics": [{"topic_id": None, "name": topic} for topic in self.topics],
+            "allow_auto_topic_creation": False,
+        }
         # Sometimes forget the known brokers, which may all have moved, and use a bootstrap address.
         if self.rng.random() < 0.2:
             self._brokers.clear()
         self.ask(self.some_broker(), ApiKey.METADATA, body, self._learned, METADATA_TIMEOUT_MS)
 
-    def _learned(self, response: Any | None) -> None:
+    def _learned(self, response: MetadataResponse | None) -> None:
         if response is None or not response.brokers:
             self._brokers.clear()
             self.later(BACKOFF_MS * (0.5 + self.rng.random()), self._ask_metadata)
@@ -122,7 +134,7 @@ class SimClient:
         self._metadata_at_ms = self.clock.now_ms()
         self._brokers = {broker.node_id: (broker.host, broker.port) for broker in response.brokers}
         for topic in response.topics:
-            if topic.error_code:
+            if topic.error_code or topic.name is None or topic.topic_id is None:
                 continue
             if self.topic_ids.get(topic.name) != topic.topic_id:
                 self.topic_ids[topic.name] = topic.topic_id

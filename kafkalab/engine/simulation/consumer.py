@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import lru_cache
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.ids import ZERO_UUID, TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, records_of
 from kafkalab.engine.simulation.client import BACKOFF_MS, REQUEST_TIMEOUT_MS, SimClient
 from kafkalab.engine.simulation.committed_records import CommittedRecords
 from kafkalab.engine.simulation.environment import SimEnvironment
 from kafkalab.engine.simulation.history import History, Poll
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchRequest, FetchResponse, ListOffsetsRequest, ListOffsetsResponse
 
 FETCH_WAIT_MS: Final = 500
 FETCH_BYTES: Final = 1_048_576
@@ -97,7 +100,7 @@ class SimConsumer(SimClient):
         """``wanted`` contains the position and the leader epoch of each partition to read. A session (KIP-227) saves
         repeating them."""
         session = self._sessions.get(leader) or self._sessions.setdefault(leader, _FetchSession())
-        topics: dict[str, list[dict[str, Any]]] = {}
+        topics: dict[str, list[FetchRequest.Partition.Body]] = {}
         forgotten: dict[str, list[int]] = {}
         known = session.partitions
         for tp, what in wanted.items():
@@ -116,7 +119,7 @@ class SimConsumer(SimClient):
             if tp not in wanted:
                 forgotten.setdefault(tp[0], []).append(tp[1])
         session.partitions = wanted
-        body = {
+        body: FetchRequest.Body = {
             "max_wait": FETCH_WAIT_MS,
             "min_bytes": 1,
             "max_bytes": 50 * FETCH_BYTES,
@@ -132,7 +135,7 @@ class SimConsumer(SimClient):
         self._fetching.add(leader)
         run = self.run_number
 
-        def answered(response: Any | None) -> None:
+        def answered(response: FetchResponse | None) -> None:
             self._fetching.discard(leader)
             if response is None or response.error_code:
                 # The next request opens a new session.
@@ -150,7 +153,7 @@ class SimConsumer(SimClient):
 
         self.ask(leader, ApiKey.FETCH, body, answered, REQUEST_TIMEOUT_MS)
 
-    def _fetched(self, response: Any | None) -> None:
+    def _fetched(self, response: FetchResponse | None) -> None:
         if response is None or response.error_code:
             if response is not None and Errors(response.error_code) in SESSION_ERRORS:
                 self._fetch_all()
@@ -158,7 +161,7 @@ class SimConsumer(SimClient):
                 self._wait()
             return
         for topic in response.responses:
-            name = self.topic_names.get(topic.topic_id, "")
+            name = self.topic_names.get(topic.topic_id or ZERO_UUID, "")
             for partition in topic.partitions:
                 tp = TopicPartition(name, partition.partition_index)
                 error = partition.error_code
@@ -178,7 +181,7 @@ class SimConsumer(SimClient):
                         self._read(tp, partition.records, partition.aborted_transactions or ())
         self._fetch_all()
 
-    def _read(self, tp: TopicPartition, data: bytes, aborted: Sequence[Any]) -> None:
+    def _read(self, tp: TopicPartition, data: bytes, aborted: Sequence[FetchResponse.AbortedTransaction]) -> None:
         position = self.positions[tp]
         parse = _parse if aborted else _parse_shared
         next_offset, records, epochs = parse(data, position, aborted)
@@ -196,14 +199,14 @@ class SimConsumer(SimClient):
             self._wait()
             return
         topic, partition = tp
-        body = {
+        body: ListOffsetsRequest.Body = {
             "replica_id": -1,
             "isolation_level": 0,
             "topics": [{"name": topic, "partitions": [{"partition_index": partition, "current_leader_epoch": -1, "timestamp": EARLIEST}]}],
         }
         self._resetting.add(tp)
 
-        def answered(response: Any | None) -> None:
+        def answered(response: ListOffsetsResponse | None) -> None:
             self._resetting.discard(tp)
             found = None if response is None else response.topics[0].partitions[0]
             if found is not None and not found.error_code:
@@ -217,7 +220,9 @@ class SimConsumer(SimClient):
         self.ask(leader, ApiKey.LIST_OFFSETS, body, answered, REQUEST_TIMEOUT_MS)
 
 
-def _parse(data: bytes, position: int, aborted: Sequence[Any]) -> tuple[int, tuple[tuple[int, bytes], ...], tuple[int, ...]]:
+def _parse(
+    data: bytes, position: int, aborted: Sequence[FetchResponse.AbortedTransaction]
+) -> tuple[int, tuple[tuple[int, bytes], ...], tuple[int, ...]]:
     """The next position, and the records that a consumer returns, with their leader epochs."""
     next_offset = position
     records: list[tuple[int, bytes]] = []

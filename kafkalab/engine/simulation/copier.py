@@ -7,7 +7,7 @@ at all, if the offsets of a transaction are committed without its records, or th
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
@@ -16,6 +16,15 @@ from kafkalab.engine.simulation.consumer import SimConsumer
 from kafkalab.engine.simulation.environment import SimEnvironment
 from kafkalab.engine.simulation.history import Commit, CommitRead, History, Outcome, Send
 from kafkalab.engine.simulation.transactor import CRASH_PROBABILITY, SimTransactor
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        FetchResponse,
+        OffsetFetchRequest,
+        OffsetFetchResponse,
+        TxnOffsetCommitRequest,
+        TxnOffsetCommitResponse,
+    )
 
 
 class CopierInput(SimConsumer):
@@ -42,7 +51,7 @@ class CopierInput(SimConsumer):
         taken, self._unread = self._unread, []
         return taken
 
-    def _read(self, tp: TopicPartition, data: bytes, aborted: Sequence[Any]) -> None:
+    def _read(self, tp: TopicPartition, data: bytes, aborted: Sequence[FetchResponse.AbortedTransaction]) -> None:
         known = len(self.history.polls)
         super()._read(tp, data, aborted)
         for poll in self.history.polls[known:]:
@@ -94,7 +103,7 @@ class SimCopier(SimTransactor):
         """Continue where the last committed transaction has ended."""
         asked_ms = self.clock.now_ms()
 
-        def answered(error: Errors, response: Any) -> None:
+        def answered(error: Errors, response: OffsetFetchResponse) -> None:
             if error:
                 self._refused(error, "fetching offsets")
                 return
@@ -108,12 +117,17 @@ class SimCopier(SimTransactor):
             self.input.seek(positions)
             self._pause()
 
-        topics = [{"name": name, "partition_indexes": indexes} for name, indexes in _by_topic(self.sources).items()]
-        body = {"groups": [{"group_id": self.group, "member_id": None, "member_epoch": -1, "topics": topics}], "require_stable": True}
+        topics: list[OffsetFetchRequest.GroupTopic.Body] = [
+            {"name": name, "partition_indexes": indexes} for name, indexes in _by_topic(self.sources).items()
+        ]
+        body: OffsetFetchRequest.Body = {
+            "groups": [{"group_id": self.group, "member_id": None, "member_epoch": -1, "topics": topics}],
+            "require_stable": True,
+        }
         self._ask_coordinator(ApiKey.OFFSET_FETCH, body, answered, self.group)
 
     def _commit_offsets(self) -> None:
-        topics = [
+        topics: list[TxnOffsetCommitRequest.Topic.Body] = [
             {
                 "name": name,
                 "partitions": [
@@ -128,7 +142,7 @@ class SimCopier(SimTransactor):
             }
             for name, indexes in _by_topic(self._offsets).items()
         ]
-        body = {
+        body: TxnOffsetCommitRequest.Body = {
             "transactional_id": self.name,
             "group_id": self.group,
             "producer_id": self._producer[0],
@@ -139,7 +153,7 @@ class SimCopier(SimTransactor):
             "topics": topics,
         }
 
-        def answered(error: Errors, response: Any) -> None:
+        def answered(error: Errors, response: TxnOffsetCommitResponse) -> None:
             if error:
                 self._refused(error, "committing offsets")
             else:

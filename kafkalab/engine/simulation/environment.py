@@ -12,6 +12,7 @@ from random import Random
 from typing import Any, Final
 
 from kafkalab.engine.faults.network import CLIENTS
+from kafkalab.engine.protocol.codec import check_keys
 from kafkalab.engine.simulation.loop import Address, SimLoop
 from kafkalab.engine.simulation.network import SimNetwork
 from kafkalab.engine.simulation.scheduler import Scheduler
@@ -55,8 +56,8 @@ class SimEnvironment(ABC):
         self.failure: SimulationFailed | None = None
         self._loop = self.client_loop("10.1.255.254")
         self._client_machines = 0
-        self.closers: list[Callable[[], None]] = []
-        """Called at the end of the run, to end the clients."""
+        self.closers: list[Callable[[], None]] = [check_keys()]
+        """Called at the end of the run, to end the clients and the check of message keys."""
 
     @property
     @abstractmethod

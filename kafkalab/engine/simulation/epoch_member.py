@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.ids import ZERO_UUID, TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.simulation.history import Ownership
 from kafkalab.engine.simulation.member import HEARTBEAT_MS, REBALANCE_TIMEOUT_MS, SimMember
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, OffsetCommitRequest
 
 _REJOIN: Final = frozenset({Errors.FENCED_MEMBER_EPOCH, Errors.STALE_MEMBER_EPOCH, Errors.UNKNOWN_MEMBER_ID, Errors.GROUP_ID_NOT_FOUND})
 
@@ -38,7 +41,7 @@ class SimEpochMember(SimMember):
         is_joining = not self.epoch
         asked_ms = self.clock.now_ms()
         named = [self._ownerships[tp] for tp in self.owned]
-        body = {
+        body: ConsumerGroupHeartbeatRequest.Body = {
             "group_id": self.group,
             "member_id": self.name,
             "member_epoch": self.epoch,
@@ -47,7 +50,7 @@ class SimEpochMember(SimMember):
             "topic_partitions": self._by_topic_id(self.owned),
         }
 
-        def answered(response: Any | None) -> None:
+        def answered(response: ConsumerGroupHeartbeatResponse | None) -> None:
             if response is not None and not response.error_code:
                 for ownership in named:
                     ownership.until_ms = asked_ms
@@ -55,13 +58,13 @@ class SimEpochMember(SimMember):
 
         self._ask(ApiKey.CONSUMER_GROUP_HEARTBEAT, body, answered)
 
-    def _by_topic_id(self, partitions: Iterable[TopicPartition]) -> list[dict[str, Any]]:
+    def _by_topic_id(self, partitions: Iterable[TopicPartition]) -> list[ConsumerGroupHeartbeatRequest.TopicPartition.Body]:
         topics: dict[str, list[int]] = {}
         for topic, partition in sorted(partitions):
             topics.setdefault(topic, []).append(partition)
         return [{"topic_id": self.topic_ids[topic], "partitions": numbers} for topic, numbers in topics.items()]
 
-    def _heard(self, response: Any | None) -> None:
+    def _heard(self, response: ConsumerGroupHeartbeatResponse | None) -> None:
         if response is None:
             self._elsewhere()
             return
@@ -71,7 +74,7 @@ class SimEpochMember(SimMember):
         self.epoch = response.member_epoch
         if response.assignment is not None:
             found = response.assignment.topic_partitions
-            self._assigned({TopicPartition(self.topic_names[topic.topic_id], p) for topic in found for p in topic.partitions})
+            self._assigned({TopicPartition(self.topic_names[topic.topic_id or ZERO_UUID], p) for topic in found for p in topic.partitions})
         self._heartbeat = self.later(HEARTBEAT_MS, self._beat)
 
     def _assigned(self, assigned: set[TopicPartition]) -> None:
@@ -104,7 +107,7 @@ class SimEpochMember(SimMember):
         super()._got_offsets(found, asked_ms)
         self.positions |= kept
 
-    def _commit_body(self, generation: int, positions: Mapping[TopicPartition, int]) -> dict[str, Any]:
+    def _commit_body(self, generation: int, positions: Mapping[TopicPartition, int]) -> OffsetCommitRequest.Body:
         return super()._commit_body(self.epoch, positions)
 
     def _refused(self, error: Errors, what: str) -> None:

@@ -6,7 +6,7 @@ The leader assigns the partitions round-robin. After any error that it does not 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kio.schema.consumer_protocol_assignment.v0.data import ConsumerProtocolAssignment
 from kio.schema.consumer_protocol_subscription.v0.data import ConsumerProtocolSubscription
@@ -17,11 +17,31 @@ from kafkalab.engine.coordinator.group.embedded import assigned_partitions
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.compiler import compile_writer, write_with
 from kafkalab.engine.protocol.layout import layout_of_schema
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.simulation.client import BACKOFF_MS, REQUEST_TIMEOUT_MS
 from kafkalab.engine.simulation.consumer import SimConsumer
 from kafkalab.engine.simulation.environment import SimEnvironment
 from kafkalab.engine.simulation.history import Commit, CommitRead, History
 from kafkalab.engine.simulation.scheduler import Handle
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        Api,
+        BodyFor,
+        FindCoordinatorRequest,
+        FindCoordinatorResponse,
+        HeartbeatRequest,
+        HeartbeatResponse,
+        JoinGroupRequest,
+        JoinGroupResponse,
+        LeaveGroupRequest,
+        OffsetCommitRequest,
+        OffsetCommitResponse,
+        OffsetFetchRequest,
+        OffsetFetchResponse,
+        SyncGroupRequest,
+        SyncGroupResponse,
+    )
 
 SESSION_TIMEOUT_MS: Final = 10_000
 REBALANCE_TIMEOUT_MS: Final = 20_000
@@ -91,7 +111,10 @@ class SimMember(SimConsumer):
         self.is_leaving = True
         self._stop_working()
         if self._coordinator is not None and self._member_id:
-            body = {"group_id": self.group, "members": [{"member_id": self._member_id, "group_instance_id": None, "reason": "done"}]}
+            body: LeaveGroupRequest.Body = {
+                "group_id": self.group,
+                "members": [{"member_id": self._member_id, "group_instance_id": None, "reason": "done"}],
+            }
             self._ask(ApiKey.LEAVE_GROUP, body, lambda response: None)
 
     # --- joining ---------------------------------------------------------------------------------------
@@ -124,11 +147,17 @@ class SimMember(SimConsumer):
         self._coordinator = None
         self._join_anew(BACKOFF_MS * (0.5 + self.rng.random()))
 
-    def _ask(self, api_key: ApiKey, body: Mapping[str, Any], on_response: Any, timeout_ms: float = REQUEST_TIMEOUT_MS) -> None:
+    def _ask(
+        self,
+        api_key: Api[BodyT, DecodedT],
+        body: BodyFor[BodyT],
+        on_response: Callable[[DecodedT | None], None],
+        timeout_ms: float = REQUEST_TIMEOUT_MS,
+    ) -> None:
         attempt = self._attempt
         assert self._coordinator is not None, "the coordinator is known"
 
-        def answered(response: Any | None) -> None:
+        def answered(response: DecodedT | None) -> None:
             if attempt == self._attempt:
                 on_response(response)
 
@@ -137,7 +166,7 @@ class SimMember(SimConsumer):
     def _find_coordinator(self) -> None:
         attempt = self._attempt
 
-        def answered(response: Any | None) -> None:
+        def answered(response: FindCoordinatorResponse | None) -> None:
             if attempt != self._attempt:
                 return
             found = None if response is None else response.coordinators[0]
@@ -151,14 +180,14 @@ class SimMember(SimConsumer):
             else:
                 self._join()
 
-        body = {"key_type": _GROUP_KEY_TYPE, "coordinator_keys": [self.group]}
+        body: FindCoordinatorRequest.Body = {"key_type": _GROUP_KEY_TYPE, "coordinator_keys": [self.group]}
         version = _VERSIONS[ApiKey.FIND_COORDINATOR]
         self.network.send(self.some_broker(), ApiKey.FIND_COORDINATOR, body, answered, timeout_ms=REQUEST_TIMEOUT_MS, version=version)
 
     def _join(self) -> None:
         if self._coordinator is None or self.is_leaving:
             return
-        body = {
+        body: JoinGroupRequest.Body = {
             "group_id": self.group,
             "session_timeout": SESSION_TIMEOUT_MS,
             "rebalance_timeout": REBALANCE_TIMEOUT_MS,
@@ -170,7 +199,7 @@ class SimMember(SimConsumer):
         }
         self._ask(ApiKey.JOIN_GROUP, body, self._joined, REBALANCE_TIMEOUT_MS + 5_000.0)
 
-    def _joined(self, response: Any | None) -> None:
+    def _joined(self, response: JoinGroupResponse | None) -> None:
         if response is None:
             self._elsewhere()
             return
@@ -185,13 +214,13 @@ class SimMember(SimConsumer):
             self.generation = response.generation_id
             self._sync(response)
 
-    def _sync(self, joined: Any) -> None:
-        assignments: list[dict[str, Any]] = []
+    def _sync(self, joined: JoinGroupResponse) -> None:
+        assignments: list[SyncGroupRequest.Assignment.Body] = []
         if joined.leader == self._member_id:
             members = sorted(member.member_id for member in joined.members)
             dealt = {member: self._all_partitions[turn :: len(members)] for turn, member in enumerate(members)}
             assignments = [{"member_id": member, "assignment": _assignment(partitions)} for member, partitions in dealt.items()]
-        body = {
+        body: SyncGroupRequest.Body = {
             "group_id": self.group,
             "generation_id": self.generation,
             "member_id": self._member_id,
@@ -202,7 +231,7 @@ class SimMember(SimConsumer):
         }
         self._ask(ApiKey.SYNC_GROUP, body, self._synced, REBALANCE_TIMEOUT_MS + 5_000.0)
 
-    def _synced(self, response: Any | None) -> None:
+    def _synced(self, response: SyncGroupResponse | None) -> None:
         if response is None:
             self._elsewhere()
             return
@@ -238,7 +267,7 @@ class SimMember(SimConsumer):
         topics: dict[str, list[int]] = {}
         for topic, partition in partitions:
             topics.setdefault(topic, []).append(partition)
-        group = {
+        group: OffsetFetchRequest.Group.Body = {
             "group_id": self.group,
             "member_id": None,
             "member_epoch": -1,
@@ -246,7 +275,7 @@ class SimMember(SimConsumer):
         }
         asked_ms = self.clock.now_ms()
 
-        def answered(response: Any | None) -> None:
+        def answered(response: OffsetFetchResponse | None) -> None:
             if response is None:
                 self._elsewhere()
                 return
@@ -285,14 +314,14 @@ class SimMember(SimConsumer):
         self._commit = self.later(COMMIT_MS * (0.5 + self.rng.random()), self._commit_now)
 
     def _beat(self) -> None:
-        body = {
+        body: HeartbeatRequest.Body = {
             "group_id": self.group,
             "generation_id": self.generation,
             "member_id": self._member_id,
             "group_instance_id": None,
         }
 
-        def answered(response: Any | None) -> None:
+        def answered(response: HeartbeatResponse | None) -> None:
             if response is None:
                 self._elsewhere()
                 return
@@ -338,7 +367,7 @@ class SimMember(SimConsumer):
         assert self._coordinator is not None, "the coordinator is known"
         attempt, asked_ms = self._attempt, self.clock.now_ms()
 
-        def answered(response: Any | None) -> None:
+        def answered(response: OffsetCommitResponse | None) -> None:
             result: tuple[list[TopicPartition], Errors] = [], Errors.NETWORK_EXCEPTION
             if response is not None:
                 result = self._note_commits(response, positions, generation, asked_ms)
@@ -348,8 +377,8 @@ class SimMember(SimConsumer):
         body, version = self._commit_body(generation, positions), _VERSIONS[ApiKey.OFFSET_COMMIT]
         self.network.send(self._coordinator, ApiKey.OFFSET_COMMIT, body, answered, timeout_ms=REQUEST_TIMEOUT_MS, version=version)
 
-    def _commit_body(self, generation: int, positions: Mapping[TopicPartition, int]) -> dict[str, Any]:
-        topics: dict[str, list[dict[str, Any]]] = {}
+    def _commit_body(self, generation: int, positions: Mapping[TopicPartition, int]) -> OffsetCommitRequest.Body:
+        topics: dict[str, list[OffsetCommitRequest.Partition.Body]] = {}
         for (topic, partition), position in positions.items():
             topics.setdefault(topic, []).append(
                 {"partition_index": partition, "committed_offset": position, "committed_leader_epoch": -1, "committed_metadata": ""}

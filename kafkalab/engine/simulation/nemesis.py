@@ -11,13 +11,24 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from random import Random
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.configs import Operation
 from kafkalab.engine.metadata.image import CONFIG_TOPIC
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.simulation.world import SimWorld
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        Api,
+        BodyFor,
+        CreateTopicsRequest,
+        DeleteTopicsRequest,
+        ElectLeadersRequest,
+        IncrementalAlterConfigsRequest,
+    )
 
 CLOCK_JUMP_MAX_S: Final = 1_200.0
 """Brokers reject records whose timestamps are an hour ahead of their clock, so two jumps must add up to less."""
@@ -341,10 +352,12 @@ class Nemesis:
 
     # --- administration --------------------------------------------------------------------------------
 
-    def _ask(self, api_key: ApiKey, body: Mapping[str, Any], code: Callable[[Any], int], expected: frozenset[Errors]) -> None:
+    def _ask(
+        self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], code: Callable[[DecodedT], int], expected: frozenset[Errors]
+    ) -> None:
         """Send a request; an unexpected error fails the run."""
 
-        def answered(response: Any) -> bool:
+        def answered(response: DecodedT) -> bool:
             return self._is_final(api_key.name, Errors(code(response)), expected)
 
         self._world.admin.request(api_key, body, answered, within_ms=ASK_WITHIN_MS)
@@ -375,7 +388,7 @@ class Nemesis:
         return (lambda: ask(None)) if is_cancelled else _nothing
 
     def _elect(self, episode: Episode) -> Callable[[], None] | None:
-        body = {"election_type": 0, "topic_partitions": None, "timeout": 10_000}
+        body: ElectLeadersRequest.Body = {"election_type": 0, "topic_partitions": None, "timeout": 10_000}
         self._ask(ApiKey.ELECT_LEADERS, body, lambda response: response.error_code, frozenset({Errors.NONE}))
         return _nothing
 
@@ -409,8 +422,11 @@ class Nemesis:
         value = rng.choice(ALTERATIONS[setting])
 
         def alter(operation: int, value: str | None) -> None:
-            configs = [{"name": setting, "config_operation": operation, "value": value}]
-            body = {"resources": [{"resource_type": CONFIG_TOPIC, "resource_name": topic, "configs": configs}], "validate_only": False}
+            configs: list[IncrementalAlterConfigsRequest.Config.Body] = [{"name": setting, "config_operation": operation, "value": value}]
+            body: IncrementalAlterConfigsRequest.Body = {
+                "resources": [{"resource_type": CONFIG_TOPIC, "resource_name": topic, "configs": configs}],
+                "validate_only": False,
+            }
             self._ask(ApiKey.INCREMENTAL_ALTER_CONFIGS, body, lambda response: response.responses[0].error_code, frozenset({Errors.NONE}))
 
         alter(Operation.SET, value)
@@ -419,8 +435,14 @@ class Nemesis:
     def _create_topic(self, episode: Episode) -> Callable[[], None]:
         rng = Random(int(episode.amount))
         name = f"made-{int(episode.at_ms)}"
-        topic = {"name": name, "num_partitions": rng.randint(1, 4), "replication_factor": -1, "assignments": [], "configs": []}
-        body = {"topics": [topic], "timeout": 10_000, "validate_only": False}
+        topic: CreateTopicsRequest.Topic.Body = {
+            "name": name,
+            "num_partitions": rng.randint(1, 4),
+            "replication_factor": -1,
+            "assignments": [],
+            "configs": [],
+        }
+        body: CreateTopicsRequest.Body = {"topics": [topic], "timeout": 10_000, "validate_only": False}
         self._ask(
             ApiKey.CREATE_TOPICS,
             body,
@@ -429,7 +451,7 @@ class Nemesis:
         )
 
         def undo() -> None:
-            away = {"topics": [{"name": name, "topic_id": None}], "topic_names": [name], "timeout": 10_000}
+            away: DeleteTopicsRequest.Body = {"topics": [{"name": name, "topic_id": None}], "topic_names": [name], "timeout": 10_000}
             self._ask(
                 ApiKey.DELETE_TOPICS,
                 away,

@@ -12,13 +12,16 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from enum import Enum
 from random import Random
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.metadata.image import PartitionRegistration
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.simulation.nemesis import ASK_WITHIN_MS, REASSIGN_EXPECTED, TRY_AGAIN
 from kafkalab.engine.simulation.world import SimWorld
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import UnregisterBrokerResponse
 
 NEWCOMER_ID: Final = 4
 LOOK_MS: Final = 500.0
@@ -147,7 +150,7 @@ class Newcomer:
         return len(found)
 
     def _unregister(self) -> None:
-        def answered(response: Any) -> bool:
+        def answered(response: UnregisterBrokerResponse) -> bool:
             error = Errors(response.error_code)
             if error in (Errors.NONE, Errors.BROKER_ID_NOT_REGISTERED):
                 self._tell(f"broker {NEWCOMER_ID} is unregistered")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
@@ -12,6 +12,9 @@ from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.simulation.client import BACKOFF_MS, REQUEST_TIMEOUT_MS, RETRIABLE, SimClient
 from kafkalab.engine.simulation.environment import SimEnvironment
 from kafkalab.engine.simulation.history import History, Outcome, Send
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import InitProducerIdRequest, InitProducerIdResponse, ProduceRequest, ProduceResponse
 
 DELIVERY_TIMEOUT_MS: Final = 30_000.0
 IN_FLIGHT_MAX: Final = 5
@@ -110,12 +113,17 @@ class SimProducer(SimClient):
 
     def _begin(self) -> None:
         if self._producer_id is None:
-            body = {"transactional_id": None, "transaction_timeout": 60_000, "producer_id": -1, "producer_epoch": -1}
+            body: InitProducerIdRequest.Body = {
+                "transactional_id": None,
+                "transaction_timeout": 60_000,
+                "producer_id": -1,
+                "producer_epoch": -1,
+            }
             self.ask(self.some_broker(), ApiKey.INIT_PRODUCER_ID, body, self._got_id, REQUEST_TIMEOUT_MS)
             return
         self._tick()
 
-    def _got_id(self, response: Any | None) -> None:
+    def _got_id(self, response: InitProducerIdResponse | None) -> None:
         if response is None or response.error_code:
             self.later(BACKOFF_MS, lambda: self.refresh(self._begin))
             return
@@ -176,19 +184,19 @@ class SimProducer(SimClient):
         batch.was_sent = True
         lane.in_flight.append(batch)
         topic, partition = lane.tp
-        body = {
+        body: ProduceRequest.Body = {
             "transactional_id": None,
             "acks": self.acks,
             "timeout": int(REQUEST_TIMEOUT_MS),
             "topic_data": [{"name": topic, "partition_data": [{"index": partition, "records": records}]}],
         }
 
-        def answered(response: Any | None) -> None:
+        def answered(response: ProduceResponse | None) -> None:
             self._answered(lane, batch, response)
 
         self.ask(leader, ApiKey.PRODUCE, body, answered, REQUEST_TIMEOUT_MS + 2_000.0)
 
-    def _answered(self, lane: _Lane, batch: _Batch, response: Any | None) -> None:
+    def _answered(self, lane: _Lane, batch: _Batch, response: ProduceResponse | None) -> None:
         lane.in_flight.remove(batch)
         if response is None:
             batch.may_be_there = True

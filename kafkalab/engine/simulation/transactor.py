@@ -8,15 +8,32 @@ unknown; then the records must all be there, or none.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.simulation.client import BACKOFF_MS, REQUEST_TIMEOUT_MS, RETRIABLE, SimClient
 from kafkalab.engine.simulation.environment import SimEnvironment
 from kafkalab.engine.simulation.history import History, Outcome, Send
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        AddPartitionsToTxnRequest,
+        AddPartitionsToTxnResponse,
+        Api,
+        BodyFor,
+        EndTxnRequest,
+        EndTxnResponse,
+        FindCoordinatorRequest,
+        FindCoordinatorResponse,
+        InitProducerIdRequest,
+        InitProducerIdResponse,
+        ProduceRequest,
+        ProduceResponse,
+    )
 
 TRANSACTION_TIMEOUT_MS: Final = 15_000
 CRASH_PROBABILITY: Final = 0.1
@@ -108,16 +125,18 @@ class SimTransactor(SimClient):
 
     # --- requests --------------------------------------------------------------------------------------
 
-    def _ask(self, node_id: int, api_key: ApiKey, body: Mapping[str, Any], then: Callable[[Any | None], None]) -> None:
+    def _ask(self, node_id: int, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], then: Callable[[DecodedT | None], None]) -> None:
         life = self._life
 
-        def answered(response: Any | None) -> None:
+        def answered(response: DecodedT | None) -> None:
             if life == self._life:
                 then(response)
 
         self.network.send(node_id, api_key, body, answered, timeout_ms=REQUEST_TIMEOUT_MS, version=self._versions[api_key])
 
-    def _ask_coordinator(self, api_key: ApiKey, body: Mapping[str, Any], then: Callable[[Errors, Any], None], group: str = "") -> None:
+    def _ask_coordinator(
+        self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], then: Callable[[Errors, DecodedT], None], group: str = ""
+    ) -> None:
         """Ask until a coordinator has answered with something else than "later".
 
         :param group: the group whose coordinator is asked; by default that of the transactions is.
@@ -131,9 +150,9 @@ class SimTransactor(SimClient):
             self._find_coordinator(group, again)
             return
 
-        def answered(response: Any | None) -> None:
+        def answered(response: DecodedT | None) -> None:
             error = Errors.NETWORK_EXCEPTION if response is None else _error_of(response)
-            if error not in _AGAIN:
+            if response is not None and error not in _AGAIN:
                 then(error, response)
                 return
             if error not in _SAME_COORDINATOR:
@@ -143,7 +162,7 @@ class SimTransactor(SimClient):
         self._ask(coordinator, api_key, body, answered)
 
     def _find_coordinator(self, group: str, then: Callable[[], None]) -> None:
-        def answered(response: Any | None) -> None:
+        def answered(response: FindCoordinatorResponse | None) -> None:
             found = None if response is None else response.coordinators[0]
             if found is None or found.error_code or found.node_id < 0:
                 self._later(then)
@@ -154,7 +173,10 @@ class SimTransactor(SimClient):
             else:
                 then()
 
-        body = {"key_type": _GROUP_KEY_TYPE if group else _TRANSACTION_KEY_TYPE, "coordinator_keys": [group or self.name]}
+        body: FindCoordinatorRequest.Body = {
+            "key_type": _GROUP_KEY_TYPE if group else _TRANSACTION_KEY_TYPE,
+            "coordinator_keys": [group or self.name],
+        }
         self._ask(self.some_broker(), ApiKey.FIND_COORDINATOR, body, answered)
 
     def _later(self, then: Callable[[], None]) -> None:
@@ -169,7 +191,7 @@ class SimTransactor(SimClient):
     # --- a transaction ---------------------------------------------------------------------------------
 
     def _initialize(self) -> None:
-        def answered(error: Errors, response: Any) -> None:
+        def answered(error: Errors, response: InitProducerIdResponse) -> None:
             if error:
                 self._refused(error, "initializing")
                 return
@@ -177,7 +199,7 @@ class SimTransactor(SimClient):
             self._sequences.clear()
             self._initialized()
 
-        body = {
+        body: InitProducerIdRequest.Body = {
             "transactional_id": self.name,
             "transaction_timeout": TRANSACTION_TIMEOUT_MS,
             "producer_id": -1,
@@ -217,14 +239,14 @@ class SimTransactor(SimClient):
         topics: dict[str, list[int]] = {}
         for topic, partition in self._sends:
             topics.setdefault(topic, []).append(partition)
-        body = {
+        body: AddPartitionsToTxnRequest.Body = {
             "v3_and_below_transactional_id": self.name,
             "v3_and_below_producer_id": self._producer[0],
             "v3_and_below_producer_epoch": self._producer[1],
             "v3_and_below_topics": [{"name": name, "partitions": partitions} for name, partitions in topics.items()],
         }
 
-        def answered(error: Errors, response: Any) -> None:
+        def answered(error: Errors, response: AddPartitionsToTxnResponse) -> None:
             if error:
                 self._refused(error, "adding partitions")
             else:
@@ -257,14 +279,14 @@ class SimTransactor(SimClient):
             base_sequence=first_sequence,
             transactional=True,
         )
-        body = {
+        body: ProduceRequest.Body = {
             "transactional_id": self.name,
             "acks": -1,
             "timeout": int(REQUEST_TIMEOUT_MS),
             "topic_data": [{"name": tp.topic, "partition_data": [{"index": tp.partition, "records": records}]}],
         }
 
-        def answered(response: Any | None) -> None:
+        def answered(response: ProduceResponse | None) -> None:
             result = None if response is None else response.responses[0].partition_responses[0]
             error = Errors.NETWORK_EXCEPTION if result is None else Errors(result.error_code)
             if error in _AGAIN:
@@ -293,14 +315,14 @@ class SimTransactor(SimClient):
         is_commit = chance >= CRASH_PROBABILITY + ABORT_PROBABILITY
         if is_commit:
             self._commit_asked()
-        body = {
+        body: EndTxnRequest.Body = {
             "transactional_id": self.name,
             "producer_id": self._producer[0],
             "producer_epoch": self._producer[1],
             "committed": is_commit,
         }
 
-        def answered(error: Errors, response: Any) -> None:
+        def answered(error: Errors, response: EndTxnResponse) -> None:
             if error:
                 # A commit may have succeeded before the producer was fenced, so only an abort is certain.
                 self._settle(Outcome.UNKNOWN if is_commit else Outcome.FAILED)

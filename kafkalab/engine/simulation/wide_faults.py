@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from itertools import combinations
 from random import Random
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.metadata.image import CONFIG_BROKER, CONFIG_TOPIC
@@ -22,6 +22,9 @@ from kafkalab.engine.simulation.newcomer import NEWCOMER_ID, Newcomer
 from kafkalab.engine.simulation.node import SimNode
 from kafkalab.engine.simulation.world import SimWorld
 from kafkalab.engine.telemetry.events import Event, VoteAnswered
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DeleteRecordsRequest, DeleteRecordsResponse
 
 WIDE_KINDS: Final[Mapping[str, float]] = {
     "kill_voter": 1.0,
@@ -335,7 +338,7 @@ class WideNemesis(Nemesis):
             return None
         self._invariants.retention.may_delete(image.topics_by_name[name].topic_id, index, offset)
 
-        def answered(response: Any) -> bool:
+        def answered(response: DeleteRecordsResponse) -> bool:
             row = response.topics[0].partitions[0]
             error = Errors(row.error_code)
             if error is Errors.NONE and row.low_watermark < offset:
@@ -345,7 +348,10 @@ class WideNemesis(Nemesis):
                 world.fail("unexpected refusal", f"DELETE_RECORDS: {error.name}")
             return error is Errors.NONE
 
-        body = {"topics": [{"name": name, "partitions": [{"partition_index": index, "offset": offset}]}], "timeout": 10_000}
+        body: DeleteRecordsRequest.Body = {
+            "topics": [{"name": name, "partitions": [{"partition_index": index, "offset": offset}]}],
+            "timeout": 10_000,
+        }
         world.admin.request(ApiKey.DELETE_RECORDS, body, answered, within_ms=20_000.0)
         return _nothing
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any, Final, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed, TimedOut, check
@@ -17,6 +17,9 @@ from kafkalab.engine.log.reader import PartitionReader
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.records.reading.batches import Fetched
 from kafkalab.records.reading.query import Query, Start
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchRequest
 
 T = TypeVar("T")
 
@@ -119,11 +122,18 @@ class BrokerLogs:
 
     def _fetch(self, partition: int, offset: int, size_bytes: int, *, read_committed: bool) -> Any:
         self._metadata()
-        wanted = {"partition": partition, "fetch_offset": offset, "partition_max_bytes": size_bytes}
-        body = {"replica_id": -1, "max_wait": 0, "min_bytes": 0, "max_bytes": size_bytes, "isolation_level": int(read_committed)}
+        wanted: FetchRequest.Partition.Body = {"partition": partition, "fetch_offset": offset, "partition_max_bytes": size_bytes}
+        body: FetchRequest.Body = {
+            "topics": [{"topic": self.topic, "partitions": [wanted]}],
+            "replica_id": -1,
+            "max_wait": 0,
+            "min_bytes": 0,
+            "max_bytes": size_bytes,
+            "isolation_level": int(read_committed),
+        }
         leader = self._client.leader(TopicPartition(self.topic, partition))
         for _ in range(THROTTLED_FETCHES_MAX):
-            response = self._client.send(leader, ApiKey.FETCH, {**body, "topics": [{"topic": self.topic, "partitions": [wanted]}]})
+            response = self._client.send(leader, ApiKey.FETCH, body)
             check(response.error_code)
             if response.responses:
                 break

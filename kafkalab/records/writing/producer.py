@@ -11,7 +11,7 @@ import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, Throttled, Unreachable, check
@@ -22,6 +22,9 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import SEQUENCE_MAX, Record, build_batch
 from kafkalab.records.record import Headers
 from kafkalab.records.writing.partitioner import partition_of
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ProduceRequest, ProduceResponse
 
 Result = TypeVar("Result")
 
@@ -125,9 +128,15 @@ class Producer:
                 raise min(refusals, key=lambda refusal: refusal.error.retriable)
 
     def _produce(self, client: KafkaClient, leader: int, batches: dict[int, _Batch]) -> Any:
-        data = [{"index": index, "records": self._encode(batch, index)} for index, batch in batches.items()]
+        data: list[ProduceRequest.PartitionData.Body] = [
+            {"index": index, "records": self._encode(batch, index)} for index, batch in batches.items()
+        ]
         # The broker gives up before the client does, so that its reason is heard.
-        body = {"acks": -1, "timeout": int(client.request_timeout_s * 800), "topic_data": [{"name": self.topic, "partition_data": data}]}
+        body: ProduceRequest.Body = {
+            "acks": -1,
+            "timeout": int(client.request_timeout_s * 800),
+            "topic_data": [{"name": self.topic, "partition_data": data}],
+        }
         client.pause(0)
         for batch in batches.values():
             batch.open_attempts += 1
@@ -142,7 +151,7 @@ class Producer:
         (producer_id, epoch), sequence = self._identities[partition], self._sequences[partition]
         return build_batch(batch.records, codec=self._codec, producer_id=producer_id, producer_epoch=epoch, base_sequence=sequence)
 
-    def _settle(self, answer: Any) -> BrokerError | None:
+    def _settle(self, answer: ProduceResponse.PartitionResponse) -> BrokerError | None:
         queue, error = self._queues[answer.index], Errors.of(answer.error_code)
         batch, count = queue[0], len(queue[0].records)
         if error in (Errors.NONE, Errors.DUPLICATE_SEQUENCE_NUMBER):

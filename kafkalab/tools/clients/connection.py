@@ -6,7 +6,7 @@ import json
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from confluent_kafka import KafkaError, KafkaException
 
@@ -18,6 +18,9 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.tools.clients.settings import Settings
 from kafkalab.tools.frame.call import Call
 from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, SLOWED_BY_QUOTA, ToolError, UsageError, as_tool_error, did_you_mean, refusal
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import MetadataResponse
 
 POLL_S: Final = 0.1
 """librdkafka's calls return this often, so that signals and time limits are noticed."""
@@ -161,7 +164,7 @@ class Connection:
     def _on_statistics(self, text: str) -> None:
         self._statistics = text
 
-    def _on_throttle(self, event: Any) -> None:
+    def _on_throttle(self, event: MetadataResponse) -> None:
         if event.throttle_time:
             self._call.hint(SLOWED_BY_QUOTA)
 

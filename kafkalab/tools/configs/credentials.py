@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.errors import check
 from kafkalab.engine.common.errors import Errors
@@ -13,6 +13,9 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.configs.entities import Changes
 from kafkalab.tools.frame.call import Call
 from kafkalab.tools.frame.errors import ToolError, refusal
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterUserScramCredentialsRequest
 
 MECHANISMS: Final = {"SCRAM-SHA-256": 1, "SCRAM-SHA-512": 2}
 _NAMES: Final = {number: name for name, number in MECHANISMS.items()}
@@ -36,7 +39,7 @@ def describe(call: Call, user: str | None) -> None:
 
 def alter(call: Call, user: str, changes: Changes) -> None:
     """Set or remove a credential."""
-    body = {
+    body: AlterUserScramCredentialsRequest.Body = {
         "deletions": [{"name": user, "mechanism": MECHANISMS[name]} for name in changes.deleted],
         "upsertions": [{"name": user, "mechanism": MECHANISMS[name], **_salted(name, text)} for name, text in changes.added.items()],
     }
@@ -46,7 +49,7 @@ def alter(call: Call, user: str, changes: Changes) -> None:
         check(result.error_code, result.error_message)
 
 
-def _salted(mechanism: str, text: str) -> dict[str, object]:
+def _salted(mechanism: str, text: str) -> AlterUserScramCredentialsRequest.Upsertion.Body:
     match = re.fullmatch(r"(?:iterations=(-?[0-9]{1,18}),)?password=(.*)", text)
     if match is None:
         # Kafka's tool repeats the value, password included.

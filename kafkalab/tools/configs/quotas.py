@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.errors import check
 from kafkalab.engine.protocol.apis import ApiKey
@@ -10,6 +10,9 @@ from kafkalab.tools.configs.entities import Changes, Entities
 from kafkalab.tools.frame import java
 from kafkalab.tools.frame.call import Call
 from kafkalab.tools.frame.errors import ToolError
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterClientQuotasRequest, DescribeClientQuotasRequest
 
 CLIENT_QUOTAS: Final = ("producer_byte_rate", "consumer_byte_rate", "request_percentage", "controller_mutation_rate")
 IP_QUOTAS: Final = ("connection_creation_rate",)
@@ -36,9 +39,13 @@ def alter(call: Call, entities: Entities, changes: Changes) -> None:
     present = {key for values in _quotas(call, entities).values() for key in values} if changes.deleted else set()
     if absent := [key for key in changes.deleted if key not in present]:
         raise ToolError(f"Invalid config(s): {','.join(absent)}", hint="Only a quota that is set on this very entity can be deleted.")
-    ops = [{"key": key, "value": _number(key, text), "remove": False} for key, text in changes.added.items()]
+    ops: list[AlterClientQuotasRequest.Op.Body] = [
+        {"key": key, "value": _number(key, text), "remove": False} for key, text in changes.added.items()
+    ]
     ops += [{"key": key, "value": 0.0, "remove": True} for key in changes.deleted]
-    entity = [{"entity_type": _WIRE_TYPES[kind], "entity_name": name or None} for kind, name in entities.items()]
+    entity: list[AlterClientQuotasRequest.Entity.Body] = [
+        {"entity_type": _WIRE_TYPES[kind], "entity_name": name or None} for kind, name in entities.items()
+    ]
     result = call.client.ask_controller(ApiKey.ALTER_CLIENT_QUOTAS, {"entries": [{"entity": entity, "ops": ops}]}, "entries").entries[0]
     check(result.error_code, result.error_message)
 
@@ -52,7 +59,7 @@ def _number(key: str, text: str) -> float:
 
 
 def _quotas(call: Call, entities: Entities) -> dict[_Entity, dict[str, float]]:
-    components = [
+    components: list[DescribeClientQuotasRequest.Component.Body] = [
         {"entity_type": _WIRE_TYPES[kind], "match_type": _MATCH_TYPES.get(name, 0), "match": name or None}
         for kind, name in entities.items()
     ]

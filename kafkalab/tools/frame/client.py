@@ -6,7 +6,7 @@ import os
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any, Final, TypeVar
+from typing import TYPE_CHECKING, Final, TypeVar
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ConnectionFailed, Unreachable, Unsupported, check
@@ -14,9 +14,12 @@ from kafkalab.engine.client.metadata import BrokerMetadata, ClusterMetadata
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.protocol.codec import Body
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, SLOWED_BY_QUOTA, ToolError
 from kafkalab.tools.frame.terminal import PROGRESS_AFTER_S
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor
 
 T = TypeVar("T")
 NEEDS_A_BROKER: Final = "The address is a controller's. Give a broker's with --bootstrap-server."
@@ -94,17 +97,17 @@ class ToolClient(KafkaClient):
 
         return super().retry(telling, timeout_s=timeout_s, final=final)
 
-    def ask(self, api_key: ApiKey, body: Body, node_id: int | None = None) -> Any:
+    def ask(self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], node_id: int | None = None) -> DecodedT:
         """Send a request until a response comes, and return that with whatever error codes it has."""
         return self.retry(lambda: self.send(node_id, api_key, body))
 
-    def ask_controller(self, api_key: ApiKey, body: Body, results: str | None = None) -> Any:
+    def ask_controller(self, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], results: str | None = None) -> DecodedT:
         """Like :meth:`ask`, for a request that the active controller serves; it is repeated after NOT_CONTROLLER.
 
         :param results: the field of the response whose elements have error codes.
         """
 
-        def attempt() -> Any:
+        def attempt() -> DecodedT:
             try:
                 response = self.send(self.controller(), api_key, body)
             except ConnectionFailed as e:

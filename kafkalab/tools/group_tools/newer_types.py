@@ -2,23 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from functools import cached_property
-from typing import Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 
-from kafkalab.engine.client.coordinators import Results, ask_coordinator
+from kafkalab.engine.client.coordinators import Results, ask_coordinator, itself
 from kafkalab.engine.client.errors import ClientError
 from kafkalab.engine.client.group_descriptions import GroupListing
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.apis import API_SPECS
+from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.tools.frame.errors import ILLEGAL_ARGUMENT, ToolError, refusal
 from kafkalab.tools.group_tools.tool import STOP_MEMBERS, GroupTool, Row
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor
 
 
 class NewerGroupTool(GroupTool):
     """A tool for one of those two types."""
 
-    describing_api: ClassVar[ApiKey]
+    describing_api: ClassVar[Api]
     not_own: ClassVar[str]
     """Kafka's words for a group that is not of this type."""
     alternative: ClassVar[str] = ""
@@ -44,7 +48,7 @@ class NewerGroupTool(GroupTool):
             error.hint = self.lack or f"The feature is off; turn it on with kafka-features.sh upgrade --feature {self.kind}.version=1."
         return error
 
-    def ask(self, group: str, api_key: ApiKey, body: Mapping[str, object], results: Results = lambda one: [one]) -> Any:
+    def ask(self, group: str, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], results: Results[DecodedT] = itself) -> DecodedT:
         """The response of a group's coordinator."""
         if self.lack:
             raise refusal(Errors.UNSUPPORTED_VERSION, f"The node does not support {api_key.name}", hint=self.lack)

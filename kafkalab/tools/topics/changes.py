@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.errors import check
 from kafkalab.engine.common.errors import Errors
@@ -13,6 +13,9 @@ from kafkalab.tools.frame import java
 from kafkalab.tools.frame.call import Call
 from kafkalab.tools.frame.errors import ToolError, refusal
 from kafkalab.tools.topics.selection import by_name
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreatePartitionsRequest, CreateTopicsRequest, DeleteTopicsRequest
 
 _REPLICAS_MAX: Final = 32767
 _COLLISION_WARNING: Final = (
@@ -33,7 +36,7 @@ def create(call: Call) -> None:
         raise ToolError("The partitions must be greater than 0")
     if not name:
         raise refusal(Errors.INVALID_TOPIC_EXCEPTION, "The given topic name '' cannot be represented in a request.")
-    topic = {
+    topic: CreateTopicsRequest.Topic.Body = {
         "name": name,
         "num_partitions": partitions or -1,
         "replication_factor": replicas or -1,
@@ -54,14 +57,16 @@ def create(call: Call) -> None:
 
 def alter(call: Call) -> None:
     """Raise the number of partitions."""
-    count, assignment = call.number("partitions"), [{"broker_ids": brokers} for brokers in _assignment(call)]
-    topics = [
+    count = call.number("partitions")
+    assert count is not None, "--alter requires --partitions"
+    assignment: list[CreatePartitionsRequest.Assignment.Body] = [{"broker_ids": brokers} for brokers in _assignment(call)]
+    topics: list[CreatePartitionsRequest.Topic.Body] = [
         {"name": topic.name, "count": count, "assignments": assignment[len(topic.partitions) :] if assignment else None}
         for topic in by_name(call, call.client.retry(call.client.metadata))
     ]
     if not topics:
         return
-    body = {"topics": topics, "timeout": call.client.broker_timeout_ms}
+    body: CreatePartitionsRequest.Body = {"topics": topics, "timeout": call.client.broker_timeout_ms}
     results = call.client.ask_controller(ApiKey.CREATE_PARTITIONS, body, "results").results
     for result in sorted(results, key=lambda one: bool(one.error_code)):
         if result.error_code:
@@ -74,7 +79,11 @@ def delete(call: Call) -> None:
     names = [topic.name for topic in by_name(call, call.client.retry(call.client.metadata))]
     if not names:
         return
-    body = {"topics": [{"name": name} for name in names], "topic_names": names, "timeout": call.client.broker_timeout_ms}
+    body: DeleteTopicsRequest.Body = {
+        "topics": [{"name": name} for name in names],
+        "topic_names": names,
+        "timeout": call.client.broker_timeout_ms,
+    }
     results = call.client.ask_controller(ApiKey.DELETE_TOPICS, body, "responses").responses
     for result in sorted(results, key=lambda one: (bool(one.error_code), one.name)):
         check(result.error_code, result.error_message)

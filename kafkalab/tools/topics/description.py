@@ -84,7 +84,7 @@ def _with_eligible_leaders(client: ToolClient, names: Collection[str], limit: in
     partitions: dict[str, list[_Partition]] = {name: [] for name in names}
     for topic in described_topics(client.ask, names, limit):
         check(topic.error_code)
-        partitions[topic.name] += [
+        partitions[topic.name or ""] += [
             _Partition(
                 one.partition_index, one.leader_id, one.replica_nodes, one.isr_nodes, one.eligible_leader_replicas, one.last_known_elr
             )

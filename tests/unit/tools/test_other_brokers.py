@@ -29,8 +29,8 @@ def broker_with(bodies: Mapping[ApiKey, Any], versions: Mapping[ApiKey, int] | N
         yield address_text(*broker.address)
 
 
-def orders(*partitions: Mapping[str, object]) -> dict[str, Any]:
-    return {"topics": [{"name": "orders", "topic_name": "orders", "partitions": partitions}]}
+def orders(*partitions: Mapping[str, object], named_by: str = "name") -> dict[str, Any]:
+    return {"topics": [{named_by: "orders", "partitions": partitions}]}
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ def test_a_partition_without_a_leader_has_no_lag_and_prevents_a_reset() -> None:
 
 
 def test_offsets_of_a_share_group() -> None:
-    offsets = orders({"start_offset": 4, "lag": 3}, {"partition_index": 1, "start_offset": -1})
+    offsets = orders({"start_offset": 4, "lag": 3}, {"partition_index": 1, "start_offset": -1}, named_by="topic_name")
     bodies = {ApiKey.SHARE_GROUP_DESCRIBE: {"groups": [{"group_id": "g"}]}, ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS: {"groups": [offsets]}}
     with broker_with(bodies) as address:
         rows = results_at(address, "share-groups --describe --group g")

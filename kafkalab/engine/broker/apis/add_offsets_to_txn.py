@@ -6,8 +6,7 @@ with transaction version 2 do not send it: the group's coordinator adds the part
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -18,18 +17,19 @@ from kafkalab.engine.coordinator.transaction import AddedPartitions, Producer
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import AddOffsetsToTxnRequest, AddOffsetsToTxnResponse
 
 FENCED_FROM: Final = 2
 """Clients of earlier versions do not know PRODUCER_FENCED."""
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: AddOffsetsToTxnRequest) -> None:
     """Write on the transactional id and Read on the group."""
     access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
     access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[AddOffsetsToTxnResponse.Body], request: AddOffsetsToTxnRequest) -> None:
     """Respond when the transaction's record is committed."""
     partition = TopicPartition(OFFSETS_TOPIC, services.group_coordinator.partition_for(request.group_id))
 
@@ -40,6 +40,6 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     services.transactions.add_partitions(request.transactional_id, AddedPartitions(producer, frozenset({partition}), 0, answer))
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: AddOffsetsToTxnRequest, error: Errors, message: str | None, version: int) -> AddOffsetsToTxnResponse.Body:
     """The response with an error."""
     return {"error_code": Errors.INVALID_PRODUCER_EPOCH if version < FENCED_FROM and error is Errors.PRODUCER_FENCED else error}

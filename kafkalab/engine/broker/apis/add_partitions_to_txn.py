@@ -7,8 +7,8 @@ TRANSACTION_ABORTABLE (both KIP-890).
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, Final
+from collections.abc import Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -20,6 +20,7 @@ from kafkalab.engine.coordinator.transaction import AddedPartitions, Producer
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices, Services
+    from kafkalab.engine.protocol.messages import AddPartitionsToTxnRequest, AddPartitionsToTxnResponse
 
 BATCHED_FROM: Final = 4
 FENCED_FROM: Final = 2
@@ -27,7 +28,7 @@ FENCED_FROM: Final = 2
 Results = Mapping[TopicPartition, Errors]
 
 
-def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
+def authorize(access: Access, request: AddPartitionsToTxnRequest) -> AddPartitionsToTxnResponse.Body | None:
     """Brokers need ClusterAction. Producers need Write on the transactional id and on all topics, or nothing is added."""
     if access.ctx.version >= BATCHED_FROM:
         access.require(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER)
@@ -45,7 +46,9 @@ def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
     return {"results_by_topic_v3_and_below": _by_topic(results, access.ctx.version)}
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any] | None:
+def handle(
+    services: BrokerServices, ctx: RequestContext[AddPartitionsToTxnResponse.Body], request: AddPartitionsToTxnRequest
+) -> AddPartitionsToTxnResponse.Body | None:
     """Respond when all transactions have a result."""
     if ctx.version < BATCHED_FROM:
         producer = Producer(request.v3_and_below_producer_id, request.v3_and_below_producer_epoch)
@@ -59,7 +62,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     if not request.transactions:
         return {"results_by_transaction": ()}
     due = len(request.transactions)
-    rows: list[Mapping[str, Any]] = []
+    rows: list[AddPartitionsToTxnResponse.ResultsByTransaction.Body] = []
 
     def answered(transactional_id: str, results: Results) -> None:
         rows.append({"transactional_id": transactional_id, "topic_results": _by_topic(results, ctx.version)})
@@ -83,7 +86,7 @@ def _add(
     services: BrokerServices,
     transactional_id: str,
     producer: Producer,
-    topics: Any,
+    topics: Sequence[AddPartitionsToTxnRequest.Topic | AddPartitionsToTxnRequest.V3AndBelowTopic],
     *,
     version: int,
     respond: Callable[[Results], None],
@@ -103,7 +106,13 @@ def _add(
         answer(refusal.error)
 
 
-def _verify(services: BrokerServices, transactional_id: str, producer: Producer, topics: Any, respond: Callable[[Results], None]) -> None:
+def _verify(
+    services: BrokerServices,
+    transactional_id: str,
+    producer: Producer,
+    topics: Sequence[AddPartitionsToTxnRequest.Topic | AddPartitionsToTxnRequest.V3AndBelowTopic],
+    respond: Callable[[Results], None],
+) -> None:
     partitions = _partitions_of(topics)
     results: Results | None = _unknown(services, partitions)
     if not results:
@@ -114,7 +123,7 @@ def _verify(services: BrokerServices, transactional_id: str, producer: Producer,
     respond(results)
 
 
-def _partitions_of(topics: Any) -> list[TopicPartition]:
+def _partitions_of(topics: Sequence[AddPartitionsToTxnRequest.Topic | AddPartitionsToTxnRequest.V3AndBelowTopic]) -> list[TopicPartition]:
     return [TopicPartition(topic.name, partition) for topic in topics for partition in topic.partitions]
 
 
@@ -126,8 +135,8 @@ def _unknown(services: Services, partitions: list[TopicPartition]) -> Results | 
     return {tp: Errors.UNKNOWN_TOPIC_OR_PARTITION if tp in missing else Errors.OPERATION_NOT_ATTEMPTED for tp in partitions}
 
 
-def _by_topic(results: Results, version: int) -> list[Mapping[str, Any]]:
-    topics: dict[str, list[Mapping[str, Any]]] = {}
+def _by_topic(results: Results, version: int) -> list[AddPartitionsToTxnResponse.TopicResult.Body]:
+    topics: dict[str, list[AddPartitionsToTxnResponse.TopicResultResultsByPartition.Body]] = {}
     for (topic, partition), error in results.items():
         if version < FENCED_FROM and error is Errors.PRODUCER_FENCED:
             error = Errors.INVALID_PRODUCER_EPOCH
@@ -135,7 +144,7 @@ def _by_topic(results: Results, version: int) -> list[Mapping[str, Any]]:
     return [{"name": topic, "results_by_partition": rows} for topic, rows in topics.items()]
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: AddPartitionsToTxnRequest, error: Errors, message: str | None, version: int) -> AddPartitionsToTxnResponse.Body:
     """The error is returned for each partition, or once for a request with several transactions."""
     if version >= BATCHED_FROM:
         return {"error_code": error, "results_by_transaction": ()}

@@ -8,8 +8,7 @@ The rules are in :mod:`~kafkalab.engine.raft.voter_changes`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -17,14 +16,17 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AddRaftVoterRequest, AddRaftVoterResponse
+
 authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[AddRaftVoterResponse.Body], request: AddRaftVoterRequest) -> None:
     """Answered by the quorum's leader once the change is committed."""
     services.raft.handle_add_voter(request, ctx.respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: AddRaftVoterRequest, error: Errors, message: str | None, version: int) -> AddRaftVoterResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": error, "error_message": message}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -11,8 +11,11 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import ProducerIdsRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AllocateProducerIdsRequest, AllocateProducerIdsResponse
 
 PRODUCER_ID_BLOCK_LENGTH: Final = 1_000
 _PRODUCER_ID_MAX: Final = 2**63 - 1
@@ -20,12 +23,14 @@ _PRODUCER_ID_MAX: Final = 2**63 - 1
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(
+    services: ControllerServices, ctx: RequestContext[AllocateProducerIdsResponse.Body], request: AllocateProducerIdsRequest
+) -> None:
     """No other broker gets these ids, before or after."""
     services.submit(ctx, request, _plan, error_response)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: AllocateProducerIdsRequest) -> Plan[AllocateProducerIdsResponse.Body]:
     check_broker_epoch(controller.image, request.broker_id, request.broker_epoch)
     start = controller.image.next_producer_id
     if start > _PRODUCER_ID_MAX - PRODUCER_ID_BLOCK_LENGTH:
@@ -39,6 +44,8 @@ def _plan(controller: QuorumController, request: Any) -> Plan:
     )
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: AllocateProducerIdsRequest, error: Errors, message: str | None, version: int
+) -> AllocateProducerIdsResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "producer_id_start": -1, "producer_id_len": 0}

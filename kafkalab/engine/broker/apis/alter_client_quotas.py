@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from ipaddress import ip_address
 from types import MappingProxyType
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -17,9 +17,12 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Body, Plan
+from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.metadata.image import QuotaEntityKey
 from kafkalab.engine.protocol.metadata_records import ClientQuotaRecord, QuotaEntity
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterClientQuotasRequest, AlterClientQuotasResponse
 
 IP: Final = "ip"
 ENTITY_TYPES: Final = (USER, CLIENT_ID, IP)
@@ -41,12 +44,12 @@ _IP_LIMITS: Final[Mapping[str, tuple[int, str] | None]] = MappingProxyType({"con
 authorize = on_cluster(AclOperation.ALTER_CONFIGS)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[AlterClientQuotasResponse.Body], request: AlterClientQuotasRequest) -> None:
     """Each entity is accepted or rejected as a whole."""
     services.submit(ctx, request, _plan, error_response)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: AlterClientQuotasRequest) -> Plan[AlterClientQuotasResponse.Body]:
     results: dict[QuotaEntityKey, ApiError | None] = {}
     records: list[ClientQuotaRecord] = []
     for entry in request.entries:
@@ -128,7 +131,7 @@ def _check_value(limits: Mapping[str, tuple[int, str] | None], key: str, value: 
         raise ApiError(Errors.INVALID_REQUEST, f"{key} cannot be a fractional value.")
 
 
-def quota_row(entity: QuotaEntityKey, refusal: ApiError | None) -> Mapping[str, Any]:
+def quota_row(entity: QuotaEntityKey, refusal: ApiError | None) -> AlterClientQuotasResponse.Entry.Body:
     """The result for one entity in a response."""
     return {
         "error_code": 0 if refusal is None else int(refusal.error),
@@ -143,9 +146,9 @@ def _text(entity: QuotaEntityKey) -> str:
     return f"ClientQuotaEntity(entries={{{parts}}})"
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: AlterClientQuotasRequest, error: Errors, message: str | None, version: int) -> AlterClientQuotasResponse.Body:
     """The error is returned for each entity."""
-    rows = [
+    rows: list[AlterClientQuotasResponse.Entry.Body] = [
         {
             "error_code": int(error),
             "error_message": message,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import config_changes
 from kafkalab.engine.broker.access import Access, anyone
@@ -18,39 +18,42 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller import configs
 from kafkalab.engine.controller.configs import Changes
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices, ControllerServices
+    from kafkalab.engine.protocol.messages import AlterConfigsRequest, AlterConfigsResponse
 
 authorize = anyone
 """Brokers only validate and forward; the controller decides."""
 
 
-def authorize_on_controller(access: Access, request: Any) -> None:
+def authorize_on_controller(access: Access, request: AlterConfigsRequest) -> None:
     """AlterConfigs on each topic or group, and on the cluster for other resources."""
     sift_resources(access, request, request.resources, AclOperation.ALTER_CONFIGS)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext, request: AlterConfigsRequest) -> None:
     """Brokers handle a part of the request themselves."""
     config_changes.handle(services, ctx, request, is_incremental=False)
 
 
-def handle_on_controller(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle_on_controller(
+    services: ControllerServices, ctx: RequestContext[AlterConfigsResponse.Body], request: AlterConfigsRequest
+) -> None:
     """Controllers handle the whole request."""
     services.submit(ctx, request, partial(_plan, ctx.is_forwarded), error_response)
 
 
-def _plan(is_forwarded: bool, controller: QuorumController, request: Any) -> Plan:
+def _plan(is_forwarded: bool, controller: QuorumController, request: AlterConfigsRequest) -> Plan[AlterConfigsResponse.Body]:
     return controller.plan_config_changes(request, _changes, is_forwarded=is_forwarded)
 
 
-def _changes(resource: Any, current: Mapping[str, str]) -> Changes:
+def _changes(resource: AlterConfigsRequest.Resource, current: Mapping[str, str]) -> Changes:
     given = {config.name: config.value for config in resource.configs}
     return {**given, **{name: None for name in current if name not in given}}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: AlterConfigsRequest, error: Errors, message: str | None, version: int) -> AlterConfigsResponse.Body:
     """The error is returned for each resource."""
     return configs.error_response(request, error, message, version)

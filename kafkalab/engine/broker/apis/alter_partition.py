@@ -11,7 +11,7 @@ although its change was made (KIP-841, KIP-903).
 from __future__ import annotations
 
 from functools import lru_cache
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -21,10 +21,13 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicIdPartition
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.controller.partition_change import Election, Target
 from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
 from kafkalab.engine.protocol.metadata_records import LEADER_RECOVERED, LEADER_RECOVERING, MetadataRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterPartitionRequest, AlterPartitionResponse
 
 CAUSES_KEPT: Final = 256
 """The size of the cache of causes: when a replica catches up, it usually does so in hundreds of partitions."""
@@ -32,22 +35,22 @@ CAUSES_KEPT: Final = 256
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[AlterPartitionResponse.Body], request: AlterPartitionRequest) -> None:
     """Each partition is accepted or rejected separately."""
     services.submit(ctx, request, _plan, error_response)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: AlterPartitionRequest) -> Plan[AlterPartitionResponse.Body]:
     check_broker_epoch(controller.image, request.broker_id, request.broker_epoch)
     records: list[MetadataRecord] = []
     causes: dict[TopicIdPartition, str] = {}
-    topics = []
+    topics: list[AlterPartitionResponse.Topic.Body] = []
     seen: set[TopicIdPartition] = set()
     rules = controller.elections.rules()
     lag_ms = controller.config.get_int("replica.lag.time.max.ms")
     for topic_data in request.topics:
         topic = controller.image.topic_by_id(topic_data.topic_id)
-        rows = []
+        rows: list[AlterPartitionResponse.Partition.Body] = []
         for data in topic_data.partitions:
             try:
                 if topic is None:
@@ -63,7 +66,7 @@ def _plan(controller: QuorumController, request: Any) -> Plan:
     return Plan(response={"throttle_time": 0, "error_code": 0, "topics": topics}, records=records, causes=causes)
 
 
-def _wanted_isr(data: Any) -> tuple[tuple[int, int], ...]:
+def _wanted_isr(data: AlterPartitionRequest.Partition) -> tuple[tuple[int, int], ...]:
     """(broker id, broker epoch) of the new members; version 2 of the request has no epochs, which is -1."""
     if hasattr(data, "new_isr"):
         return tuple((broker_id, -1) for broker_id in data.new_isr)
@@ -74,12 +77,12 @@ def _alter_one(
     controller: QuorumController,
     broker_id: int,
     topic: TopicImage,
-    data: Any,
+    data: AlterPartitionRequest.Partition,
     rules: tuple[Election, int],
     records: list[MetadataRecord],
     causes: dict[TopicIdPartition, str],
     lag_ms: int,
-) -> dict[str, Any]:
+) -> AlterPartitionResponse.Partition.Body:
     partition = topic.partitions.get(data.partition_index)
     if partition is None:
         raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION)
@@ -110,7 +113,7 @@ def _alter_one(
     }
 
 
-def _check(broker_id: int, partition: PartitionRegistration, data: Any, isr: tuple[int, ...]) -> None:
+def _check(broker_id: int, partition: PartitionRegistration, data: AlterPartitionRequest.Partition, isr: tuple[int, ...]) -> None:
     """Compare the leader's knowledge with the image, in Kafka's order."""
     if data.leader_epoch > partition.leader_epoch or data.partition_epoch > partition.partition_epoch:
         # The leader has newer metadata than this node, so another controller must be active.
@@ -154,6 +157,6 @@ def _replicas(members: list[str]) -> str:
     return f"replica{'s' if len(members) > 1 else ''} {' and '.join(members)}"
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: AlterPartitionRequest, error: Errors, message: str | None, version: int) -> AlterPartitionResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "topics": ()}

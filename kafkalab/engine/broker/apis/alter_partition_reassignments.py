@@ -10,7 +10,7 @@ then the reassignment can be cancelled or replaced.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -18,27 +18,32 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Body, Plan
+from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.controller.partition_change import Target
 from kafkalab.engine.controller.placement import check_assignment
 from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
 from kafkalab.engine.protocol.metadata_records import PartitionChangeRecord
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse
+
 authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(
+    services: ControllerServices, ctx: RequestContext[AlterPartitionReassignmentsResponse.Body], request: AlterPartitionReassignmentsRequest
+) -> None:
     """Each partition succeeds or fails separately."""
     # A request without topics has nothing to wait for, so it has no deadline.
     services.submit(ctx, request, _plan, error_response, timeout_ms=request.timeout if request.topics else None)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: AlterPartitionReassignmentsRequest) -> Plan[AlterPartitionReassignmentsResponse.Body]:
     may_change_count = request.allow_replication_factor_change
     records: list[PartitionChangeRecord] = []
-    responses = []
+    responses: list[AlterPartitionReassignmentsResponse.Response.Body] = []
     for topic in request.topics:
-        rows = []
+        rows: list[AlterPartitionReassignmentsResponse.Partition.Body] = []
         for partition in topic.partitions:
             error, message = Errors.NONE, None
             try:
@@ -122,9 +127,11 @@ def _cancel(
     return controller.elections.change(topic, partition_id, target, controller.elections.election_for(topic.name))
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: AlterPartitionReassignmentsRequest, error: Errors, message: str | None, version: int
+) -> AlterPartitionReassignmentsResponse.Body:
     """The error is returned at the top level and for each partition."""
-    topics = [
+    topics: list[AlterPartitionReassignmentsResponse.Response.Body] = [
         {
             "name": topic.name,
             "partitions": [

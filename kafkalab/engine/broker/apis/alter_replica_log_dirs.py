@@ -7,8 +7,7 @@ not exist; if the replica is created later, it is placed in the requested direct
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.common.acls import AclOperation
@@ -17,13 +16,14 @@ from kafkalab.engine.common.errors import ApiError, Errors
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse
 
 authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: AlterReplicaLogDirsRequest) -> AlterReplicaLogDirsResponse.Body:
     """Each replica succeeds or fails separately."""
-    topics: dict[str, list[Mapping[str, Any]]] = {}
+    topics: dict[str, list[AlterReplicaLogDirsResponse.Partition.Body]] = {}
     for directory in request.dirs:
         for topic in directory.topics:
             for index in topic.partitions:
@@ -36,11 +36,15 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     return {"throttle_time": 0, "results": [{"topic_name": name, "partitions": rows} for name, rows in topics.items()]}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: AlterReplicaLogDirsRequest, error: Errors, message: str | None, version: int
+) -> AlterReplicaLogDirsResponse.Body:
     """The error is returned for each replica."""
-    topics: dict[str, list[Mapping[str, Any]]] = {}
+    topics: dict[str, list[AlterReplicaLogDirsResponse.Partition.Body]] = {}
     for directory in request.dirs:
         for topic in directory.topics:
-            rows = [{"partition_index": index, "error_code": int(error)} for index in topic.partitions]
+            rows: list[AlterReplicaLogDirsResponse.Partition.Body] = [
+                {"partition_index": index, "error_code": int(error)} for index in topic.partitions
+            ]
             topics.setdefault(topic.name, []).extend(rows)
     return {"throttle_time": 0, "results": [{"topic_name": name, "partitions": rows} for name, rows in topics.items()]}

@@ -8,8 +8,7 @@ v5 names the cluster and the node that the client means to reach (KIP-1242).
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
@@ -18,11 +17,14 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE, SUPPORTED_FEATURES
 from kafkalab.engine.protocol.apis import served
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ApiVersionsRequest, ApiVersionsResponse
+
 _NO_NODE: Final = -1
 _SOFTWARE: Final = re.compile(r"[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?")
 
 
-def _api_keys(*, on_controller: bool) -> list[dict[str, int]]:
+def _api_keys(*, on_controller: bool) -> list[ApiVersionsResponse.ApiKey.Body]:
     return [
         {"api_key": spec.key, "min_version": spec.advertised_min_version, "max_version": spec.max_version}
         for spec in served(on_controller=on_controller)
@@ -35,7 +37,7 @@ _ON_CONTROLLER: Final = _api_keys(on_controller=True)
 authorize = anyone
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: Services, ctx: RequestContext, request: ApiVersionsRequest) -> ApiVersionsResponse.Body:
     """Return the APIs of the listener on which the request arrived."""
     if ctx.version >= 3:
         name, version = request.client_software_name, request.client_software_version
@@ -48,14 +50,16 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str
     if _is_misrouted(services, request):
         return error_response(request, Errors.REBOOTSTRAP_REQUIRED, None, ctx.version)
     lowest = 0 if ctx.version >= 4 else 1
-    features = [
+    features: list[ApiVersionsResponse.SupportedFeature.Body] = [
         {"name": name, "min_version": low, "max_version": high} for name, (low, high) in SUPPORTED_FEATURES.items() if low >= lowest
     ]
     levels = dict(services.image.features)
     if services.raft.kraft_version > 0:
         # The level of kraft.version is in a control record, which is not part of the image.
         levels[KRAFT_VERSION_FEATURE] = services.raft.kraft_version
-    finalized = [{"name": name, "max_version_level": level, "min_version_level": level} for name, level in sorted(levels.items())]
+    finalized: list[ApiVersionsResponse.FinalizedFeature.Body] = [
+        {"name": name, "max_version_level": level, "min_version_level": level} for name, level in sorted(levels.items())
+    ]
     return {
         "api_keys": _ON_CONTROLLER if isinstance(services, ControllerServices) else _ON_BROKER,
         "supported_features": features,
@@ -64,13 +68,13 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str
     }
 
 
-def _is_misrouted(services: Services, request: Any) -> bool:
+def _is_misrouted(services: Services, request: ApiVersionsRequest) -> bool:
     """Whether the client has this address for another node. As in Kafka, only brokers check."""
     if request.cluster_id is None or isinstance(services, ControllerServices):
         return False
     return (request.cluster_id, request.node_id) != (services.cluster_id, services.node_id)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: ApiVersionsRequest, error: Errors, message: str | None, version: int) -> ApiVersionsResponse.Body:
     """The response with an error."""
     return {"error_code": error, "api_keys": []}

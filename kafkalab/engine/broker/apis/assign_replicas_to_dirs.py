@@ -7,8 +7,7 @@ a replica itself and reports the directory. A replica in a directory that its br
 from __future__ import annotations
 
 import uuid
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -19,26 +18,31 @@ from kafkalab.engine.common.features import DIRECTORIES_SINCE
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import metadata_version_of
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.metadata.image import BrokerRegistration
 from kafkalab.engine.protocol.metadata_records import MetadataRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AssignReplicasToDirsRequest, AssignReplicasToDirsResponse
 
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(
+    services: ControllerServices, ctx: RequestContext[AssignReplicasToDirsResponse.Body], request: AssignReplicasToDirsRequest
+) -> None:
     """Each partition is accepted or rejected separately."""
     services.submit(ctx, request, _plan, error_response)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: AssignReplicasToDirsRequest) -> Plan[AssignReplicasToDirsResponse.Body]:
     if metadata_version_of(controller.image) < DIRECTORIES_SINCE:
         raise ApiError(Errors.UNSUPPORTED_VERSION, "Directory assignment is not supported yet.")
     broker = check_broker_epoch(controller.image, request.broker_id, request.broker_epoch)
     records: list[MetadataRecord] = []
-    directories = []
+    directories: list[AssignReplicasToDirsResponse.Directory.Body] = []
     for directory in request.directories:
-        topics = []
+        topics: list[AssignReplicasToDirsResponse.Topic.Body] = []
         for topic in directory.topics:
             rows = [
                 _assign_one(controller, broker, directory.id_, topic.topic_id, part.partition_index, records) for part in topic.partitions
@@ -59,7 +63,7 @@ def _assign_one(
     topic_id: uuid.UUID | None,
     partition_id: int,
     records: list[MetadataRecord],
-) -> Mapping[str, Any]:
+) -> AssignReplicasToDirsResponse.Partition.Body:
     try:
         topic = controller.image.topic_by_id(topic_id)
         if topic is None:
@@ -77,6 +81,8 @@ def _assign_one(
     return {"partition_index": partition_id, "error_code": 0}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: AssignReplicasToDirsRequest, error: Errors, message: str | None, version: int
+) -> AssignReplicasToDirsResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "directories": ()}

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Iterable
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -19,10 +19,13 @@ from kafkalab.engine.controller import brokers
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import CORDONED_DIRECTORIES_SINCE, metadata_version_of
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.controller.sessions import BrokerSession
 from kafkalab.engine.metadata.image import BrokerRegistration
 from kafkalab.engine.protocol.metadata_records import BrokerRegistrationChangeRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import BrokerHeartbeatRequest, BrokerHeartbeatResponse
 
 _UNFENCE: Final = -1
 CONTROLLED_SHUTDOWN: Final = "controlled shutdown"
@@ -30,7 +33,7 @@ CONTROLLED_SHUTDOWN: Final = "controlled shutdown"
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[BrokerHeartbeatResponse.Body], request: BrokerHeartbeatRequest) -> None:
     """Extend the broker's session, and change its state if it asks for that."""
     if services.controller.is_active:
         # The broker's session is extended at once, however long the queue is.
@@ -40,7 +43,7 @@ def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> N
     services.submit(ctx, request, _plan, error_response)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: BrokerHeartbeatRequest) -> Plan[BrokerHeartbeatResponse.Body]:
     broker = check_broker_epoch(controller.image, request.broker_id, request.broker_epoch)
     session = controller.sessions.touch(broker.broker_id, broker.broker_epoch)
     session.metadata_offset = request.current_metadata_offset
@@ -71,7 +74,9 @@ def _cordon(controller: QuorumController, broker: BrokerRegistration, directorie
         plan.records = [*plan.records, change]
 
 
-def _answer(controller: QuorumController, broker: BrokerRegistration, session: BrokerSession, request: Any) -> Plan:
+def _answer(
+    controller: QuorumController, broker: BrokerRegistration, session: BrokerSession, request: BrokerHeartbeatRequest
+) -> Plan[BrokerHeartbeatResponse.Body]:
     is_caught_up = request.current_metadata_offset >= controller.image.broker_record_offset(broker.broker_id)
     if broker.fenced:
         return _heartbeat_of_fenced(controller, broker, request, is_caught_up)
@@ -90,7 +95,9 @@ def _answer(controller: QuorumController, broker: BrokerRegistration, session: B
     return _reply(broker, is_caught_up)
 
 
-def _reply(broker: BrokerRegistration, is_caught_up: bool, *, fenced: bool | None = None, may_go: bool = False) -> Plan:
+def _reply(
+    broker: BrokerRegistration, is_caught_up: bool, *, fenced: bool | None = None, may_go: bool = False
+) -> Plan[BrokerHeartbeatResponse.Body]:
     is_fenced = broker.fenced if fenced is None else fenced
     return Plan(
         response={
@@ -103,7 +110,9 @@ def _reply(broker: BrokerRegistration, is_caught_up: bool, *, fenced: bool | Non
     )
 
 
-def _heartbeat_of_fenced(controller: QuorumController, broker: BrokerRegistration, request: Any, is_caught_up: bool) -> Plan:
+def _heartbeat_of_fenced(
+    controller: QuorumController, broker: BrokerRegistration, request: BrokerHeartbeatRequest, is_caught_up: bool
+) -> Plan[BrokerHeartbeatResponse.Body]:
     if request.want_shut_down:
         controller.sessions.remove(broker.broker_id)
         return _reply(broker, is_caught_up, may_go=True)
@@ -121,7 +130,7 @@ def _heartbeat_of_fenced(controller: QuorumController, broker: BrokerRegistratio
 
 def _start_controlled_shutdown(
     controller: QuorumController, broker: BrokerRegistration, session: BrokerSession, is_caught_up: bool
-) -> Plan:
+) -> Plan[BrokerHeartbeatResponse.Body]:
     plan = _reply(broker, is_caught_up)
     change = BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, in_controlled_shutdown=1)
     plan.records = [change, *controller.elections.without(broker.broker_id)]
@@ -144,7 +153,7 @@ def _all_know_new_leaders(controller: QuorumController, session: BrokerSession) 
     return True
 
 
-def _allow_shutdown(controller: QuorumController, broker: BrokerRegistration, is_caught_up: bool) -> Plan:
+def _allow_shutdown(controller: QuorumController, broker: BrokerRegistration, is_caught_up: bool) -> Plan[BrokerHeartbeatResponse.Body]:
     plan = brokers.fence(controller.elections, broker, CONTROLLED_SHUTDOWN)
     plan.cause = f"broker {broker.broker_id} shut down"
     plan.response = _reply(broker, is_caught_up, fenced=True, may_go=True).response
@@ -157,6 +166,6 @@ def _allow_shutdown(controller: QuorumController, broker: BrokerRegistration, is
     return plan
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: BrokerHeartbeatRequest, error: Errors, message: str | None, version: int) -> BrokerHeartbeatResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "is_caught_up": False, "is_fenced": True, "should_shut_down": False}

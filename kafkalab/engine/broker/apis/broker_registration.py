@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -21,7 +21,7 @@ from kafkalab.engine.common.features import DIRECTORIES_SINCE, KRAFT_VERSION_FEA
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import metadata_version_of
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, BrokerRegistration
 from kafkalab.engine.protocol.metadata_records import (
     DIRECTORY_LOST,
@@ -33,17 +33,20 @@ from kafkalab.engine.protocol.metadata_records import (
     RegisterBrokerRecord,
 )
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import BrokerRegistrationRequest, BrokerRegistrationResponse
+
 _RESERVED_DIRECTORIES: Final = frozenset({DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED, DIRECTORY_LOST})
 
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[BrokerRegistrationResponse.Body], request: BrokerRegistrationRequest) -> None:
     """A broker has started, or reports its directories again. The checks are in Kafka's order."""
     services.submit(ctx, request, _plan, error_response)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: BrokerRegistrationRequest) -> Plan[BrokerRegistrationResponse.Body]:
     if request.cluster_id != controller.cluster_id:
         raise ApiError(
             Errors.INCONSISTENT_CLUSTER_ID, f"Expected cluster ID {controller.cluster_id}, but got cluster ID {request.cluster_id}"
@@ -126,7 +129,7 @@ def _checked_directories(controller: QuorumController, broker_id: int, log_dirs:
     return directories
 
 
-def _checked_features(controller: QuorumController, features: Any) -> tuple[FeatureRange, ...]:
+def _checked_features(controller: QuorumController, features: Sequence[BrokerRegistrationRequest.Feature]) -> tuple[FeatureRange, ...]:
     ranges = {feature.name: (feature.min_supported_version, feature.max_supported_version) for feature in features}
     if METADATA_VERSION_FEATURE not in ranges:
         raise ApiError(Errors.INVALID_REGISTRATION, f"Request features do not contain '{METADATA_VERSION_FEATURE}'")
@@ -143,6 +146,6 @@ def _checked_features(controller: QuorumController, features: Any) -> tuple[Feat
     )
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: BrokerRegistrationRequest, error: Errors, message: str | None, version: int) -> BrokerRegistrationResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "broker_epoch": -1}

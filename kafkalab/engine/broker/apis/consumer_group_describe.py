@@ -5,8 +5,7 @@ v1 adds whether a member uses the classic or the consumer protocol (KIP-1099).
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.apis.consumer_group_heartbeat import why_disabled
@@ -17,13 +16,14 @@ from kafkalab.engine.common.errors import ApiError, Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: ConsumerGroupDescribeRequest) -> None:
     """Describe on each group, and on all topics that are assigned to its members."""
     access.sift(request, "group_ids", AclOperation.DESCRIBE, ResourceType.GROUP)
 
-    def visible(group: Mapping[str, Any]) -> Mapping[str, Any]:
+    def visible(group: ConsumerGroupDescribeResponse.Group.Body) -> ConsumerGroupDescribeResponse.Group.Body:
         assignments = [member[kind] for member in group.get("members", ()) for kind in ("assignment", "target_assignment")]
         topics = {topic["topic_name"] for assignment in assignments for topic in assignment["topic_partitions"]}
         if all(access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic) for topic in sorted(topics)):
@@ -34,13 +34,15 @@ def authorize(access: Access, request: Any) -> None:
     access.amend(lambda body: {"groups": [visible(group) for group in body["groups"]]})
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(
+    services: BrokerServices, ctx: RequestContext[ConsumerGroupDescribeResponse.Body], request: ConsumerGroupDescribeRequest
+) -> None:
     """Describe each group in the request."""
     if why_disabled(services, ctx):
         # No cause is given: admin clients ask this first for any group, and then go on with DescribeGroups.
         raise ApiError(Errors.UNSUPPORTED_VERSION)
 
-    def respond(body: Mapping[str, Any]) -> None:
+    def respond(body: ConsumerGroupDescribeResponse.Body) -> None:
         for group in body["groups"]:
             is_asked = request.include_authorized_operations and not group["error_code"]
             group["authorized_operations"] = authorized_operations(ctx, ResourceType.GROUP, group["group_id"]) if is_asked else NOT_ASKED
@@ -49,6 +51,8 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     services.group_coordinator.describe_consumer_groups(request.group_ids, respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: ConsumerGroupDescribeRequest, error: Errors, message: str | None, version: int
+) -> ConsumerGroupDescribeResponse.Body:
     """The response with an error for each group."""
     return {"groups": [{"group_id": group_id, "error_code": error, "error_message": message} for group_id in request.group_ids]}

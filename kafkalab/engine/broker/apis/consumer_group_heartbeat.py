@@ -7,8 +7,7 @@ The rules are in :mod:`~kafkalab.engine.coordinator.group.consumer`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -22,16 +21,19 @@ from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: ConsumerGroupHeartbeatRequest) -> None:
     """Read on the group and Describe on the subscribed topics. A regular expression matches only topics that the client may describe."""
     access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
     for name in request.subscribed_topic_names or ():
         access.require(AclOperation.DESCRIBE, ResourceType.TOPIC, name)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(
+    services: BrokerServices, ctx: RequestContext[ConsumerGroupHeartbeatResponse.Body], request: ConsumerGroupHeartbeatRequest
+) -> None:
     """Pass the request to the group coordinator."""
     if cause := why_disabled(services, ctx):
         # Clients only say that the version is not supported.
@@ -58,6 +60,8 @@ def why_disabled(services: BrokerServices, ctx: RequestContext) -> str:
     )
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: ConsumerGroupHeartbeatRequest, error: Errors, message: str | None, version: int
+) -> ConsumerGroupHeartbeatResponse.Body:
     """The response with an error."""
     return {"error_code": error, "error_message": message}

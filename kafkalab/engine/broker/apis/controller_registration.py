@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -11,18 +11,23 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE, metadata_version_of
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import BrokerEndpoint, FeatureRange, RegisterControllerRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ControllerRegistrationRequest, ControllerRegistrationResponse
 
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(
+    services: ControllerServices, ctx: RequestContext[ControllerRegistrationResponse.Body], request: ControllerRegistrationRequest
+) -> None:
     """The registration replaces an earlier one of the controller."""
     services.submit(ctx, request, _plan, error_response)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: ControllerRegistrationRequest) -> Plan[ControllerRegistrationResponse.Body]:
     if metadata_version_of(controller.image) < CONTROLLERS_REGISTER_SINCE:
         raise ApiError(Errors.UNSUPPORTED_VERSION, "The current MetadataVersion is too old to support controller registrations.")
     if request.incarnation_id is None:
@@ -46,6 +51,8 @@ def _plan(controller: QuorumController, request: Any) -> Plan:
     return Plan(response={"throttle_time": 0, "error_code": 0, "error_message": None}, records=[record])
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: ControllerRegistrationRequest, error: Errors, message: str | None, version: int
+) -> ControllerRegistrationResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "error_message": message}

@@ -6,9 +6,8 @@ active controller, which rejects it if it has no authorizer.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -21,19 +20,23 @@ from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MA
 from kafkalab.engine.protocol.metadata_records import AccessControlEntryRecord
 from kafkalab.engine.security.authorizer import Authorizer
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateAclsRequest, CreateAclsResponse
+
 authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[CreateAclsResponse.Body], request: CreateAclsRequest) -> None:
     """Each entry succeeds or fails separately. One that exists already succeeds without a record."""
     if services.authorizer is None:
         raise ApiError(Errors.SECURITY_DISABLED, "No Authorizer is configured.")
     services.submit(ctx, request, partial(_plan, services.authorizer), error_response)
 
 
-def _plan(authorizer: Authorizer, controller: QuorumController, request: Any) -> Plan:
+def _plan(authorizer: Authorizer, controller: QuorumController, request: CreateAclsRequest) -> Plan[CreateAclsResponse.Body]:
     existing = set(authorizer.index.acls.values())
-    records, rows = [], []
+    records = []
+    rows: list[CreateAclsResponse.Result.Body] = []
     for creation in request.creations:
         acl = Acl.of(creation, creation, creation.resource_pattern_type)
         fault = _fault(acl)
@@ -68,6 +71,6 @@ def _fault(acl: Acl) -> str:
     return ""
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: CreateAclsRequest, error: Errors, message: str | None, version: int) -> CreateAclsResponse.Body:
     """The error is returned for each entry."""
     return {"results": [{"error_code": error, "error_message": message} for _ in request.creations]}

@@ -5,7 +5,7 @@ v2 is flexible, v3 can create a token for another user (KIP-373).
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import delegation_tokens as tokens
 from kafkalab.engine.broker.access import in_handler
@@ -15,21 +15,24 @@ from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import DelegationTokenRecord
 from kafkalab.engine.security.accounts import token_hmac
 from kafkalab.engine.security.principal import ANONYMOUS, USER, Principal
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateDelegationTokenRequest, CreateDelegationTokenResponse
+
 authorize = in_handler
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Body | None:
+def handle(services: Services, ctx: RequestContext, request: CreateDelegationTokenRequest) -> CreateDelegationTokenResponse.Body | None:
     """Brokers and controllers make the same checks; a refusal names the intended owner."""
     requester = ctx.principal
     owner = Principal(request.owner_principal_type or "", request.owner_principal_name) if request.owner_principal_name else requester
     renewers = tokens.principals_in(request.renewers)
 
-    def plan(controller: QuorumController, request: Any) -> Plan:
+    def plan(controller: QuorumController, request: CreateDelegationTokenRequest) -> Plan[CreateDelegationTokenResponse.Body]:
         now_ms = services.clock.wall_ms()
         end_ms = min(tokens.TIMESTAMP_MAX, now_ms + tokens.limited_ms(services, request.max_lifetime, "delegation.token.max.lifetime.ms"))
         token = DelegationTokenRecord(
@@ -42,15 +45,20 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Body | None
             token_id=uuid_to_text(random_uuid(controller.rng)),
         )
         fields = tokens.token_fields(token, token_hmac(services.config, token.token_id))
-        return Plan(response={"error_code": Errors.NONE, **fields}, records=[token])
+        return Plan(response={"error_code": Errors.NONE, "throttle_time": 0, **fields}, records=[token])
 
     try:
         tokens.check(services, ctx)
         _check_principals(ctx, owner, renewers)
     except ApiError as refusal:
         return _refusal(refusal.error, owner, requester)
-    body = {"renewers": [tokens.principal_fields(one) for one in renewers], "max_lifetime": request.max_lifetime}
-    tokens.change(services, ctx, body | tokens.principal_fields(owner, "owner_"), plan, error_response)
+    body: CreateDelegationTokenRequest.Body = {
+        "owner_principal_type": owner.type,
+        "owner_principal_name": owner.name,
+        "renewers": [tokens.principal_fields(one) for one in renewers],
+        "max_lifetime": request.max_lifetime,
+    }
+    tokens.change(services, ctx, body, plan, error_response)
     return None
 
 
@@ -68,13 +76,15 @@ def _check_principals(ctx: RequestContext, owner: Principal, renewers: list[Prin
         raise ApiError(Errors.INVALID_REQUEST)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: CreateDelegationTokenRequest, error: Errors, message: str | None, version: int
+) -> CreateDelegationTokenResponse.Body:
     """The response with an error."""
     return _refusal(error, ANONYMOUS, ANONYMOUS)
 
 
-def _refusal(error: Errors, owner: Principal, requester: Principal) -> Body:
+def _refusal(error: Errors, owner: Principal, requester: Principal) -> CreateDelegationTokenResponse.Body:
     none = DelegationTokenRecord(
         owner=str(owner), requester=str(requester), issue_timestamp=-1, max_timestamp=-1, expiration_timestamp=-1, token_id=""
     )
-    return {"error_code": error, **tokens.token_fields(none, b"")}
+    return {"error_code": error, "throttle_time": 0, **tokens.token_fields(none, b"")}

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from functools import partial
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_topics
 from kafkalab.engine.broker.context import RequestContext
@@ -16,20 +16,23 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.new_partitions import automatic_placements, check_partition_count, checked_assignment, partition_record
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import MetadataRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreatePartitionsRequest, CreatePartitionsResponse
 
 QUOTA_ERROR_FROM: Final = 3
 
 authorize = on_topics(AclOperation.ALTER)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[CreatePartitionsResponse.Body], request: CreatePartitionsRequest) -> None:
     """Each topic succeeds or fails separately."""
     services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout)
 
 
-def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Plan:
+def _plan(ctx: RequestContext, controller: QuorumController, request: CreatePartitionsRequest) -> Plan[CreatePartitionsResponse.Body]:
     counts = Counter(topic.name for topic in request.topics)
     growth = 0
     for wanted in request.topics:
@@ -43,7 +46,7 @@ def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Pl
     records: list[MetadataRecord] = []
     for name in dict.fromkeys(topic.name for topic in request.topics):
         wanted = next(topic for topic in request.topics if topic.name == name)
-        row: dict[str, Any] = {"name": name, "error_code": 0, "error_message": None}
+        row: CreatePartitionsResponse.Result.Body = {"name": name, "error_code": 0, "error_message": None}
         try:
             if counts[name] > 1:
                 raise ApiError(Errors.INVALID_REQUEST, "Duplicate topic name.")
@@ -57,7 +60,7 @@ def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Pl
     return Plan(response={"throttle_time": 0, "results": rows}, records=() if request.validate_only else records)
 
 
-def _more_partitions(controller: QuorumController, wanted: Any) -> list[MetadataRecord]:
+def _more_partitions(controller: QuorumController, wanted: CreatePartitionsRequest.Topic) -> list[MetadataRecord]:
     topic = controller.image.topic(wanted.name)
     if topic is None:
         raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION)
@@ -86,7 +89,9 @@ def _more_partitions(controller: QuorumController, wanted: Any) -> list[Metadata
     return [partition_record(controller, topic.topic_id, present + index, replicas) for index, replicas in enumerate(placements)]
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: CreatePartitionsRequest, error: Errors, message: str | None, version: int) -> CreatePartitionsResponse.Body:
     """The error is returned for each topic."""
-    rows = [{"name": topic.name, "error_code": int(error), "error_message": message} for topic in request.topics]
+    rows: list[CreatePartitionsResponse.Result.Body] = [
+        {"name": topic.name, "error_code": int(error), "error_message": message} for topic in request.topics
+    ]
     return {"throttle_time": 0, "results": rows}

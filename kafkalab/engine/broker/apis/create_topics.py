@@ -11,7 +11,7 @@ import uuid
 from collections import Counter
 from collections.abc import Mapping
 from functools import partial
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -25,32 +25,35 @@ from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import MIN_ISR
 from kafkalab.engine.controller.names import validate_topic_name
 from kafkalab.engine.controller.new_partitions import automatic_placements, check_partition_count, checked_assignment, partition_record
-from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Body, Plan
+from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.metadata_records import CONFIG_TOPIC, ClearElrRecord, ConfigRecord, MetadataRecord, TopicRecord
 from kafkalab.engine.telemetry.events import TopicCreationFailed
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateTopicsRequest, CreateTopicsResponse
+
 QUOTA_ERROR_FROM: Final = 6
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: CreateTopicsRequest) -> None:
     """Create on the cluster or on each topic. The response has a topic's settings only with DescribeConfigs on it."""
     if not access.allows(AclOperation.CREATE, ResourceType.CLUSTER, audit=False):
         access.sift_topics(request, AclOperation.CREATE, message="Authorization failed.")
 
-    def visible(row: Body) -> Body:
+    def visible(row: CreateTopicsResponse.Topic.Body) -> CreateTopicsResponse.Topic.Body:
         if row["error_code"] or access.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, row["name"], audit=False):
             return row
-        hidden = {"num_partitions": -1, "replication_factor": -1, "configs": ()}
+        hidden: CreateTopicsResponse.Topic.Body = {"num_partitions": -1, "replication_factor": -1, "configs": ()}
         return {**row, **hidden, "topic_config_error_code": Errors.TOPIC_AUTHORIZATION_FAILED}
 
     access.amend(lambda body: {**body, "topics": [visible(row) for row in body["topics"]]})
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[CreateTopicsResponse.Body], request: CreateTopicsRequest) -> None:
     """Each topic succeeds or fails separately."""
 
-    def respond(body: Body) -> None:
+    def respond(body: CreateTopicsResponse.Body) -> None:
         # A broker that asks by itself reports its own failures, and without the repetitions.
         if ctx.is_forwarded and not request.validate_only:
             _report_refusals(services, body)
@@ -59,7 +62,7 @@ def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> N
     services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout, respond=respond)
 
 
-def _report_refusals(services: ControllerServices, body: Body) -> None:
+def _report_refusals(services: ControllerServices, body: CreateTopicsResponse.Body) -> None:
     at_ms = services.clock.wall_ms()
     for row in body["topics"]:
         error = Errors.of(row["error_code"])
@@ -69,7 +72,7 @@ def _report_refusals(services: ControllerServices, body: Body) -> None:
             services.sink.emit(TopicCreationFailed(at_ms=at_ms, node_id=services.node_id, topic=row["name"], cause=cause, error=error.name))
 
 
-def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Plan:
+def _plan(ctx: RequestContext, controller: QuorumController, request: CreateTopicsRequest) -> Plan[CreateTopicsResponse.Body]:
     default_partitions = controller.config.get_int("num.partitions")
     total = sum(
         len(topic.assignments) or (default_partitions if topic.num_partitions == -1 else max(0, topic.num_partitions))
@@ -84,7 +87,7 @@ def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Pl
     ignores_case = controller.file_names.ignores_case
     by_lower_case = {existing.lower(): existing for existing in controller.image.topics_by_name} if ignores_case else {}
 
-    rows: list[Mapping[str, Any]] = []
+    rows: list[CreateTopicsResponse.Topic.Body] = []
     records: list[MetadataRecord] = []
     refused_twice: set[str] = set()
     for topic in request.topics:
@@ -129,7 +132,9 @@ def _check_directory_name(file_names: FileNames, name: str, by_lower_case: Mappi
         raise ApiError(Errors.INVALID_TOPIC_EXCEPTION, reason)
 
 
-def _create_one(controller: QuorumController, topic: Any, default_partitions: int) -> tuple[list[MetadataRecord], Mapping[str, Any]]:
+def _create_one(
+    controller: QuorumController, topic: CreateTopicsRequest.Topic, default_partitions: int
+) -> tuple[list[MetadataRecord], CreateTopicsResponse.Topic.Body]:
     configs = {config.name: config.value for config in topic.configs}
     validate_topic_configs(configs, controller.config)
     placements = _placements(controller, topic, default_partitions)
@@ -142,7 +147,7 @@ def _create_one(controller: QuorumController, topic: Any, default_partitions: in
     if MIN_ISR in configs and controller.elections.elr_enabled:
         records.append(ClearElrRecord(topic_name=topic.name))
     records += [partition_record(controller, topic_id, partition_id, replicas) for partition_id, replicas in enumerate(placements)]
-    row = {
+    row: CreateTopicsResponse.Topic.Body = {
         "name": topic.name,
         "topic_id": topic_id,
         "error_code": 0,
@@ -154,7 +159,7 @@ def _create_one(controller: QuorumController, topic: Any, default_partitions: in
     return records, row
 
 
-def _described_configs(config: BrokerConfig, configs: Mapping[str, str]) -> list[Mapping[str, Any]]:
+def _described_configs(config: BrokerConfig, configs: Mapping[str, str]) -> list[CreateTopicsResponse.Config.Body]:
     entries = topic_config_view(config, configs)
     return [
         {
@@ -168,7 +173,7 @@ def _described_configs(config: BrokerConfig, configs: Mapping[str, str]) -> list
     ]
 
 
-def _placements(controller: QuorumController, topic: Any, default_partitions: int) -> list[tuple[int, ...]]:
+def _placements(controller: QuorumController, topic: CreateTopicsRequest.Topic, default_partitions: int) -> list[tuple[int, ...]]:
     if topic.assignments:
         return _manual_placements(controller, topic)
     if topic.replication_factor < -1 or topic.replication_factor == 0:
@@ -186,7 +191,7 @@ def _placements(controller: QuorumController, topic: Any, default_partitions: in
         raise ApiError(refusal.error, f"Unable to replicate the partition {replication_factor} time(s): {refusal.message}") from None
 
 
-def _manual_placements(controller: QuorumController, topic: Any) -> list[tuple[int, ...]]:
+def _manual_placements(controller: QuorumController, topic: CreateTopicsRequest.Topic) -> list[tuple[int, ...]]:
     for given, what in ((topic.replication_factor, "replication factor"), (topic.num_partitions, "numPartitions")):
         if given != -1:
             raise ApiError(Errors.INVALID_REQUEST, f"A manual partition assignment was specified, but {what} was not set to -1.")
@@ -209,10 +214,10 @@ def _new_topic_id(controller: QuorumController) -> uuid.UUID:
     return topic_id
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: CreateTopicsRequest, error: Errors, message: str | None, version: int) -> CreateTopicsResponse.Body:
     """The error is returned for each topic."""
     return {"throttle_time": 0, "topics": [_refused(topic.name, ApiError(error, message)) for topic in request.topics]}
 
 
-def _refused(name: str, refusal: ApiError) -> Mapping[str, Any]:
+def _refused(name: str, refusal: ApiError) -> CreateTopicsResponse.Topic.Body:
     return {"name": name, "topic_id": None, "error_code": int(refusal.error), "error_message": refusal.message, "configs": ()}

@@ -6,9 +6,8 @@ active controller, which rejects it if it has no authorizer.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.apis.describe_acls import filter_of
@@ -21,19 +20,22 @@ from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, Plan
 from kafkalab.engine.protocol.metadata_records import RemoveAccessControlEntryRecord
 from kafkalab.engine.security.authorizer import Authorizer
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DeleteAclsRequest, DeleteAclsResponse
+
 authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[DeleteAclsResponse.Body], request: DeleteAclsRequest) -> None:
     """Each filter succeeds or fails separately. An entry that matches several is in the result of each."""
     if services.authorizer is None:
         raise ApiError(Errors.SECURITY_DISABLED, "No Authorizer is configured.")
     services.submit(ctx, request, partial(_plan, services.authorizer), error_response)
 
 
-def _plan(authorizer: Authorizer, controller: QuorumController, request: Any) -> Plan:
+def _plan(authorizer: Authorizer, controller: QuorumController, request: DeleteAclsRequest) -> Plan[DeleteAclsResponse.Body]:
     removals = {}
-    rows: list[Mapping[str, Any]] = []
+    rows: list[DeleteAclsResponse.FilterResult.Body] = []
     listed = 0
     for asked in request.filters:
         try:
@@ -47,11 +49,24 @@ def _plan(authorizer: Authorizer, controller: QuorumController, request: Any) ->
             continue
         listed += len(matching)
         removals.update({acl_id: RemoveAccessControlEntryRecord(id=acl_id) for acl_id in matching})
-        deleted = [{"error_code": Errors.NONE, "error_message": None, **acl._asdict()} for acl in matching.values()]
+        deleted: list[DeleteAclsResponse.MatchingAcl.Body] = [
+            {
+                "resource_type": acl.resource_type,
+                "resource_name": acl.resource_name,
+                "pattern_type": acl.pattern_type,
+                "principal": acl.principal,
+                "host": acl.host,
+                "operation": acl.operation,
+                "permission_type": acl.permission_type,
+                "error_code": Errors.NONE,
+                "error_message": None,
+            }
+            for acl in matching.values()
+        ]
         rows.append({"error_code": Errors.NONE, "error_message": None, "matching_acls": deleted})
     return Plan(response={"filter_results": rows}, records=list(removals.values()))
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DeleteAclsRequest, error: Errors, message: str | None, version: int) -> DeleteAclsResponse.Body:
     """The error is returned for each filter."""
     return {"filter_results": [{"error_code": error, "error_message": message, "matching_acls": ()} for _ in request.filters]}

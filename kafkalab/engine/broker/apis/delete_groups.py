@@ -8,8 +8,7 @@ The rules are in :mod:`~kafkalab.engine.coordinator.group.service`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -18,19 +17,20 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import DeleteGroupsRequest, DeleteGroupsResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: DeleteGroupsRequest) -> None:
     """Delete on each group."""
     access.sift(request, "groups_names", AclOperation.DELETE, ResourceType.GROUP)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[DeleteGroupsResponse.Body], request: DeleteGroupsRequest) -> None:
     """Delete the groups in the request."""
     services.group_coordinator.delete_groups(request.groups_names, ctx.respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DeleteGroupsRequest, error: Errors, message: str | None, version: int) -> DeleteGroupsResponse.Body:
     """The response with an error for each group."""
     return {
         "results": [

@@ -6,8 +6,7 @@ records. Offset -1 stands for the high watermark.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_topics
 from kafkalab.engine.broker.context import RequestContext
@@ -17,17 +16,18 @@ from kafkalab.engine.replica.delayed_delete import INVALID_LOW_WATERMARK, Deleti
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import DeleteRecordsRequest, DeleteRecordsResponse
 
 authorize = on_topics(AclOperation.DELETE)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[DeleteRecordsResponse.Body], request: DeleteRecordsRequest) -> None:
     """Delete the records; respond when all live replicas have."""
     # As in Kafka, the last offset counts if a partition is listed twice.
     asked = {(topic.name, one.partition_index): one.offset for topic in request.topics for one in topic.partitions}
 
     def respond(results: list[DeletionResult]) -> None:
-        topics: dict[str, list[Mapping[str, Any]]] = {}
+        topics: dict[str, list[DeleteRecordsResponse.Partition.Body]] = {}
         for (name, index), result in zip(asked, results, strict=True):
             topics.setdefault(name, []).append(_row(index, result.error, result.low_watermark))
         ctx.respond({"throttle_time": 0, "topics": [{"name": name, "partitions": rows} for name, rows in topics.items()]})
@@ -35,14 +35,14 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     services.replica_manager.delete_records(asked.items(), request.timeout, respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DeleteRecordsRequest, error: Errors, message: str | None, version: int) -> DeleteRecordsResponse.Body:
     """The error is returned for each partition."""
-    topics = [
+    topics: list[DeleteRecordsResponse.Topic.Body] = [
         {"name": topic.name, "partitions": [_row(one.partition_index, error, INVALID_LOW_WATERMARK) for one in topic.partitions]}
         for topic in request.topics
     ]
     return {"throttle_time": 0, "topics": topics}
 
 
-def _row(index: int, error: int, low_watermark: int) -> Mapping[str, Any]:
+def _row(index: int, error: int, low_watermark: int) -> DeleteRecordsResponse.Partition.Body:
     return {"partition_index": index, "error_code": error, "low_watermark": low_watermark}

@@ -8,9 +8,8 @@ from __future__ import annotations
 
 import uuid
 from collections import Counter
-from collections.abc import Mapping
 from functools import partial
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import MESSAGES, in_handler
 from kafkalab.engine.broker.context import Permissions, RequestContext
@@ -18,9 +17,12 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.metadata_records import MetadataRecord, RemoveTopicRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DeleteTopicsRequest, DeleteTopicsResponse
 
 QUOTA_ERROR_FROM: Final = 5
 
@@ -28,7 +30,7 @@ authorize = in_handler
 """See :func:`_refusal`. A topic may be created while the request waits in the controller's queue."""
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[DeleteTopicsResponse.Body], request: DeleteTopicsRequest) -> None:
     """Each topic succeeds or fails separately."""
     if not services.config.get_boolean("delete.topic.enable"):
         # Older clients do not know the code that says so.
@@ -37,13 +39,15 @@ def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> N
     services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout)
 
 
-def _asked(request: Any) -> list[tuple[Any, Any]]:
+def _asked(request: DeleteTopicsRequest) -> list[tuple[str | None, uuid.UUID | None]]:
     """The topics of a request by name or id."""
     # Versions before 6 have only names, in a separate field.
     return [(topic.name, topic.topic_id) for topic in request.topics] + [(name, None) for name in getattr(request, "topic_names", ())]
 
 
-def _refusal(access: Permissions, image: MetadataImage, name: str | None, topic_id: uuid.UUID | None) -> Body | None:
+def _refusal(
+    access: Permissions, image: MetadataImage, name: str | None, topic_id: uuid.UUID | None
+) -> DeleteTopicsResponse.Response.Body | None:
     """The result for a topic without Delete on it or on the cluster. Only a client with Describe learns whether a name
     exists, or which name an id has."""
     known = image.topic_name(topic_id) if name is None else name
@@ -54,14 +58,17 @@ def _refusal(access: Permissions, image: MetadataImage, name: str | None, topic_
     is_allowed = may_delete if name is None else is_visible and (may_delete or image.topic(name) is None)
     if is_allowed:
         return None
-    error = {"error_code": Errors.TOPIC_AUTHORIZATION_FAILED, "error_message": MESSAGES[ResourceType.TOPIC]}
+    error: DeleteTopicsResponse.Response.Body = {
+        "error_code": Errors.TOPIC_AUTHORIZATION_FAILED,
+        "error_message": MESSAGES[ResourceType.TOPIC],
+    }
     return {"name": known if is_visible else name, "topic_id": topic_id, **error}
 
 
-def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Plan:
+def _plan(ctx: RequestContext, controller: QuorumController, request: DeleteTopicsRequest) -> Plan[DeleteTopicsResponse.Body]:
     image = controller.image
     asked = _asked(request)
-    rows: list[Mapping[str, Any]] = []
+    rows: list[DeleteTopicsResponse.Response.Body] = []
     if ctx.access is not None:
         refused = {topic: refusal for topic in asked if (refusal := _refusal(ctx.access, image, *topic)) is not None}
         asked = [topic for topic in asked if topic not in refused]
@@ -74,11 +81,16 @@ def _plan(ctx: RequestContext, controller: QuorumController, request: Any) -> Pl
     answered: set[tuple[str | None, uuid.UUID | None]] = set()
     for name, topic_id in asked:
         # A topic that is requested both by name and by id is not deleted, and gets a single result, for the name.
-        if (name, topic_id) in answered or (name is None and id_counts[topic_id] == 1 and topic_id in named_ids):
+        if (name, topic_id) in answered or (name is None and topic_id in named_ids and id_counts[topic_id] == 1):
             continue
         answered.add((name, topic_id))
-        is_ambiguous = name is not None and topic_id is None and named.get(name) in id_counts
-        row = {"name": name, "topic_id": named[name] if is_ambiguous else topic_id, "error_code": 0, "error_message": None}
+        ambiguous_id = named[name] if name is not None and topic_id is None and named.get(name) in id_counts else None
+        row: DeleteTopicsResponse.Response.Body = {
+            "name": name,
+            "topic_id": ambiguous_id or topic_id,
+            "error_code": 0,
+            "error_message": None,
+        }
         try:
             topic = _topic_to_delete(image, name, topic_id, name_counts, id_counts)
             if ctx.quota is not None:
@@ -116,7 +128,9 @@ def _topic_to_delete(
     return topic.name, topic.topic_id
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: DeleteTopicsRequest, error: Errors, message: str | None, version: int) -> DeleteTopicsResponse.Body:
     """The error is returned for each topic, with the name or id from the request."""
-    rows = [{"name": name, "topic_id": topic_id, "error_code": int(error), "error_message": message} for name, topic_id in _asked(request)]
+    rows: list[DeleteTopicsResponse.Response.Body] = [
+        {"name": name, "topic_id": topic_id, "error_code": int(error), "error_message": message} for name, topic_id in _asked(request)
+    ]
     return {"throttle_time": 0, "responses": rows}

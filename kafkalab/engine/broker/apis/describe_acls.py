@@ -6,8 +6,7 @@ from the error that the cluster has no access control, and continue.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -15,21 +14,29 @@ from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.acls import AclFilter, AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DeleteAclsRequest, DescribeAclsRequest, DescribeAclsResponse
+
 authorize = on_cluster(AclOperation.DESCRIBE)
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: Services, ctx: RequestContext, request: DescribeAclsRequest) -> DescribeAclsResponse.Body:
     """Respond from this node's copy of the metadata, with the entries grouped by pattern."""
     if services.authorizer is None:
         raise ApiError(Errors.SECURITY_DISABLED, "No Authorizer is configured on the broker")
-    resources: dict[object, dict[str, Any]] = {}
+    entries: dict[tuple[ResourceType, str, PatternType], list[DescribeAclsResponse.Acl.Body]] = {}
     for acl in sorted(services.authorizer.index.matching(filter_of(request)).values()):
-        fields = acl._asdict()
-        resources.setdefault(acl[:3], {**fields, "acls": []})["acls"].append(fields)
-    return {"error_code": Errors.NONE, "error_message": "", "resources": list(resources.values())}
+        entries.setdefault((acl.resource_type, acl.resource_name, acl.pattern_type), []).append(
+            {"principal": acl.principal, "host": acl.host, "operation": acl.operation, "permission_type": acl.permission_type}
+        )
+    resources: list[DescribeAclsResponse.Resource.Body] = [
+        {"resource_type": kind, "resource_name": name, "pattern_type": pattern, "acls": acls}
+        for (kind, name, pattern), acls in entries.items()
+    ]
+    return {"error_code": Errors.NONE, "error_message": "", "resources": resources}
 
 
-def filter_of(asked: Any) -> AclFilter:
+def filter_of(asked: DescribeAclsRequest | DeleteAclsRequest.Filter) -> AclFilter:
     """The filter in a request.
 
     :raises ApiError: INVALID_REQUEST if it has a number that stands for nothing.
@@ -50,6 +57,6 @@ def filter_of(asked: Any) -> AclFilter:
     return wanted
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DescribeAclsRequest, error: Errors, message: str | None, version: int) -> DescribeAclsResponse.Body:
     """The response with an error."""
     return {"error_code": error, "error_message": message, "resources": ()}

@@ -5,8 +5,8 @@ v1 is flexible. Brokers respond from their own copy of the metadata.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.apis.alter_client_quotas import ENTITY_TYPES, IP
@@ -18,6 +18,7 @@ from kafkalab.engine.metadata.image import QuotaEntityKey
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import DescribeClientQuotasRequest, DescribeClientQuotasResponse
 
 _EXACT: Final = 0
 _DEFAULT: Final = 1
@@ -26,7 +27,7 @@ _SPECIFIED: Final = 2
 authorize = on_cluster(AclOperation.DESCRIBE_CONFIGS)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: DescribeClientQuotasRequest) -> DescribeClientQuotasResponse.Body:
     """Return the entities that match every component of the filter; with ``strict``, only those without other components."""
     exact, specified = _filter(request.components)
 
@@ -38,7 +39,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
             return False
         return specified <= parts.keys()
 
-    entries = [
+    entries: list[DescribeClientQuotasResponse.Entry.Body] = [
         {
             "entity": [{"entity_type": kind, "entity_name": name} for kind, name in entity],
             "values": [{"key": key, "value": value} for key, value in sorted(limits.items())],
@@ -49,7 +50,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     return {"throttle_time": 0, "error_code": 0, "error_message": None, "entries": entries}
 
 
-def _filter(components: Any) -> tuple[dict[str, str | None], set[str]]:
+def _filter(components: Sequence[DescribeClientQuotasRequest.Component]) -> tuple[dict[str, str | None], set[str]]:
     """The required names by entity type (None stands for the default entity), and the types that may have any name."""
     exact: dict[str, str | None] = {}
     specified: set[str] = set()
@@ -84,6 +85,8 @@ def _filter(components: Any) -> tuple[dict[str, str | None], set[str]]:
     return exact, specified
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: DescribeClientQuotasRequest, error: Errors, message: str | None, version: int
+) -> DescribeClientQuotasResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "error_message": message, "entries": None}

@@ -5,8 +5,7 @@ v1 adds the requested type of endpoint (KIP-919); v2 can include fenced brokers 
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import anyone, on_cluster
 from kafkalab.engine.broker.authorized_operations import NOT_ASKED, cluster_operations
@@ -16,6 +15,9 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE, metadata_version_of
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeClusterRequest, DescribeClusterResponse
+
 BROKERS: Final = 1
 CONTROLLERS: Final = 2
 _KINDS: Final = {BROKERS: "BROKER", CONTROLLERS: "CONTROLLER"}
@@ -24,7 +26,7 @@ authorize = anyone
 authorize_on_controller = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: Services, ctx: RequestContext, request: DescribeClusterRequest) -> DescribeClusterResponse.Body:
     """Brokers return brokers, controllers return controllers."""
     own = CONTROLLERS if isinstance(services, ControllerServices) else BROKERS
     asked = request.endpoint_type
@@ -38,7 +40,7 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str
         if metadata_version_of(services.image) < CONTROLLERS_REGISTER_SINCE:
             message = "Direct-to-controller communication is not supported with the current MetadataVersion."
             return error_response(request, Errors.UNSUPPORTED_VERSION, message, ctx.version)
-        nodes = [
+        nodes: list[DescribeClusterResponse.Broker.Body] = [
             {"broker_id": node_id, "host": controller.listeners[listener][0], "port": controller.listeners[listener][1]}
             for node_id, controller in sorted(services.image.controllers.items())
             if listener in controller.listeners
@@ -68,7 +70,7 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str
     }
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DescribeClusterRequest, error: Errors, message: str | None, version: int) -> DescribeClusterResponse.Body:
     """The response with an error."""
     return {
         "error_code": error,

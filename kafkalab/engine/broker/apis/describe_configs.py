@@ -7,8 +7,8 @@ brokers. Values of sensitive settings are never returned.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any, Final
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.config_access import sift_resources
@@ -29,6 +29,9 @@ from kafkalab.engine.common.config import (
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.names import validate_topic_name
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeConfigsRequest, DescribeConfigsResponse
+
 UNKNOWN_TYPE: Final = 0
 _KNOWN: Final = frozenset(map(int, ConfigResourceType))
 _MALFORMED: Final = (
@@ -37,12 +40,12 @@ _MALFORMED: Final = (
 )
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: DescribeConfigsRequest) -> None:
     """DescribeConfigs on each topic or group, and on the cluster for other resources."""
     sift_resources(access, request, request.resources, AclOperation.DESCRIBE_CONFIGS)
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: Services, ctx: RequestContext, request: DescribeConfigsRequest) -> DescribeConfigsResponse.Body:
     """Each resource succeeds or fails separately."""
     if any(resource.resource_type not in _KNOWN for resource in request.resources):
         # Kafka rejects the whole request with this general message.
@@ -50,12 +53,14 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str
     return {"throttle_time": 0, "results": [_result(services, request, resource) for resource in request.resources]}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DescribeConfigsRequest, error: Errors, message: str | None, version: int) -> DescribeConfigsResponse.Body:
     """The error is returned for each resource."""
     return {"throttle_time": 0, "results": [_failed(resource, error, message) for resource in request.resources]}
 
 
-def _result(services: Services, request: Any, resource: Any) -> Mapping[str, Any]:
+def _result(
+    services: Services, request: DescribeConfigsRequest, resource: DescribeConfigsRequest.Resource
+) -> DescribeConfigsResponse.Result.Body:
     try:
         entries = _entries(services, resource.resource_type, resource.resource_name)
     except ApiError as error:
@@ -70,7 +75,7 @@ def _result(services: Services, request: Any, resource: Any) -> Mapping[str, Any
     }
 
 
-def _failed(resource: Any, error: Errors, message: str | None) -> Mapping[str, Any]:
+def _failed(resource: DescribeConfigsRequest.Resource, error: Errors, message: str | None) -> DescribeConfigsResponse.Result.Body:
     return {
         "error_code": error,
         "error_message": message,
@@ -123,7 +128,7 @@ def _entries(services: Services, resource_type: int, name: str) -> Iterable[Conf
     ]
 
 
-def _config(entry: ConfigEntry, request: Any) -> Mapping[str, Any]:
+def _config(entry: ConfigEntry, request: DescribeConfigsRequest) -> DescribeConfigsResponse.Config.Body:
     synonyms = entry.synonyms if request.include_synonyms else ()
     return {
         "name": entry.name,

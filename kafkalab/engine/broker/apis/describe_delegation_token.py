@@ -5,7 +5,7 @@ v2 is flexible, v3 adds the requester of each token (KIP-373). The protocol give
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import delegation_tokens as tokens
 from kafkalab.engine.broker.access import in_handler
@@ -13,19 +13,21 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import BrokerServices
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.controller.operation import Body
 from kafkalab.engine.protocol.metadata_records import DelegationTokenRecord
 from kafkalab.engine.security.accounts import token_hmac
 from kafkalab.engine.security.principal import Principal
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeDelegationTokenRequest, DescribeDelegationTokenResponse
+
 authorize = in_handler
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Body:
+def handle(services: BrokerServices, ctx: RequestContext, request: DescribeDelegationTokenRequest) -> DescribeDelegationTokenResponse.Body:
     """A token belongs to its owner, its requester and its renewers."""
     tokens.check(services, ctx)
     asked = None if request.owners is None else set(map(str, tokens.principals_in(request.owners)))
-    rows = []
+    rows: list[DescribeDelegationTokenResponse.Token.Body] = []
     for token in services.image.delegation_tokens.values():
         parties = {token.owner, token.requester, *token.renewers}
         if (asked is None or asked & parties) and (str(ctx.principal) in parties or _may_see(ctx, token)):
@@ -42,6 +44,8 @@ def _may_see(ctx: RequestContext, token: DelegationTokenRecord) -> bool:
     )
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: DescribeDelegationTokenRequest, error: Errors, message: str | None, version: int
+) -> DescribeDelegationTokenResponse.Body:
     """The response with an error."""
     return {"error_code": error, "tokens": ()}

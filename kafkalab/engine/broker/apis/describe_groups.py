@@ -7,8 +7,7 @@ return the state Dead.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.authorized_operations import NOT_ASKED, authorized_operations
@@ -18,18 +17,19 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import DescribeGroupsRequest, DescribeGroupsResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: DescribeGroupsRequest) -> None:
     """Describe on each group."""
     access.sift(request, "groups", AclOperation.DESCRIBE, ResourceType.GROUP)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[DescribeGroupsResponse.Body], request: DescribeGroupsRequest) -> None:
     """Describe each group in the request."""
 
-    def respond(body: Mapping[str, Any]) -> None:
-        groups = [
+    def respond(body: DescribeGroupsResponse.Body) -> None:
+        groups: list[DescribeGroupsResponse.Group.Body] = [
             {
                 **group,
                 "authorized_operations": authorized_operations(ctx, ResourceType.GROUP, group["group_id"])
@@ -43,9 +43,9 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     services.group_coordinator.describe_groups(request.groups, ctx.version, respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DescribeGroupsRequest, error: Errors, message: str | None, version: int) -> DescribeGroupsResponse.Body:
     """The response with an error for each group."""
-    groups = [
+    groups: list[DescribeGroupsResponse.Group.Body] = [
         {"group_id": group_id, "error_code": error, "error_message": message, "authorized_operations": NOT_ASKED}
         for group_id in request.groups
     ]

@@ -6,8 +6,7 @@ cordoned (KIP-1066), if the cluster's metadata.version supports it.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.common.acls import AclOperation
@@ -17,20 +16,21 @@ from kafkalab.engine.controller.levels import CORDONED_DIRECTORIES_SINCE, metada
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import DescribeLogDirsRequest, DescribeLogDirsResponse
     from kafkalab.engine.replica.hosted import PartitionKey
 
 authorize = on_cluster(AclOperation.DESCRIBE)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: DescribeLogDirsRequest) -> DescribeLogDirsResponse.Body:
     """Return the requested replicas, or all if the request has no topics."""
     wanted: set[PartitionKey] | None = None
     if request.topics is not None:
         wanted = {(topic.topic, index) for topic in request.topics for index in topic.partitions}
     knows_cordoned = metadata_version_of(services.image) >= CORDONED_DIRECTORIES_SINCE
-    results = []
+    results: list[DescribeLogDirsResponse.Result.Body] = []
     for directory in services.replica_manager.describe_log_dirs():
-        topics: dict[str, list[Mapping[str, Any]]] = {}
+        topics: dict[str, list[DescribeLogDirsResponse.Partition.Body]] = {}
         for replica in directory.replicas:
             if wanted is None or replica.key in wanted:
                 topics.setdefault(replica.key[0], []).append(
@@ -54,6 +54,6 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     return {"throttle_time": 0, "error_code": 0, "results": results}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DescribeLogDirsRequest, error: Errors, message: str | None, version: int) -> DescribeLogDirsResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "results": []}

@@ -6,8 +6,7 @@ Leaders and followers return the state of their own log. The state of a producer
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import MESSAGES, on_topics
 from kafkalab.engine.broker.context import RequestContext
@@ -16,10 +15,13 @@ from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.names import validate_topic_name
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeProducersRequest, DescribeProducersResponse
+
 authorize = on_topics(AclOperation.READ, message=MESSAGES[ResourceType.TOPIC])
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: DescribeProducersRequest) -> DescribeProducersResponse.Body:
     """Each partition succeeds or fails separately."""
     return {
         "topics": [
@@ -29,7 +31,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     }
 
 
-def _describe(services: BrokerServices, topic: str, index: int) -> Mapping[str, Any]:
+def _describe(services: BrokerServices, topic: str, index: int) -> DescribeProducersResponse.Partition.Body:
     try:
         validate_topic_name(topic)
         if topic not in services.image.topics_by_name:
@@ -37,7 +39,7 @@ def _describe(services: BrokerServices, topic: str, index: int) -> Mapping[str, 
         partition = services.replica_manager.partition_or_raise((topic, index))
     except ApiError as refusal:
         return {"partition_index": index, "error_code": refusal.error, "error_message": refusal.message, "active_producers": ()}
-    producers = [
+    producers: list[DescribeProducersResponse.ActiveProducer.Body] = [
         {
             "producer_id": producer.producer_id,
             "producer_epoch": producer.epoch,
@@ -51,7 +53,7 @@ def _describe(services: BrokerServices, topic: str, index: int) -> Mapping[str, 
     return {"partition_index": index, "error_code": Errors.NONE, "active_producers": producers}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DescribeProducersRequest, error: Errors, message: str | None, version: int) -> DescribeProducersResponse.Body:
     """The error is returned for each partition."""
     return {
         "topics": [

@@ -8,8 +8,7 @@ The response is created in :mod:`~kafkalab.engine.raft.describe_quorum`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -17,14 +16,17 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeQuorumRequest, DescribeQuorumResponse
+
 authorize = on_cluster(AclOperation.DESCRIBE)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: ControllerServices, ctx: RequestContext, request: DescribeQuorumRequest) -> DescribeQuorumResponse.Body:
     """Handled by the node's raft core."""
     return services.raft.handle_describe_quorum(request)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: DescribeQuorumRequest, error: Errors, message: str | None, version: int) -> DescribeQuorumResponse.Body:
     """The response with an error."""
     return {"error_code": error, "error_message": message, "topics": []}

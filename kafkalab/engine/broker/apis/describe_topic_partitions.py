@@ -5,8 +5,7 @@ As in Kafka, the response always includes the authorized operations, even for to
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import in_handler
 from kafkalab.engine.broker.apis.metadata import is_reachable
@@ -18,11 +17,14 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.metadata.image import NO_LEADER, MetadataImage, PartitionRegistration
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse
+
 authorize = in_handler
 """Describe on each topic. Other topics are left out before the pages are made, so that no cursor names them."""
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: DescribeTopicPartitionsRequest) -> DescribeTopicPartitionsResponse.Body:
     """Return the topics in the order of their names, from the cursor on, up to the limit of partitions."""
     image = services.image
     listener = ctx.connection.listener_name
@@ -47,8 +49,8 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
             name for name in names if not ctx.access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name, audit=bool(request.topics))
         ]
         names = sorted(set(names).difference(refused))
-    topics: list[Mapping[str, Any]] = []
-    next_cursor: Mapping[str, Any] | None = None
+    topics: list[DescribeTopicPartitionsResponse.Topic.Body] = []
+    next_cursor: DescribeTopicPartitionsResponse.NextCursor.Body | None = None
     for name in names:
         if left <= 0:
             next_cursor = {"topic_name": name, "partition_index": 0}
@@ -81,7 +83,9 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     return {"topics": topics, "next_cursor": next_cursor}
 
 
-def _partition(image: MetadataImage, index: int, partition: PartitionRegistration, listener: str) -> Mapping[str, Any]:
+def _partition(
+    image: MetadataImage, index: int, partition: PartitionRegistration, listener: str
+) -> DescribeTopicPartitionsResponse.Partition.Body:
     leads = partition.leader != NO_LEADER and is_reachable(image, partition.leader, listener)
     return {
         "error_code": Errors.NONE if leads else Errors.LEADER_NOT_AVAILABLE,
@@ -96,6 +100,8 @@ def _partition(image: MetadataImage, index: int, partition: PartitionRegistratio
     }
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: DescribeTopicPartitionsRequest, error: Errors, message: str | None, version: int
+) -> DescribeTopicPartitionsResponse.Body:
     """The error is returned for each topic."""
     return {"topics": [{"error_code": error, "name": topic.name, "partitions": []} for topic in request.topics]}

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -12,24 +11,27 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import DescribeTransactionsRequest, DescribeTransactionsResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: DescribeTransactionsRequest) -> None:
     """Describe on each transactional id. Topics that the client may not describe are left out."""
     access.sift(request, "transactional_ids", AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID)
 
-    def visible(state: Mapping[str, Any]) -> Mapping[str, Any]:
+    def visible(state: DescribeTransactionsResponse.TransactionState.Body) -> DescribeTransactionsResponse.TransactionState.Body:
         return {**state, "topics": [topic for topic in state.get("topics", ()) if access.sees_topic(topic["topic"])]}
 
     access.amend(lambda body: {"transaction_states": [visible(state) for state in body["transaction_states"]]})
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: DescribeTransactionsRequest) -> DescribeTransactionsResponse.Body:
     """Each transactional id has its own result."""
     return {"transaction_states": [services.transactions.describe(transactional_id) for transactional_id in request.transactional_ids]}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: DescribeTransactionsRequest, error: Errors, message: str | None, version: int
+) -> DescribeTransactionsResponse.Body:
     """The error is returned for each transactional id."""
     return {
         "transaction_states": [

@@ -6,8 +6,7 @@ Brokers respond from their own copy of the metadata. Keys and salts are never re
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -16,17 +15,20 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponse
 
 authorize = on_cluster(AclOperation.DESCRIBE)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(
+    services: BrokerServices, ctx: RequestContext, request: DescribeUserScramCredentialsRequest
+) -> DescribeUserScramCredentialsResponse.Body:
     """Return the requested users, or all users with a credential if none is requested."""
-    by_user: dict[str, list[dict[str, int]]] = {}
+    by_user: dict[str, list[DescribeUserScramCredentialsResponse.CredentialInfo.Body]] = {}
     for (mechanism, name), credential in sorted(services.image.scram_credentials.items()):
         by_user.setdefault(name, []).append({"mechanism": mechanism, "iterations": credential.iterations})
     counts = Counter([user.name for user in request.users] if request.users else sorted(by_user))
-    rows = []
+    rows: list[DescribeUserScramCredentialsResponse.Result.Body] = []
     for name, count in counts.items():
         if count > 1:
             message = f"Cannot describe SCRAM credentials for the same user twice in a single request: {name}"
@@ -39,7 +41,11 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     return {"throttle_time": 0, "error_code": 0, "error_message": None, "results": rows}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: DescribeUserScramCredentialsRequest, error: Errors, message: str | None, version: int
+) -> DescribeUserScramCredentialsResponse.Body:
     """The error is returned at the top level and, as in Kafka without their names, for each user."""
-    rows = [{"error_code": int(error), "error_message": message} for _ in request.users or ()]
+    rows: list[DescribeUserScramCredentialsResponse.Result.Body] = [
+        {"error_code": int(error), "error_message": message} for _ in request.users or ()
+    ]
     return {"throttle_time": 0, "error_code": int(error), "error_message": message, "results": rows}

@@ -9,7 +9,7 @@ replica for a partition without a leader, although records may be lost.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -18,9 +18,12 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import is_called_for
-from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Body, Plan
+from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.controller.partition_change import Election
 from kafkalab.engine.protocol.metadata_records import PartitionChangeRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ElectLeadersRequest, ElectLeadersResponse
 
 _KINDS: Final[Mapping[int, Election]] = {0: Election.PREFERRED, 1: Election.UNCLEAN}
 _NOT_NEEDED: Final = "Leader election not needed for topic partition."
@@ -30,14 +33,14 @@ _NO_ELIGIBLE: Final = "Eligible topic partition leaders are not available."
 authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[ElectLeadersResponse.Body], request: ElectLeadersRequest) -> None:
     """Each partition succeeds or fails separately."""
     # A request without partitions has nothing to wait for, so it has no deadline.
     wants_none = request.topic_partitions is not None and not request.topic_partitions
     services.submit(ctx, request, _plan, error_response, timeout_ms=None if wants_none else request.timeout)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: ElectLeadersRequest) -> Plan[ElectLeadersResponse.Body]:
     """A request without partitions is for all of them; its response omits those that need no election."""
     kind = getattr(request, "election_type", 0)  # version 0 has only preferred elections
     election = _KINDS.get(kind)
@@ -47,11 +50,11 @@ def _plan(controller: QuorumController, request: Any) -> Plan:
     if everything:
         asked = [(topic.name, sorted(topic.partitions)) for topic in controller.image.topics_by_name.values()]
     else:
-        asked = [(topic.topic, list(topic.partitions)) for topic in request.topic_partitions]
+        asked = [(topic.topic, list(topic.partitions)) for topic in request.topic_partitions or ()]
     records: list[PartitionChangeRecord] = []
-    topics = []
+    topics: list[ElectLeadersResponse.ReplicaElectionResult.Body] = []
     for name, partition_ids in asked:
-        rows = []
+        rows: list[ElectLeadersResponse.PartitionResult.Body] = []
         for partition_id in partition_ids:
             error, message = Errors.NONE, None
             try:
@@ -87,9 +90,9 @@ def _elect_one(controller: QuorumController, name: str, partition_id: int, elect
     return record
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: ElectLeadersRequest, error: Errors, message: str | None, version: int) -> ElectLeadersResponse.Body:
     """The error is returned at the top level and for each named partition."""
-    topics = [
+    topics: list[ElectLeadersResponse.ReplicaElectionResult.Body] = [
         {
             "topic": topic.topic,
             "partition_result": [

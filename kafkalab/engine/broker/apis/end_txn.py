@@ -7,8 +7,7 @@ the producer id and epoch of the next one (KIP-890).
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -18,18 +17,19 @@ from kafkalab.engine.coordinator.transaction import Producer
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import EndTxnRequest, EndTxnResponse
 
 FENCED_FROM: Final = 2
 """Clients of earlier versions do not know PRODUCER_FENCED."""
 EPOCH_BUMP_FROM: Final = 5
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: EndTxnRequest) -> None:
     """Write on the transactional id."""
     access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[EndTxnResponse.Body], request: EndTxnRequest) -> None:
     """Respond when the result is certain. The markers follow later."""
 
     def answer(error: Errors, producer: Producer | None) -> None:
@@ -47,6 +47,6 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     )
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: EndTxnRequest, error: Errors, message: str | None, version: int) -> EndTxnResponse.Body:
     """The response with an error."""
     return {"error_code": Errors.INVALID_PRODUCER_EPOCH if version < FENCED_FROM and error is Errors.PRODUCER_FENCED else error}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from ipaddress import ip_address
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -15,11 +15,14 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.security.principal import Principal
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import EnvelopeRequest, EnvelopeResponse
+
 
 class _EnvelopeChannel:
     """Sends the response to the forwarded request in the response to the envelope."""
 
-    def __init__(self, outer: RequestContext) -> None:
+    def __init__(self, outer: RequestContext[EnvelopeResponse.Body]) -> None:
         self._outer = outer
 
     def send_response(self, ctx: RequestContext, body: Mapping[str, Any] | None) -> None:
@@ -41,7 +44,7 @@ authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 """For the broker. The forwarded request has its own rule, for the client."""
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any] | None:
+def handle(services: ControllerServices, ctx: RequestContext, request: EnvelopeRequest) -> EnvelopeResponse.Body | None:
     """Handle the forwarded request as if the client had sent it to this controller."""
     if not services.raft.is_leader:
         return {"response_data": None, "error_code": Errors.NOT_CONTROLLER}
@@ -74,6 +77,6 @@ def _says_not_controller(body: Mapping[str, Any]) -> bool:
     return any(part.get("error_code") == Errors.NOT_CONTROLLER for part in parts)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: EnvelopeRequest, error: Errors, message: str | None, version: int) -> EnvelopeResponse.Body:
     """The response with an error."""
     return {"response_data": None, "error_code": error}

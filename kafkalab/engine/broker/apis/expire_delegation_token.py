@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import delegation_tokens as tokens
 from kafkalab.engine.broker.access import anyone
@@ -10,16 +10,19 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import RemoveDelegationTokenRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ExpireDelegationTokenRequest, ExpireDelegationTokenResponse
 
 authorize = anyone
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> None:
+def handle(services: Services, ctx: RequestContext, request: ExpireDelegationTokenRequest) -> None:
     """A negative period removes the token. Sessions that began with it last until its former expiry."""
 
-    def plan(controller: QuorumController, request: Any) -> Plan:
+    def plan(controller: QuorumController, request: ExpireDelegationTokenRequest) -> Plan[ExpireDelegationTokenResponse.Body]:
         token, now_ms = tokens.own_token(services, ctx.principal, bytes(request.hmac)), services.clock.wall_ms()
         if request.expiry_time_period >= 0:
             return tokens.plan_expiry(token, now_ms, request.expiry_time_period)
@@ -31,6 +34,8 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> None:
     tokens.change(services, ctx, {"hmac": request.hmac, "expiry_time_period": request.expiry_time_period}, plan, error_response)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: ExpireDelegationTokenRequest, error: Errors, message: str | None, version: int
+) -> ExpireDelegationTokenResponse.Body:
     """The response with an error."""
     return {"error_code": error, "expiry_timestamp": -1}

@@ -14,9 +14,9 @@ log's files.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import uuid
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access, on_cluster
 from kafkalab.engine.broker.context import Permissions
@@ -32,6 +32,7 @@ from kafkalab.engine.replica.offsets import reads_committed
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices, ControllerServices
+    from kafkalab.engine.protocol.messages import FetchRequest, FetchResponse
 
 STORAGE_ERROR_FROM: Final = 6
 FOLLOWERS_SERVE_FROM: Final = 11
@@ -42,7 +43,7 @@ CURRENT_LEADER_FROM: Final = 16
 _WRONG_LEADER: Final = frozenset({Errors.NOT_LEADER_OR_FOLLOWER, Errors.FENCED_LEADER_EPOCH})
 
 
-def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
+def authorize(access: Access, request: FetchRequest) -> FetchResponse.Body | None:
     """Followers need ClusterAction. Consumers need Read on each topic, also on those in their sessions: see :func:`_refuse_unreadable`."""
     replica_id = request.replica_state.replica_id if access.ctx.version >= REPLICA_STATE_FROM else request.replica_id
     if replica_id < 0 or access.allows(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER):
@@ -54,7 +55,7 @@ def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
 authorize_on_controller = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[FetchResponse.Body], request: FetchRequest) -> None:
     """Respond when ``min_bytes`` are available, or after ``max_wait``."""
     manager = services.replica_manager
     version = ctx.version
@@ -71,7 +72,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
         error = 0
         if uses_ids:
             topic_id = topic.topic_id
-            image = services.image.topics_by_id.get(topic_id)
+            image = services.image.topic_by_id(topic_id)
             if image is None:
                 name, error = "", int(Errors.UNKNOWN_TOPIC_ID)
             else:
@@ -148,7 +149,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     )
 
 
-def handle_on_controller(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle_on_controller(services: ControllerServices, ctx: RequestContext[FetchResponse.Body], request: FetchRequest) -> None:
     """Controllers serve the metadata log; see :mod:`~kafkalab.engine.raft.fetch_server`."""
     services.raft.handle_fetch(request, ctx.respond)
 
@@ -169,7 +170,7 @@ def _rename(services: BrokerServices, items: list[FetchItem]) -> None:
     """Update the topics of a session that were created or deleted since its last request."""
     image = services.image
     for item in items:
-        topic = image.topics_by_id.get(item.topic_id)
+        topic = image.topic_by_id(item.topic_id)
         if topic is not None:
             if item.error:
                 item.key = (topic.name, item.key[1])
@@ -181,7 +182,11 @@ def _rename(services: BrokerServices, items: list[FetchItem]) -> None:
 
 
 def _respond(
-    services: BrokerServices, ctx: RequestContext, context: FetchContext, results: list[PartitionResponse | None], size: int
+    services: BrokerServices,
+    ctx: RequestContext[FetchResponse.Body],
+    context: FetchContext,
+    results: list[PartitionResponse | None],
+    size: int,
 ) -> None:
     if ctx.quota is not None and not ctx.quota.admits_fetched(size):
         ctx.respond({"session_id": context.session_id if context.is_incremental else NO_SESSION, "responses": ()})
@@ -193,7 +198,7 @@ def _respond(
     quota = services.replica_manager.quotas.leader
     if quota and stats.peer_node_id >= 0:
         quota.record(
-            sum(len(result["records"]) for item, result in zip(context.items, results, strict=True) if result and item.key in quota)
+            sum(len(result["records"] or b"") for item, result in zip(context.items, results, strict=True) if result and item.key in quota)
         )
     if size:
         stats.fetched_bytes += size
@@ -201,8 +206,8 @@ def _respond(
             services.replica_manager.fetched_bytes += size
     version = ctx.version
     hints: LeaderHints | None = None
-    responses: list[dict[str, Any]] = []
-    last_topic: tuple[str, Any] | None = None
+    responses: list[FetchResponse.Response.Body] = []
+    last_topic: tuple[str, uuid.UUID | None] | None = None
     partitions: list[PartitionResponse] = []
     for item, result in zip(context.items, results, strict=True):
         if result is None:
@@ -223,14 +228,14 @@ def _respond(
             partitions = []
             responses.append({"topic": name, "topic_id": item.topic_id, "partitions": partitions})
         partitions.append(result)
-    body: dict[str, Any] = {"session_id": context.session_id, "responses": responses}
+    body: FetchResponse.Body = {"session_id": context.session_id, "responses": responses}
     if hints is not None:
         body["node_endpoints"] = hints.endpoints()
     ctx.respond(body)
 
 
-def _failed_topics(request: Any, error: Errors) -> list[dict[str, Any]]:
-    failed = {"error_code": int(error), "high_watermark": -1, "records": b""}
+def _failed_topics(request: FetchRequest, error: Errors) -> list[FetchResponse.Response.Body]:
+    failed: FetchResponse.Partition.Body = {"error_code": int(error), "high_watermark": -1, "records": b""}
     return [
         {
             "topic": getattr(topic, "topic", ""),
@@ -241,12 +246,12 @@ def _failed_topics(request: Any, error: Errors) -> list[dict[str, Any]]:
     ]
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: FetchRequest, error: Errors, message: str | None, version: int) -> FetchResponse.Body:
     """The error is returned at the top level, and before version 13 for each partition too."""
     responses = _failed_topics(request, error) if version < TOPIC_IDS_FROM else []
     return {"error_code": int(error), "session_id": request.session_id, "responses": responses}
 
 
-def error_response_on_controller(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response_on_controller(request: FetchRequest, error: Errors, message: str | None, version: int) -> FetchResponse.Body:
     """The error is returned at the top level only."""
     return {"error_code": int(error), "responses": ()}

@@ -7,8 +7,7 @@ implemented. The coordinators' topics are created by the first request for them.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import ERRORS, MESSAGES, Access
 from kafkalab.engine.broker.context import RequestContext
@@ -18,6 +17,7 @@ from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import FindCoordinatorRequest, FindCoordinatorResponse
 
 GROUP: Final = 0
 TRANSACTION: Final = 1
@@ -27,7 +27,7 @@ SHARE_FROM: Final = 6
 NOT_AVAILABLE_MESSAGE: Final = "The coordinator is not available."
 
 
-def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
+def authorize(access: Access, request: FindCoordinatorRequest) -> FindCoordinatorResponse.Body | None:
     """Describe on each group or transactional id. Only brokers look for other coordinators."""
     kind = {GROUP: ResourceType.GROUP, TRANSACTION: ResourceType.TRANSACTIONAL_ID}.get(request.key_type)
     if kind is None:
@@ -35,19 +35,30 @@ def authorize(access: Access, request: Any) -> Mapping[str, Any] | None:
     elif access.ctx.version >= BATCHED_FROM:
         access.sift(request, "coordinator_keys", AclOperation.DESCRIBE, kind)
     elif not access.allows(AclOperation.DESCRIBE, kind, request.key):
-        return _none(ERRORS[kind], MESSAGES[kind])
+        return _alone(_none(ERRORS[kind], MESSAGES[kind]))
     return None
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: FindCoordinatorRequest) -> FindCoordinatorResponse.Body:
     """Each key succeeds or fails separately."""
     if ctx.version >= BATCHED_FROM:
         keys = request.coordinator_keys
         return {"coordinators": [{"key": key, **_find(services, ctx, request.key_type, key)} for key in keys]}
-    return _find(services, ctx, request.key_type, request.key)
+    return _alone(_find(services, ctx, request.key_type, request.key))
 
 
-def _find(services: BrokerServices, ctx: RequestContext, key_type: int, key: str) -> dict[str, Any]:
+def _alone(found: FindCoordinatorResponse.Coordinator.Body) -> FindCoordinatorResponse.Body:
+    """The response of the versions that have one key."""
+    return {
+        "error_code": found["error_code"],
+        "error_message": found["error_message"],
+        "node_id": found["node_id"],
+        "host": found["host"],
+        "port": found["port"],
+    }
+
+
+def _find(services: BrokerServices, ctx: RequestContext, key_type: int, key: str) -> FindCoordinatorResponse.Coordinator.Body:
     if key_type == SHARE and ctx.version >= SHARE_FROM:
         # Clients stop after this error, and show the message.
         return _none(Errors.UNSUPPORTED_VERSION, "Share groups are not served by KafkaLab yet.")
@@ -68,12 +79,12 @@ def _find(services: BrokerServices, ctx: RequestContext, key_type: int, key: str
     return {"error_code": Errors.NONE, "error_message": None, "node_id": broker.broker_id, "host": address[0], "port": address[1]}
 
 
-def _none(error: Errors, message: str | None) -> dict[str, Any]:
+def _none(error: Errors, message: str | None) -> FindCoordinatorResponse.Coordinator.Body:
     return {"error_code": error, "error_message": message, "node_id": -1, "host": "", "port": -1}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: FindCoordinatorRequest, error: Errors, message: str | None, version: int) -> FindCoordinatorResponse.Body:
     """The error is returned for each key."""
     if version >= BATCHED_FROM:
         return {"coordinators": [{"key": key, **_none(error, message)} for key in request.coordinator_keys]}
-    return _none(error, message)
+    return _alone(_none(error, message))

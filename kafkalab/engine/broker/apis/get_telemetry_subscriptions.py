@@ -6,8 +6,7 @@ The rules are in :mod:`~kafkalab.engine.broker.client_metrics`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
@@ -15,15 +14,20 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import GetTelemetrySubscriptionsRequest, GetTelemetrySubscriptionsResponse
 
 authorize = anyone
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(
+    services: BrokerServices, ctx: RequestContext, request: GetTelemetrySubscriptionsRequest
+) -> GetTelemetrySubscriptionsResponse.Body:
     """Return the client's subscription."""
     return services.client_metrics.subscribe(ctx, request.client_instance_id)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: GetTelemetrySubscriptionsRequest, error: Errors, message: str | None, version: int
+) -> GetTelemetrySubscriptionsResponse.Body:
     """The response with an error."""
     return {"error_code": error}

@@ -7,8 +7,7 @@ The rules are in :mod:`~kafkalab.engine.coordinator.group.rebalance`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_group
 from kafkalab.engine.broker.context import RequestContext
@@ -17,16 +16,17 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import HeartbeatRequest, HeartbeatResponse
 
 authorize = on_group(AclOperation.READ)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[HeartbeatResponse.Body], request: HeartbeatRequest) -> None:
     """Pass the request to the group coordinator."""
     ctx.connection.stats.takes_part(request.group_id, request.member_id)
     services.group_coordinator.heartbeat(request, ctx.respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: HeartbeatRequest, error: Errors, message: str | None, version: int) -> HeartbeatResponse.Body:
     """The response with an error."""
     return {"error_code": error}

@@ -7,9 +7,9 @@ request to the active controller. Every node changes the levels of its own logge
 from __future__ import annotations
 
 from collections.abc import Mapping
+from copy import copy
 from functools import partial
-from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import config_changes
 from kafkalab.engine.broker.access import Access
@@ -23,53 +23,59 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller import configs
 from kafkalab.engine.controller.configs import DEFINITIONS, Changes, Operation, result_row
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices, ControllerServices
+    from kafkalab.engine.protocol.messages import IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: IncrementalAlterConfigsRequest) -> None:
     """AlterConfigs on the cluster for the broker's loggers. The controller decides on the other resources."""
     sift_resources(access, request, _loggers(request), AclOperation.ALTER_CONFIGS)
 
 
-def authorize_on_controller(access: Access, request: Any) -> None:
+def authorize_on_controller(access: Access, request: IncrementalAlterConfigsRequest) -> None:
     """AlterConfigs on each topic or group, and on the cluster for other resources; ClusterAction for the controller's loggers."""
     stored = [resource for resource in request.resources if resource.resource_type != ConfigResourceType.BROKER_LOGGER]
     sift_resources(access, request, _loggers(request), AclOperation.CLUSTER_ACTION)
     sift_resources(access, request, stored, AclOperation.ALTER_CONFIGS)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext, request: IncrementalAlterConfigsRequest) -> None:
     """Brokers handle a part of the request themselves."""
     config_changes.handle(services, ctx, request, is_incremental=True)
 
 
-def handle_on_controller(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle_on_controller(
+    services: ControllerServices, ctx: RequestContext[IncrementalAlterConfigsResponse.Body], request: IncrementalAlterConfigsRequest
+) -> None:
     """Controllers handle the whole request."""
     loggers = _loggers(request)
     if not loggers:
         services.submit(ctx, request, partial(_plan, ctx.is_forwarded), error_response)
         return
     rows = [_change_levels(services, resource, validate_only=request.validate_only) for resource in loggers]
-    others = [resource for resource in request.resources if resource not in loggers]
+    others = tuple(resource for resource in request.resources if resource not in loggers)
 
-    def respond(body: Body) -> None:
+    def respond(body: IncrementalAlterConfigsResponse.Body) -> None:
         ctx.respond({**body, "responses": [*body["responses"], *rows]})
 
     if others:
-        rest = SimpleNamespace(resources=others, validate_only=request.validate_only)
+        rest = copy(request)
+        rest.resources = others
         services.submit(ctx, rest, partial(_plan, ctx.is_forwarded), error_response, respond=respond)
     else:
         respond({"throttle_time": 0, "responses": ()})
 
 
-def _loggers(request: Any) -> list[Any]:
+def _loggers(request: IncrementalAlterConfigsRequest) -> list[IncrementalAlterConfigsRequest.Resource]:
     return [resource for resource in request.resources if resource.resource_type == ConfigResourceType.BROKER_LOGGER]
 
 
-def _change_levels(services: ControllerServices, resource: Any, *, validate_only: bool) -> Body:
+def _change_levels(
+    services: ControllerServices, resource: IncrementalAlterConfigsRequest.Resource, *, validate_only: bool
+) -> IncrementalAlterConfigsResponse.Response.Body:
     refusal: ApiError | None = None
     try:
         change_levels(services.node_id, resource, validate_only=validate_only)
@@ -78,11 +84,13 @@ def _change_levels(services: ControllerServices, resource: Any, *, validate_only
     return result_row(resource.resource_type, resource.resource_name, refusal)
 
 
-def _plan(is_forwarded: bool, controller: QuorumController, request: Any) -> Plan:
+def _plan(
+    is_forwarded: bool, controller: QuorumController, request: IncrementalAlterConfigsRequest
+) -> Plan[IncrementalAlterConfigsResponse.Body]:
     return controller.plan_config_changes(request, _changes, is_forwarded=is_forwarded)
 
 
-def _changes(resource: Any, current: Mapping[str, str]) -> Changes:
+def _changes(resource: IncrementalAlterConfigsRequest.Resource, current: Mapping[str, str]) -> Changes:
     definitions = DEFINITIONS[resource.resource_type]
     return {
         config.name: _changed_value(
@@ -117,6 +125,8 @@ def _changed_value(definition: ConfigDefinition | None, name: str, operation: in
     return ",".join(parts)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: IncrementalAlterConfigsRequest, error: Errors, message: str | None, version: int
+) -> IncrementalAlterConfigsResponse.Body:
     """The error is returned for each resource."""
     return configs.error_response(request, error, message, version)

@@ -7,8 +7,7 @@ TRANSACTION_ABORTABLE (KIP-890).
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -17,13 +16,16 @@ from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.transaction import Producer
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import InitProducerIdRequest, InitProducerIdResponse
+
 NONE: Final = -1
 """The previous id or epoch of a new producer."""
 FENCED_FROM: Final = 4
 """Clients of earlier versions do not know PRODUCER_FENCED."""
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: InitProducerIdRequest) -> None:
     """Write on the transactional id. Without one, Write on any topic or IdempotentWrite on the cluster (KIP-679)."""
     if request.transactional_id is not None:
         access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
@@ -31,7 +33,7 @@ def authorize(access: Access, request: Any) -> None:
         access.require(AclOperation.IDEMPOTENT_WRITE, ResourceType.CLUSTER)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[InitProducerIdResponse.Body], request: InitProducerIdRequest) -> None:
     """Respond with the next id of this broker's block, or with what the transactional id's coordinator decides."""
     if (request.producer_id == NONE) != (request.producer_epoch == NONE):
         raise ApiError(Errors.INVALID_REQUEST)
@@ -58,7 +60,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     services.producer_ids.next(on_id)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: InitProducerIdRequest, error: Errors, message: str | None, version: int) -> InitProducerIdResponse.Body:
     """The response with an error."""
     if version < FENCED_FROM and error is Errors.PRODUCER_FENCED:
         error = Errors.INVALID_PRODUCER_EPOCH

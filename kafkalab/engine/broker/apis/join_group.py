@@ -12,8 +12,7 @@ The rules are in :mod:`~kafkalab.engine.coordinator.group.rebalance`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_group
 from kafkalab.engine.broker.context import RequestContext
@@ -23,30 +22,31 @@ from kafkalab.engine.coordinator.group import Caller
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import JoinGroupRequest, JoinGroupResponse
 
 NULLABLE_PROTOCOL_FROM: Final = 7
 
 authorize = on_group(AclOperation.READ)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[JoinGroupResponse.Body], request: JoinGroupRequest) -> None:
     """Pass the request to the group coordinator."""
     ctx.connection.stats.takes_part(request.group_id, request.member_id)
 
-    def respond(body: Mapping[str, Any]) -> None:
+    def respond(body: JoinGroupResponse.Body) -> None:
         ctx.respond(_for_version(body, ctx.version))
 
     caller = Caller(ctx.client_id, f"/{ctx.connection.client_host}", ctx.version, None if ctx.access is None else ctx.access.sees_topic)
     services.group_coordinator.join_group(caller, request, respond)
 
 
-def _for_version(body: Mapping[str, Any], version: int) -> Mapping[str, Any]:
+def _for_version(body: JoinGroupResponse.Body, version: int) -> JoinGroupResponse.Body:
     if version < NULLABLE_PROTOCOL_FROM and body.get("protocol_name") is None:
         return {**body, "protocol_name": ""}
     return body
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: JoinGroupRequest, error: Errors, message: str | None, version: int) -> JoinGroupResponse.Body:
     """The response with an error."""
     member_id = "" if error is Errors.GROUP_AUTHORIZATION_FAILED else request.member_id
     return _for_version({"error_code": error, "member_id": member_id, "protocol_name": None}, version)

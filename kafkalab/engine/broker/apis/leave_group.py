@@ -8,8 +8,7 @@ The rules are in :mod:`~kafkalab.engine.coordinator.group.rebalance`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_group
 from kafkalab.engine.broker.context import RequestContext
@@ -18,26 +17,27 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import LeaveGroupRequest, LeaveGroupResponse
 
 BATCHED_FROM: Final = 3
 
 authorize = on_group(AclOperation.READ)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[LeaveGroupResponse.Body], request: LeaveGroupRequest) -> None:
     """Pass the request to the group coordinator."""
     if ctx.version >= BATCHED_FROM:
         members = [(member.member_id, member.group_instance_id, member.reason) for member in request.members]
         services.group_coordinator.leave_group(request.group_id, members, ctx.respond)
         return
 
-    def respond(body: Mapping[str, Any]) -> None:
+    def respond(body: LeaveGroupResponse.Body) -> None:
         # There is one member, and the response has its error.
         ctx.respond({"error_code": body["error_code"] or body["members"][0]["error_code"]})
 
     services.group_coordinator.leave_group(request.group_id, [(request.member_id, None, None)], respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: LeaveGroupRequest, error: Errors, message: str | None, version: int) -> LeaveGroupResponse.Body:
     """The response with an error."""
     return {"error_code": error, "members": ()}

@@ -7,7 +7,7 @@ list means all (KIP-1142).
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.config_resources import ConfigResourceType
@@ -18,6 +18,7 @@ from kafkalab.engine.metadata.image import MetadataImage
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import ListConfigResourcesRequest, ListConfigResourcesResponse
 
 _KINDS: Final[Mapping[int, tuple[ConfigResourceType, ...]]] = {
     0: (ConfigResourceType.CLIENT_METRICS,),
@@ -33,17 +34,21 @@ _KINDS: Final[Mapping[int, tuple[ConfigResourceType, ...]]] = {
 authorize = on_cluster(AclOperation.DESCRIBE_CONFIGS)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: ListConfigResourcesRequest) -> ListConfigResourcesResponse.Body:
     """Return the resources of the requested types."""
     served = _KINDS[ctx.version]
     wanted = frozenset(request.resource_types) or frozenset(served)
     if not wanted <= frozenset(served):
         return error_response(request, Errors.UNSUPPORTED_VERSION, None, ctx.version)
-    found = [{"resource_name": name, "resource_type": kind} for kind in served if kind in wanted for name in _names(services.image, kind)]
+    found: list[ListConfigResourcesResponse.ConfigResource.Body] = [
+        {"resource_name": name, "resource_type": kind} for kind in served if kind in wanted for name in _names(services.image, kind)
+    ]
     return {"throttle_time": 0, "error_code": Errors.NONE, "config_resources": found}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: ListConfigResourcesRequest, error: Errors, message: str | None, version: int
+) -> ListConfigResourcesResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": error, "config_resources": ()}
 

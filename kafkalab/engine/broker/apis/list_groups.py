@@ -8,8 +8,7 @@ The rules are in :mod:`~kafkalab.engine.coordinator.group.service`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -18,19 +17,20 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import ListGroupsRequest, ListGroupsResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: ListGroupsRequest) -> None:
     """Describe on the cluster shows all groups; without it, Describe on a group shows that group."""
     if not access.allows(AclOperation.DESCRIBE, ResourceType.CLUSTER, audit=False):
         access.keep("groups", lambda group: access.allows(AclOperation.DESCRIBE, ResourceType.GROUP, group["group_id"], audit=False))
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[ListGroupsResponse.Body], request: ListGroupsRequest) -> None:
     """Return the groups that match the filters; an empty filter matches all."""
     services.group_coordinator.list_groups(request.states_filter, request.types_filter, ctx.respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: ListGroupsRequest, error: Errors, message: str | None, version: int) -> ListGroupsResponse.Body:
     """The response with an error."""
     return {"error_code": error, "groups": ()}

@@ -8,8 +8,7 @@ offset that is not tiered yet. There is no tiered storage, so -4 returns the log
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_topics
 from kafkalab.engine.common.acls import AclOperation
@@ -19,16 +18,17 @@ from kafkalab.engine.replica.offsets import MIN_VERSIONS, reads_committed
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import ListOffsetsRequest, ListOffsetsResponse
 
 NOT_AVAILABLE_FROM: Final = 5
 
 authorize = on_topics(AclOperation.DESCRIBE)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: ListOffsetsRequest) -> ListOffsetsResponse.Body:
     """Each partition succeeds or fails separately; one that is listed twice fails."""
     read_committed = reads_committed(request.isolation_level)
-    topics: dict[str, dict[int, dict[str, Any]]] = {}
+    topics: dict[str, dict[int, ListOffsetsResponse.Partition.Body]] = {}
     for topic in request.topics:
         for part in topic.partitions:
             index = part.partition_index
@@ -40,7 +40,9 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     return {"topics": [{"name": name, "partitions": list(rows.values())} for name, rows in topics.items()]}
 
 
-def _find(services: BrokerServices, ctx: RequestContext, topic: str, part: Any, replica_id: int, read_committed: bool) -> dict[str, Any]:
+def _find(
+    services: BrokerServices, ctx: RequestContext, topic: str, part: ListOffsetsRequest.Partition, replica_id: int, read_committed: bool
+) -> ListOffsetsResponse.Partition.Body:
     timestamp = part.timestamp
     if timestamp < 0 and MIN_VERSIONS.get(timestamp, ctx.version + 1) > ctx.version:
         return _failed(part.partition_index, Errors.UNSUPPORTED_VERSION)
@@ -67,11 +69,11 @@ def _find(services: BrokerServices, ctx: RequestContext, topic: str, part: Any, 
     }
 
 
-def _failed(index: int, error: Errors) -> dict[str, Any]:
+def _failed(index: int, error: Errors) -> ListOffsetsResponse.Partition.Body:
     return {"partition_index": index, "error_code": int(error), "timestamp": -1, "offset": -1, "leader_epoch": -1}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: ListOffsetsRequest, error: Errors, message: str | None, version: int) -> ListOffsetsResponse.Body:
     """The error is returned for each partition."""
     return {
         "topics": [

@@ -5,8 +5,7 @@ v1 filters by duration (KIP-994), v2 by a regular expression for the transaction
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -15,9 +14,10 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import ListTransactionsRequest, ListTransactionsResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: ListTransactionsRequest) -> None:
     """Describe on a transactional id shows it."""
     access.keep(
         "transaction_states",
@@ -25,7 +25,7 @@ def authorize(access: Access, request: Any) -> None:
     )
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: ListTransactionsRequest) -> ListTransactionsResponse.Body:
     """Return the transactional ids that match all filters."""
     return services.transactions.list_transactions(
         states=request.state_filters,
@@ -35,6 +35,6 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     )
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: ListTransactionsRequest, error: Errors, message: str | None, version: int) -> ListTransactionsResponse.Body:
     """The response with an error."""
     return {"error_code": error, "transaction_states": ()}

@@ -8,8 +8,7 @@ them; v13 adds an error for the whole request (KIP-1102).
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import in_handler
 from kafkalab.engine.broker.authorized_operations import NOT_ASKED, authorized_operations, cluster_operations
@@ -21,6 +20,9 @@ from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.metadata.image import NO_LEADER, MetadataImage, PartitionRegistration, TopicImage
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import MetadataRequest, MetadataResponse
+
 BY_ID_FROM: Final = 12
 """Versions 10 and 11 already have the field, but must not use it."""
 
@@ -28,12 +30,12 @@ authorize = in_handler
 """See :func:`_is_refused`. A request for all topics gets those that the client may describe."""
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: MetadataRequest) -> MetadataResponse.Body:
     """Respond from this broker's copy of the committed metadata."""
     image = services.image
     listener = ctx.connection.listener_name
     version = ctx.version
-    brokers = [
+    brokers: list[MetadataResponse.Broker.Body] = [
         {"node_id": broker.broker_id, "host": broker.listeners[listener][0], "port": broker.listeners[listener][1], "rack": broker.rack}
         for broker in image.alive_brokers()
         if listener in broker.listeners
@@ -58,14 +60,14 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     }
 
 
-def _with_operations(ctx: RequestContext, topic: Mapping[str, Any]) -> Mapping[str, Any]:
+def _with_operations(ctx: RequestContext, topic: MetadataResponse.Topic.Body) -> MetadataResponse.Topic.Body:
     # Kafka also returns them for a topic that does not exist, but not for an unknown id.
     if topic["name"] is None or topic["error_code"] == Errors.TOPIC_AUTHORIZATION_FAILED:
         return topic
     return {**topic, "topic_authorized_operations": authorized_operations(ctx, ResourceType.TOPIC, topic["name"])}
 
 
-def _is_refused(access: Permissions, image: MetadataImage, asked: Any, *, may_create: bool) -> bool:
+def _is_refused(access: Permissions, image: MetadataImage, asked: MetadataRequest.Topic, *, may_create: bool) -> bool:
     """A client needs Describe on a topic; to have a missing one created, also Create on it or on the cluster."""
     name = asked.name if asked.topic_id is None else image.topic_name(asked.topic_id)
     if name is None:
@@ -80,19 +82,19 @@ def _is_refused(access: Permissions, image: MetadataImage, asked: Any, *, may_cr
     )
 
 
-def _asked_for(services: BrokerServices, ctx: RequestContext, request: Any) -> list[Mapping[str, Any]]:
+def _asked_for(services: BrokerServices, ctx: RequestContext, request: MetadataRequest) -> list[MetadataResponse.Topic.Body]:
     image, listener, version = services.image, ctx.connection.listener_name, ctx.version
     may_create = (version < 4 or request.allow_auto_topic_creation) and services.config.get_boolean("auto.create.topics.enable")
-    topics: list[Mapping[str, Any]] = []
+    topics: list[MetadataResponse.Topic.Body] = []
     missing: list[str] = []
-    seen: set[Any] = set()
+    seen: set[object] = set()
     if version < BY_ID_FROM:
-        for asked in request.topics:
+        for asked in request.topics or ():
             if asked.name is None:
                 raise ApiError(Errors.INVALID_REQUEST, f"Topic name can not be null for version {version}")
             if getattr(asked, "topic_id", None) is not None:
                 raise ApiError(Errors.INVALID_REQUEST, f"Topic IDs are not supported in requests for version {version}")
-    for asked in request.topics:
+    for asked in request.topics or ():
         topic_id = getattr(asked, "topic_id", None)
         key = topic_id if topic_id is not None else asked.name
         if key in seen:
@@ -135,7 +137,7 @@ def _asked_for(services: BrokerServices, ctx: RequestContext, request: Any) -> l
     return topics
 
 
-def _topic(image: MetadataImage, topic: TopicImage, listener: str, version: int) -> Mapping[str, Any]:
+def _topic(image: MetadataImage, topic: TopicImage, listener: str, version: int) -> MetadataResponse.Topic.Body:
     # Computed once per topic, because clients request thousands of partitions whenever a leader changes.
     reachable = frozenset(broker_id for broker_id in image.brokers if is_reachable(image, broker_id, listener))
     return {
@@ -149,7 +151,7 @@ def _topic(image: MetadataImage, topic: TopicImage, listener: str, version: int)
 
 def _partition(
     image: MetadataImage, index: int, partition: PartitionRegistration, reachable: frozenset[int], version: int
-) -> Mapping[str, Any]:
+) -> MetadataResponse.Partition.Body:
     replicas, isr, leader = partition.replicas, partition.isr, partition.leader
     error = Errors.NONE
     if leader == NO_LEADER or leader not in reachable:
@@ -181,9 +183,9 @@ def is_reachable(image: MetadataImage, broker_id: int, listener: str) -> bool:
     return broker is not None and not broker.fenced and listener in broker.listeners
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: MetadataRequest, error: Errors, message: str | None, version: int) -> MetadataResponse.Body:
     """The error is returned for each topic."""
-    topics: list[Mapping[str, Any]] = [
+    topics: list[MetadataResponse.Topic.Body] = [
         {"error_code": error, "name": topic.name or "", "topic_id": getattr(topic, "topic_id", None), "partitions": []}
         for topic in request.topics or ()
     ]

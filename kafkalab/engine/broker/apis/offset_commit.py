@@ -19,17 +19,20 @@ from kafkalab.engine.coordinator.group import OffsetCommit, PartitionOffset
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import OffsetCommitRequest, OffsetCommitResponse
 
 TOPIC_IDS_FROM: Final = 10
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: OffsetCommitRequest) -> None:
     """Read on the group and on each topic."""
     access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
     access.sift_topics(request, AclOperation.READ)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any] | None:
+def handle(
+    services: BrokerServices, ctx: RequestContext[OffsetCommitResponse.Body], request: OffsetCommitRequest
+) -> OffsetCommitResponse.Body | None:
     """Commit the offsets of existing partitions; each other partition gets its own error."""
     ctx.connection.stats.takes_part(request.group_id, request.member_id)
     image = services.image
@@ -39,7 +42,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     partitions = []
     for topic in request.topics:
         asked = topic.topic_id if by_id else topic.name
-        known = image.topic_by_id(asked) if by_id else image.topic(asked)
+        known = image.topic_by_id(topic.topic_id) if by_id else image.topic(topic.name)
         if known is not None and not topic.partitions:
             # As in Kafka, the response contains a topic without partitions only if it is unknown.
             continue
@@ -62,7 +65,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
                 )
                 partitions.append(offset)
 
-    def body(results: Mapping[TopicPartition, Errors]) -> Mapping[str, Any]:
+    def body(results: Mapping[TopicPartition, Errors]) -> OffsetCommitResponse.Body:
         return {
             "topics": [
                 {
@@ -96,7 +99,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     return None
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: OffsetCommitRequest, error: Errors, message: str | None, version: int) -> OffsetCommitResponse.Body:
     """The response with an error for each partition."""
     by_id = version >= TOPIC_IDS_FROM
     return {

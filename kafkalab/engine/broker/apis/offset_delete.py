@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -13,14 +13,15 @@ from kafkalab.engine.common.ids import TopicPartition
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import OffsetDeleteRequest, OffsetDeleteResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: OffsetDeleteRequest) -> None:
     """Delete on the group. The handler asks for Read on each topic."""
     access.require(AclOperation.DELETE, ResourceType.GROUP, request.group_id)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[OffsetDeleteResponse.Body], request: OffsetDeleteRequest) -> None:
     """Delete the offsets of existing partitions. The group is checked even if there are none."""
     # By topic; as in Kafka, unknown partitions come first.
     answers: dict[str, list[tuple[int, Errors]]] = {}
@@ -43,7 +44,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
             return
         for tp in partitions:
             answers.setdefault(tp.topic, []).append((tp.partition, results[tp]))
-        topics = [
+        topics: list[OffsetDeleteResponse.Topic.Body] = [
             {"name": topic, "partitions": [{"partition_index": index, "error_code": result} for index, result in results_of_topic]}
             for topic, results_of_topic in answers.items()
         ]
@@ -52,6 +53,6 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     services.group_coordinator.delete_offsets(request.group_id, partitions, respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: OffsetDeleteRequest, error: Errors, message: str | None, version: int) -> OffsetDeleteResponse.Body:
     """The response with an error for the whole group."""
     return {"error_code": error, "topics": ()}

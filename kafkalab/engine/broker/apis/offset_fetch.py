@@ -10,9 +10,9 @@ from __future__ import annotations
 import uuid
 from collections.abc import Callable, Container, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.broker.access import Access
+from kafkalab.engine.broker.access import Access, Body
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -22,10 +22,14 @@ from kafkalab.engine.protocol.offsets_topic import OffsetCommitValue
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import OffsetFetchRequest, OffsetFetchResponse
+
+    # Before version 8, the request is its one group.
+    _Group = OffsetFetchRequest.Group | OffsetFetchRequest
+    _Topic = OffsetFetchRequest.GroupTopic | OffsetFetchRequest.Topic
 
 GROUP_ERROR_FROM: Final = 2
 BATCHED_FROM: Final = 8
-MEMBERS_FROM: Final = 9
 TOPIC_IDS_FROM: Final = 10
 
 _Offsets = Mapping[TopicPartition, OffsetCommitValue]
@@ -33,7 +37,7 @@ _SEEN_BY_FETCHERS: Final = {Errors.COORDINATOR_NOT_AVAILABLE: Errors.NOT_COORDIN
 """Older consumers do not expect COORDINATOR_NOT_AVAILABLE here. With NOT_COORDINATOR they look for the coordinator again."""
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: OffsetFetchRequest) -> None:
     """Describe on each group and topic. A request for all offsets gets those of the topics that the client may describe."""
     version = access.ctx.version
     if version >= BATCHED_FROM:
@@ -41,9 +45,9 @@ def authorize(access: Access, request: Any) -> None:
     else:
         access.require(AclOperation.DESCRIBE, ResourceType.GROUP, request.group_id)
 
-    def visible(group: Any, answer: Mapping[str, Any]) -> Mapping[str, Any]:
+    def visible(group: _Group, answer: Body) -> Body:
         is_named = group.topics is not None
-        topics = []
+        topics: list[Body] = []
         for topic in answer["topics"]:
             name = access.services.image.topic_name(topic["topic_id"]) if version >= TOPIC_IDS_FROM else topic["name"]
             if name is not None and access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name, audit=is_named):
@@ -59,21 +63,16 @@ def authorize(access: Access, request: Any) -> None:
         access.amend(partial(visible, request))
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[OffsetFetchResponse.Body], request: OffsetFetchRequest) -> None:
     """Respond when the offsets of all groups in the request are known."""
     is_batched = ctx.version >= BATCHED_FROM
-    groups = request.groups if is_batched else (request,)
-    answers: list[Mapping[str, Any] | None] = [None] * len(groups)
-    due = len(groups)
+    groups: Sequence[_Group] = request.groups if is_batched else (request,)
+    answers: dict[int, OffsetFetchResponse.Group.Body] = {}
 
-    def answered(index: int, answer: Mapping[str, Any]) -> None:
-        nonlocal due
+    def answered(index: int, answer: OffsetFetchResponse.Group.Body) -> None:
         answers[index] = answer
-        due -= 1
-        if not due:
-            body = {"groups": answers} if is_batched else answers[0]
-            assert body is not None, "all groups have been answered"
-            ctx.respond(body)
+        if len(answers) == len(groups):
+            ctx.respond({"groups": [answers[one] for one in range(len(groups))]} if is_batched else _alone(answer))
 
     if not groups:
         ctx.respond({"groups": ()})
@@ -82,15 +81,20 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
 
 
 def _fetch_group(
-    services: BrokerServices, ctx: RequestContext, group: Any, require_stable: bool, respond: Callable[[Mapping[str, Any]], None]
+    services: BrokerServices,
+    ctx: RequestContext,
+    group: _Group,
+    require_stable: bool,
+    respond: Callable[[OffsetFetchResponse.Group.Body], None],
 ) -> None:
     image = services.image
-    names = None if group.topics is None else [_name_of(image, topic, ctx.version) for topic in group.topics]
+    asked: Sequence[_Topic] = group.topics or ()
+    names = None if group.topics is None else [_name_of(image, topic, ctx.version) for topic in asked]
     wanted: Sequence[TopicPartition] | None = None
     if names is not None:
         wanted = [
             TopicPartition(name, index)
-            for name, topic in zip(names, group.topics, strict=True)
+            for name, topic in zip(names, asked, strict=True)
             if name is not None
             for index in topic.partition_indexes
         ]
@@ -101,16 +105,15 @@ def _fetch_group(
         elif names is None:
             respond(_group(group, _all_topics(image, offsets, unstable, ctx.version)))
         else:
-            topics = [_topic(topic, name, offsets, unstable, ctx.version) for topic, name in zip(group.topics, names, strict=True)]
+            topics = [_topic(topic, name, offsets, unstable, ctx.version) for topic, name in zip(asked, names, strict=True)]
             respond(_group(group, topics))
 
     try:
-        has_member = ctx.version >= MEMBERS_FROM
         services.group_coordinator.fetch_offsets(
             group.group_id,
             wanted,
-            member_id=group.member_id if has_member else None,
-            member_epoch=group.member_epoch if has_member else -1,
+            member_id=getattr(group, "member_id", None),
+            member_epoch=getattr(group, "member_epoch", -1),
             require_stable=require_stable,
             answer=answer,
         )
@@ -118,12 +121,15 @@ def _fetch_group(
         respond(_group_error(group, refusal.error, ctx.version))
 
 
-def _name_of(image: MetadataImage, topic: Any, version: int) -> str | None:
-    name: str | None = image.topic_name(topic.topic_id) if version >= TOPIC_IDS_FROM else topic.name
-    return name
+def _name_of(image: MetadataImage, topic: _Topic, version: int) -> str | None:
+    return image.topic_name(_id_of(topic)) if version >= TOPIC_IDS_FROM else topic.name
 
 
-def _partition(index: int, value: OffsetCommitValue | None, error: Errors = Errors.NONE) -> dict[str, Any]:
+def _id_of(topic: _Topic) -> uuid.UUID | None:
+    return getattr(topic, "topic_id", None)
+
+
+def _partition(index: int, value: OffsetCommitValue | None, error: Errors = Errors.NONE) -> OffsetFetchResponse.GroupTopicPartition.Body:
     return {
         "partition_index": index,
         "committed_offset": -1 if value is None else value.offset,
@@ -133,9 +139,11 @@ def _partition(index: int, value: OffsetCommitValue | None, error: Errors = Erro
     }
 
 
-def _topic(topic: Any, name: str | None, offsets: _Offsets, unstable: Container[TopicPartition], version: int) -> dict[str, Any]:
+def _topic(
+    topic: _Topic, name: str | None, offsets: _Offsets, unstable: Container[TopicPartition], version: int
+) -> OffsetFetchResponse.GroupTopic.Body:
     by_id = version >= TOPIC_IDS_FROM
-    topic_id: uuid.UUID | None = topic.topic_id if by_id else None
+    topic_id = _id_of(topic)
     partitions = []
     for index in topic.partition_indexes:
         if name is None:
@@ -149,39 +157,48 @@ def _topic(topic: Any, name: str | None, offsets: _Offsets, unstable: Container[
             # The offset belongs to a deleted topic with the same name.
             value = None
         partitions.append(_partition(index, value))
-    return {"topic_id": topic_id, "name": "" if by_id else name, "partitions": partitions}
+    return {"topic_id": topic_id, "name": "" if by_id else name or "", "partitions": partitions}
 
 
-def _all_topics(image: MetadataImage, offsets: _Offsets, unstable: Container[TopicPartition], version: int) -> list[dict[str, Any]]:
+def _all_topics(
+    image: MetadataImage, offsets: _Offsets, unstable: Container[TopicPartition], version: int
+) -> list[OffsetFetchResponse.GroupTopic.Body]:
     by_id = version >= TOPIC_IDS_FROM
-    topics: dict[str, dict[str, Any]] = {}
+    topics: dict[str, list[OffsetFetchResponse.GroupTopicPartition.Body]] = {}
     for tp, value in sorted(offsets.items()):
-        topic_id = image.topic_id(tp.topic)
-        if by_id and topic_id is None:
+        if by_id and image.topic_id(tp.topic) is None:
             continue
-        topic = topics.setdefault(tp.topic, {"topic_id": topic_id if by_id else None, "name": "" if by_id else tp.topic, "partitions": []})
         is_unstable = tp in unstable
-        topic["partitions"].append(
+        topics.setdefault(tp.topic, []).append(
             _partition(tp.partition, None if is_unstable else value, Errors.UNSTABLE_OFFSET_COMMIT if is_unstable else Errors.NONE)
         )
-    return list(topics.values())
+    return [{"topic_id": image.topic_id(name), "name": name, "partitions": rows} for name, rows in topics.items()]
 
 
-def _group(group: Any, topics: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+def _group(group: _Group, topics: Sequence[OffsetFetchResponse.GroupTopic.Body]) -> OffsetFetchResponse.Group.Body:
     return {"group_id": group.group_id, "topics": topics, "error_code": Errors.NONE}
 
 
-def _group_error(group: Any, error: Errors, version: int) -> dict[str, Any]:
+def _group_error(group: _Group, error: Errors, version: int) -> OffsetFetchResponse.Group.Body:
     if version >= GROUP_ERROR_FROM:
         return {"group_id": group.group_id, "topics": (), "error_code": error}
-    topics = [
-        {"name": topic.name, "partitions": [_partition(index, None, error) for index in topic.partition_indexes]} for topic in group.topics
+    topics: list[OffsetFetchResponse.GroupTopic.Body] = [
+        {"name": topic.name, "partitions": [_partition(index, None, error) for index in topic.partition_indexes]}
+        for topic in group.topics or ()
     ]
-    return {"topics": topics}
+    return {"topics": topics, "error_code": Errors.NONE}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def _alone(group: OffsetFetchResponse.Group.Body) -> OffsetFetchResponse.Body:
+    """The response of the versions that have one group, and topics without ids."""
+    return {
+        "error_code": group["error_code"],
+        "topics": [{"name": one["name"], "partitions": one["partitions"]} for one in group["topics"]],
+    }
+
+
+def error_response(request: OffsetFetchRequest, error: Errors, message: str | None, version: int) -> OffsetFetchResponse.Body:
     """The response with an error for each group."""
     if version >= BATCHED_FROM:
         return {"groups": [_group_error(group, error, version) for group in request.groups]}
-    return _group_error(request, error, version)
+    return _alone(_group_error(request, error, version))

@@ -6,8 +6,7 @@ tools); v4 is flexible.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.common.acls import AclOperation, ResourceType
@@ -16,15 +15,16 @@ from kafkalab.engine.common.errors import ApiError, Errors
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: OffsetForLeaderEpochRequest) -> None:
     """ClusterAction, or Describe on each topic."""
     if not access.allows(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, audit=False):
         access.sift(request, "topics", AclOperation.DESCRIBE, ResourceType.TOPIC, lambda topic: topic.topic)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: OffsetForLeaderEpochRequest) -> OffsetForLeaderEpochResponse.Body:
     """Each partition succeeds or fails separately."""
     return {
         "topics": [
@@ -34,7 +34,9 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mappi
     }
 
 
-def _find(services: BrokerServices, ctx: RequestContext, topic: str, part: Any) -> dict[str, int]:
+def _find(
+    services: BrokerServices, ctx: RequestContext, topic: str, part: OffsetForLeaderEpochRequest.Partition
+) -> OffsetForLeaderEpochResponse.Partition.Body:
     try:
         epoch, end_offset = services.replica_manager.end_offset_for_epoch(
             (topic, part.partition), part.leader_epoch, current_leader_epoch=part.current_leader_epoch
@@ -45,11 +47,13 @@ def _find(services: BrokerServices, ctx: RequestContext, topic: str, part: Any) 
     return {"error_code": 0, "partition": part.partition, "leader_epoch": epoch, "end_offset": end_offset}
 
 
-def _failed(index: int, error: Errors) -> dict[str, int]:
+def _failed(index: int, error: Errors) -> OffsetForLeaderEpochResponse.Partition.Body:
     return {"error_code": int(error), "partition": index, "leader_epoch": -1, "end_offset": -1}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: OffsetForLeaderEpochRequest, error: Errors, message: str | None, version: int
+) -> OffsetForLeaderEpochResponse.Body:
     """The error is returned for each partition."""
     return {
         "topics": [

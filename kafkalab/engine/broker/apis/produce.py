@@ -9,6 +9,7 @@ another broker (KIP-951); v11 can return TRANSACTION_ABORTABLE, and from v12 on 
 from __future__ import annotations
 
 import struct
+import uuid
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
@@ -25,9 +26,10 @@ from kafkalab.engine.telemetry.levels import WRITES_TOLD_MAX
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import ProduceRequest, ProduceResponse
     from kafkalab.engine.replica.hosted import PartitionKey
 
-AskedTopic = tuple[Any, Sequence[Any]]
+AskedTopic = tuple[Any, Sequence["ProduceRequest.PartitionData"]]
 """A topic, by name or id depending on the version, and its partitions in the request."""
 
 ZSTD_FROM: Final = 7
@@ -54,7 +56,7 @@ _COORDINATOR_AWAY: Final = frozenset(
 )
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: ProduceRequest) -> None:
     """Write on the transactional id, if there is one, and on each topic."""
     if request.transactional_id is not None and not access.allows(
         AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id
@@ -64,7 +66,7 @@ def authorize(access: Access, request: Any) -> None:
     access.sift(request, "topic_data", AclOperation.WRITE, ResourceType.TOPIC, access.topic_name)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext, request: ProduceRequest) -> None:
     """Append the batches; respond when they are replicated as required by ``acks``."""
     acks = request.acks
     transactional_id = request.transactional_id
@@ -78,10 +80,11 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     count = 0
     for topic in request.topic_data:
         if version < TOPIC_IDS_FROM:
-            asked = name = topic.name
+            name: str | None = topic.name
+            asked: str | uuid.UUID | None = name
         else:
             asked = topic.topic_id
-            image = services.image.topics_by_id.get(asked)
+            image = services.image.topic_by_id(topic.topic_id)
             name = None if image is None else image.name
         if not topic.partition_data:
             continue
@@ -96,6 +99,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
                 is_known = services.image.partition(name or "", part.index) is not None
                 refusal = ProduceResult(Errors.INVALID_REQUIRED_ACKS if is_known else Errors.UNKNOWN_TOPIC_OR_PARTITION)
             if refusal is None:
+                assert name is not None and records is not None, "both are refused"
                 stats.producer_id, stats.producer_epoch = _PRODUCER_ID_AND_EPOCH(records, _PRODUCER_ID_AT)
                 entries[name, part.index] = records
             else:
@@ -135,7 +139,7 @@ def _refusal(name: str | None, records: bytes | None, version: int, client_id: s
 def _append_verified(
     services: BrokerServices,
     ctx: RequestContext,
-    request: Any,
+    request: ProduceRequest,
     topics: list[AskedTopic],
     names: Mapping[Any, str | None],
     entries: dict[PartitionKey, bytes],
@@ -169,6 +173,7 @@ def _append_verified(
     if not producers:
         verified({})
         return
+    assert request.transactional_id is not None, "only transactional requests are verified"
     writer = Writer(request.transactional_id, *producers.pop(), adds_partitions, version >= TRANSACTION_ABORTABLE_FROM)
     services.verifier.verify(writer, first_sequences, verified)
 
@@ -201,7 +206,7 @@ def _respond_merged(
     As in Kafka, of several batches for a partition only the last valid one is appended, and if another one was rejected,
     its error is returned.
     """
-    merged: dict[Any, dict[int, Any]] = {}
+    merged: dict[Any, dict[int, ProduceRequest.PartitionData]] = {}
     for asked, parts in topics:
         merged.setdefault(asked, {}).update((part.index, part) for part in parts)
     by_partition = dict(zip(entries, appended, strict=True))
@@ -209,7 +214,9 @@ def _respond_merged(
     _respond(services, ctx, acks, [(asked, list(parts.values())) for asked, parts in merged.items()], results)
 
 
-def _respond(services: BrokerServices, ctx: RequestContext, acks: int, topics: list[AskedTopic], results: list[ProduceResult]) -> None:
+def _respond(
+    services: BrokerServices, ctx: RequestContext[ProduceResponse.Body], acks: int, topics: list[AskedTopic], results: list[ProduceResult]
+) -> None:
     """Respond with the partitions' results, which are in the order of the request."""
     if acks == 0:
         _finish_unanswered(ctx, topics, results)
@@ -217,14 +224,14 @@ def _respond(services: BrokerServices, ctx: RequestContext, acks: int, topics: l
     version = ctx.version
     stats = ctx.connection.stats
     hints: LeaderHints | None = None
-    responses = []
+    responses: list[ProduceResponse.Response.Body] = []
     position = 0
     for asked, wanted in topics:
         parts = []
         for part in wanted:
             result = results[position]
             position += 1
-            answer = {
+            answer: ProduceResponse.PartitionResponse.Body = {
                 "index": part.index,
                 "error_code": int(result.error),
                 "base_offset": result.base_offset,
@@ -233,7 +240,7 @@ def _respond(services: BrokerServices, ctx: RequestContext, acks: int, topics: l
             }
             if not result.error:
                 # Rejected bytes are not counted, because clients may retry them any number of times.
-                stats.produced_bytes += len(part.records)
+                stats.produced_bytes += len(part.records or b"")
             else:
                 stats.last_error = Errors(result.error).name
                 answer["error_message"] = result.message
@@ -247,7 +254,9 @@ def _respond(services: BrokerServices, ctx: RequestContext, acks: int, topics: l
                     name = asked if version < TOPIC_IDS_FROM else services.image.topic_name(asked)
                     answer["current_leader"] = hints.leader_of(name or "", part.index)
             parts.append(answer)
-        responses.append({"name" if version < TOPIC_IDS_FROM else "topic_id": asked, "partition_responses": parts})
+        responses.append(
+            {"name": asked, "partition_responses": parts} if version < TOPIC_IDS_FROM else {"topic_id": asked, "partition_responses": parts}
+        )
     if hints is None:
         ctx.respond({"responses": responses})
     else:
@@ -258,7 +267,7 @@ def _finish_unanswered(ctx: RequestContext, topics: list[AskedTopic], results: l
     """With acks=0 there is no response. As in Kafka, the connection is closed after an error."""
     failed = [result for result in results if result.error]
     if not failed:
-        ctx.connection.stats.produced_bytes += sum(len(part.records) for _, parts in topics for part in parts)
+        ctx.connection.stats.produced_bytes += sum(len(part.records or b"") for _, parts in topics for part in parts)
         ctx.respond_none()
         return
     error = Errors(failed[0].error)
@@ -266,7 +275,7 @@ def _finish_unanswered(ctx: RequestContext, topics: list[AskedTopic], results: l
     ctx.close("produce_without_acks_failed", f"{len(failed)} of {len(results)} partitions of a produce request with acks=0: {error.name}")
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: ProduceRequest, error: Errors, message: str | None, version: int) -> ProduceResponse.Body:
     """The error is returned for each partition."""
     return {
         "responses": [

@@ -5,8 +5,7 @@ The rules are in :mod:`~kafkalab.engine.broker.client_metrics`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
@@ -14,16 +13,17 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import PushTelemetryRequest, PushTelemetryResponse
 
 authorize = anyone
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: BrokerServices, ctx: RequestContext, request: PushTelemetryRequest) -> PushTelemetryResponse.Body:
     """Keep the metrics."""
     services.client_metrics.push(ctx, request)
     return {"error_code": Errors.NONE}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: PushTelemetryRequest, error: Errors, message: str | None, version: int) -> PushTelemetryResponse.Body:
     """The response with an error."""
     return {"error_code": error}

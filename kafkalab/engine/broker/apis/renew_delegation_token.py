@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import delegation_tokens as tokens
 from kafkalab.engine.broker.access import anyone
@@ -10,15 +10,18 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import RenewDelegationTokenRequest, RenewDelegationTokenResponse
 
 authorize = anyone
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> None:
+def handle(services: Services, ctx: RequestContext, request: RenewDelegationTokenRequest) -> None:
     """The owner and the renewers can renew a token until the end of its life."""
 
-    def plan(controller: QuorumController, request: Any) -> Plan:
+    def plan(controller: QuorumController, request: RenewDelegationTokenRequest) -> Plan[RenewDelegationTokenResponse.Body]:
         token = tokens.own_token(services, ctx.principal, bytes(request.hmac))
         return tokens.plan_expiry(token, services.clock.wall_ms(), tokens.limited_ms(services, request.renew_period, tokens.RENEW_PERIOD))
 
@@ -26,6 +29,8 @@ def handle(services: Services, ctx: RequestContext, request: Any) -> None:
     tokens.change(services, ctx, {"hmac": request.hmac, "renew_period": request.renew_period}, plan, error_response)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(
+    request: RenewDelegationTokenRequest, error: Errors, message: str | None, version: int
+) -> RenewDelegationTokenResponse.Body:
     """The response with an error."""
     return {"error_code": error, "expiry_timestamp": -1}

@@ -6,24 +6,28 @@ gets here only after it or on a listener without SASL, and Kafka rejects both wi
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.errors import Errors
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import SaslAuthenticateRequest, SaslAuthenticateResponse
+
 authorize = anyone
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: Services, ctx: RequestContext, request: SaslAuthenticateRequest) -> SaslAuthenticateResponse.Body:
     """Reject the request."""
     return error_response(
         request, Errors.ILLEGAL_SASL_STATE, "SaslAuthenticate request received after successful authentication", ctx.version
     )
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(
+    request: SaslAuthenticateRequest | None, error: Errors, message: str | None, version: int
+) -> SaslAuthenticateResponse.Body:
     """The response with an error."""
     return {"error_code": error, "error_message": message, "auth_bytes": b"", "session_lifetime": 0}

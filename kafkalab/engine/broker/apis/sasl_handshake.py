@@ -6,22 +6,24 @@ A request gets here only on a listener without SASL or in a session without an e
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import Services
 from kafkalab.engine.common.errors import Errors
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import SaslHandshakeRequest, SaslHandshakeResponse
+
 authorize = anyone
 
 
-def handle(services: Services, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: Services, ctx: RequestContext, request: SaslHandshakeRequest) -> SaslHandshakeResponse.Body:
     """Reject the request."""
     return error_response(request, Errors.ILLEGAL_SASL_STATE, None, ctx.version)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: SaslHandshakeRequest, error: Errors, message: str | None, version: int) -> SaslHandshakeResponse.Body:
     """The response with an error; no mechanisms are enabled."""
     return {"error_code": error, "mechanisms": ()}

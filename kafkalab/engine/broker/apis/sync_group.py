@@ -10,8 +10,7 @@ The rules are in :mod:`~kafkalab.engine.coordinator.group.rebalance`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_group
 from kafkalab.engine.broker.context import RequestContext
@@ -20,13 +19,14 @@ from kafkalab.engine.common.errors import ApiError, Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import SyncGroupRequest, SyncGroupResponse
 
 PROTOCOL_REQUIRED_FROM: Final = 5
 
 authorize = on_group(AclOperation.READ)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[SyncGroupResponse.Body], request: SyncGroupRequest) -> None:
     """Pass the request to the group coordinator."""
     ctx.connection.stats.takes_part(request.group_id, request.member_id)
     if ctx.version >= PROTOCOL_REQUIRED_FROM and (request.protocol_type is None or request.protocol_name is None):
@@ -34,6 +34,6 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     services.group_coordinator.sync_group(request, ctx.respond)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: SyncGroupRequest, error: Errors, message: str | None, version: int) -> SyncGroupResponse.Body:
     """The response with an error."""
     return {"error_code": error}

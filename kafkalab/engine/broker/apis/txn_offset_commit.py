@@ -8,7 +8,7 @@ their ids, and can return GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (KIP-1319).
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
@@ -20,6 +20,7 @@ from kafkalab.engine.coordinator.group import OffsetCommit, PartitionOffset
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import TxnOffsetCommitRequest, TxnOffsetCommitResponse
 
 LOAD_IN_PROGRESS_FROM: Final = 2
 LEADER_EPOCHS_FROM: Final = 2
@@ -42,14 +43,14 @@ _FOR_OLDER_PRODUCERS: Final = {
 """The first version that returns an error, and what earlier versions return instead."""
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: TxnOffsetCommitRequest) -> None:
     """Write on the transactional id, and Read on the group and on each topic."""
     access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactional_id)
     access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
     access.sift_topics(request, AclOperation.READ)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[TxnOffsetCommitResponse.Body], request: TxnOffsetCommitRequest) -> None:
     """Commit the offsets of existing partitions; each other partition gets its own error."""
     ctx.connection.stats.takes_part(request.group_id, getattr(request, "member_id", ""))
     coordinator, version = services.group_coordinator, ctx.version
@@ -71,7 +72,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
             partitions.append(offset)
 
     def respond(results: Mapping[TopicPartition, Errors]) -> None:
-        def error_of(topic: Any, index: int) -> Errors:
+        def error_of(topic: TxnOffsetCommitRequest.Topic, index: int) -> Errors:
             known = found[topic]
             if known is None:
                 return Errors.UNKNOWN_TOPIC_ID if by_id else Errors.UNKNOWN_TOPIC_OR_PARTITION
@@ -120,21 +121,21 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     services.verifier.verify(writer, {key: -1}, verified)
 
 
-def _body(request: Any, error_of: Callable[[Any, int], Errors], version: int) -> Mapping[str, Any]:
-    def row(topic: Any, index: int) -> Mapping[str, int]:
+def _body(
+    request: TxnOffsetCommitRequest, error_of: Callable[[TxnOffsetCommitRequest.Topic, int], Errors], version: int
+) -> TxnOffsetCommitResponse.Body:
+    def row(topic: TxnOffsetCommitRequest.Topic, index: int) -> TxnOffsetCommitResponse.Partition.Body:
         error = error_of(topic, index)
         since, older = _FOR_OLDER_PRODUCERS.get(error, (0, error))
         return {"partition_index": index, "error_code": error if version >= since else older}
 
-    named_by = "topic_id" if version >= TOPIC_IDS_FROM else "name"
-    return {
-        "topics": [
-            {named_by: getattr(topic, named_by), "partitions": [row(topic, one.partition_index) for one in topic.partitions]}
-            for topic in request.topics
-        ]
-    }
+    def answer(topic: TxnOffsetCommitRequest.Topic) -> TxnOffsetCommitResponse.Topic.Body:
+        rows = [row(topic, one.partition_index) for one in topic.partitions]
+        return {"topic_id": topic.topic_id, "partitions": rows} if version >= TOPIC_IDS_FROM else {"name": topic.name, "partitions": rows}
+
+    return {"topics": [answer(topic) for topic in request.topics]}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: TxnOffsetCommitRequest, error: Errors, message: str | None, version: int) -> TxnOffsetCommitResponse.Body:
     """The response with an error for each partition."""
     return _body(request, lambda topic, index: error, version)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -10,18 +10,21 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import UnregisterBrokerRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import UnregisterBrokerRequest, UnregisterBrokerResponse
 
 authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[UnregisterBrokerResponse.Body], request: UnregisterBrokerRequest) -> None:
     """Whether the broker is still running is not checked."""
     services.submit(ctx, request, _plan, error_response)
 
 
-def _plan(controller: QuorumController, request: Any) -> Plan:
+def _plan(controller: QuorumController, request: UnregisterBrokerRequest) -> Plan[UnregisterBrokerResponse.Body]:
     broker = controller.image.brokers.get(request.broker_id)
     if broker is None:
         raise ApiError(Errors.BROKER_ID_NOT_REGISTERED, f"Broker ID {request.broker_id} is not currently registered")
@@ -33,6 +36,6 @@ def _plan(controller: QuorumController, request: Any) -> Plan:
     )
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: UnregisterBrokerRequest, error: Errors, message: str | None, version: int) -> UnregisterBrokerResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": int(error), "error_message": message}

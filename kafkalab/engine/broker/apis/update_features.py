@@ -10,10 +10,10 @@ upgrades kraft.version in a batch of its own, and it can never be lowered.
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from enum import IntEnum
 from functools import partial
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -32,8 +32,11 @@ from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS, changes_
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import ELR_FEATURE, MIN_ISR
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE
-from kafkalab.engine.controller.operation import Body, Plan
+from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import CONFIG_BROKER, ConfigRecord, FeatureLevelRecord, MetadataRecord, NoOpRecord
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import UpdateFeaturesRequest, UpdateFeaturesResponse
 
 log = logging.getLogger(__name__)
 
@@ -52,13 +55,13 @@ class UpgradeType(IntEnum):
 authorize = on_cluster(AclOperation.ALTER)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: ControllerServices, ctx: RequestContext[UpdateFeaturesResponse.Body], request: UpdateFeaturesRequest) -> None:
     """All updates in a request succeed or fail together."""
     # The request's timeout is ignored, as in Kafka.
     services.submit(ctx, request, partial(_plan, ctx.version), error_response)
 
 
-def _plan(version: int, controller: QuorumController, request: Any) -> Plan:
+def _plan(version: int, controller: QuorumController, request: UpdateFeaturesRequest) -> Plan[UpdateFeaturesResponse.Body]:
     updates = {one.feature: one for one in request.feature_updates}
     proposed = {**controller.image.features, **{name: one.max_version_level for name, one in updates.items()}}
     records: list[MetadataRecord] = []
@@ -168,7 +171,7 @@ def _metadata_version_record(controller: QuorumController, level: int, upgrade_t
     return FeatureLevelRecord(name=METADATA_VERSION_FEATURE, feature_level=level)
 
 
-def _upgrade_type(update: Any, version: int) -> UpgradeType:
+def _upgrade_type(update: UpdateFeaturesRequest.FeatureUpdate, version: int) -> UpgradeType:
     if version == 0:
         return UpgradeType.SAFE_DOWNGRADE if getattr(update, "allow_downgrade", False) else UpgradeType.UPGRADE
     code = update.upgrade_type
@@ -179,15 +182,15 @@ def _invalid(name: str, level: int, why: str) -> ApiError:
     return ApiError(Errors.INVALID_UPDATE_VERSION, f"Invalid update version {level} for feature {name}. {why}")
 
 
-def _response(request: Any, error: Errors, message: str | None, *, with_results: bool) -> Body:
-    results: list[Mapping[str, Any]] = []
+def _response(request: UpdateFeaturesRequest, error: Errors, message: str | None, *, with_results: bool) -> UpdateFeaturesResponse.Body:
+    results: list[UpdateFeaturesResponse.Result.Body] = []
     if with_results and error is Errors.NONE:
         # Kafka's message for success.
         results = [{"feature": one.feature, "error_code": error, "error_message": "NONE"} for one in request.feature_updates]
     return {"throttle_time": 0, "error_code": error, "error_message": message, "results": results}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Body:
+def error_response(request: UpdateFeaturesRequest, error: Errors, message: str | None, version: int) -> UpdateFeaturesResponse.Body:
     """The response with an error that applies to all updates."""
     if error is Errors.INVALID_UPDATE_VERSION:
         message = f"The update failed for all features since the following feature had an error: {message}"

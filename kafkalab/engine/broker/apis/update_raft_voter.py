@@ -5,8 +5,7 @@ The rules are in :mod:`~kafkalab.engine.raft.voter_changes`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -14,14 +13,17 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import UpdateRaftVoterRequest, UpdateRaftVoterResponse
+
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: ControllerServices, ctx: RequestContext, request: UpdateRaftVoterRequest) -> UpdateRaftVoterResponse.Body:
     """The quorum's leader responds as soon as it has written the change."""
     return services.raft.handle_update_voter(request)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: UpdateRaftVoterRequest, error: Errors, message: str | None, version: int) -> UpdateRaftVoterResponse.Body:
     """The response with an error."""
     return {"throttle_time": 0, "error_code": error, "current_leader": {"leader_id": -1, "leader_epoch": -1, "host": "", "port": 0}}

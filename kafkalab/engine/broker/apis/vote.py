@@ -7,8 +7,7 @@ The rules are in :mod:`~kafkalab.engine.raft.election_requests`.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -16,14 +15,17 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import VoteRequest, VoteResponse
+
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
-def handle(services: ControllerServices, ctx: RequestContext, request: Any) -> Mapping[str, Any]:
+def handle(services: ControllerServices, ctx: RequestContext, request: VoteRequest) -> VoteResponse.Body:
     """Handled by the node's raft core."""
     return services.raft.handle_vote(request)
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: VoteRequest, error: Errors, message: str | None, version: int) -> VoteResponse.Body:
     """The response with an error."""
     return {"error_code": error, "topics": []}

@@ -6,9 +6,8 @@ transaction version, which decides what epoch a marker must have (KIP-1228).
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.peers import note_peer
@@ -20,6 +19,7 @@ from kafkalab.engine.record.control import end_transaction_batch
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import WriteTxnMarkersRequest, WriteTxnMarkersResponse
     from kafkalab.engine.replica.delayed_produce import ProduceResult
     from kafkalab.engine.replica.hosted import PartitionKey
 
@@ -32,13 +32,13 @@ Results = dict[int, dict["PartitionKey", int]]
 """The error of each partition, by producer id."""
 
 
-def authorize(access: Access, request: Any) -> None:
+def authorize(access: Access, request: WriteTxnMarkersRequest) -> None:
     """Alter on the cluster for administrators, ClusterAction for brokers."""
     if not access.allows(AclOperation.ALTER, ResourceType.CLUSTER, audit=False):
         access.require(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[WriteTxnMarkersResponse.Body], request: WriteTxnMarkersRequest) -> None:
     """Append the markers; respond when all are committed or have failed.
 
     :raises ApiError: UNKNOWN_SERVER_ERROR, as in Kafka, for a marker without a producer.
@@ -103,17 +103,17 @@ def handle(services: BrokerServices, ctx: RequestContext, request: Any) -> None:
     settled()
 
 
-def _body(results: Results) -> Mapping[str, Any]:
-    markers = []
+def _body(results: Results) -> WriteTxnMarkersResponse.Body:
+    markers: list[WriteTxnMarkersResponse.Marker.Body] = []
     for producer_id, errors in results.items():
-        topics: dict[str, list[Mapping[str, int]]] = {}
+        topics: dict[str, list[WriteTxnMarkersResponse.Partition.Body]] = {}
         for (name, index), error in errors.items():
             topics.setdefault(name, []).append({"partition_index": index, "error_code": int(error)})
         markers.append({"producer_id": producer_id, "topics": [{"name": name, "partitions": rows} for name, rows in topics.items()]})
     return {"markers": markers}
 
 
-def error_response(request: Any, error: Errors, message: str | None, version: int) -> Mapping[str, Any]:
+def error_response(request: WriteTxnMarkersRequest, error: Errors, message: str | None, version: int) -> WriteTxnMarkersResponse.Body:
     """The error is returned for each partition."""
     return _body(
         {

@@ -6,7 +6,7 @@ Each broker lists its own. FindCoordinator is never sent, because it would make 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.cluster.attached.survey import Survey
 from kafkalab.engine.coordinator.group.embedded import decode_assignment
@@ -20,6 +20,9 @@ from kafkalab.engine.telemetry.levels import (
     TransactionKey,
     TransactionLevel,
 )
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ConsumerGroupDescribeResponse, DescribeGroupsResponse, OffsetFetchRequest
 
 _MANY_GROUPS_SINCE: Final = 8
 """The version of OffsetFetch that takes several groups (KIP-709)."""
@@ -52,14 +55,14 @@ def survey_groups(survey: Survey, node_id: int) -> None:
 
 
 def _committed(survey: Survey, group_ids: Sequence[str]) -> list[tuple[str, Any]]:
-    asked = [{"group_id": group_id, "topics": None} for group_id in group_ids]
+    asked: list[OffsetFetchRequest.Group.Body] = [{"group_id": group_id, "topics": None} for group_id in group_ids]
     if asked and survey.client.version(survey.node_id, ApiKey.OFFSET_FETCH, _MANY_GROUPS_SINCE) == _MANY_GROUPS_SINCE:
         groups = survey.ask(ApiKey.OFFSET_FETCH, {"groups": asked}, "groups", version_max=_MANY_GROUPS_SINCE)
         return [(one.group_id, one.topics) for one in groups]
-    return [(group_id, survey.ask(ApiKey.OFFSET_FETCH, body, "topics")) for group_id, body in zip(group_ids, asked, strict=True)]
+    return [(group_id, survey.ask(ApiKey.OFFSET_FETCH, {"group_id": group_id, "topics": None}, "topics")) for group_id in group_ids]
 
 
-def _classic(group: Any, node_id: int) -> GroupLevel:
+def _classic(group: DescribeGroupsResponse.Group, node_id: int) -> GroupLevel:
     members = []
     for one in group.members:
         assignment = decode_assignment(one.member_assignment) if group.protocol_type == _CONSUMER else None
@@ -75,8 +78,10 @@ def _classic(group: Any, node_id: int) -> GroupLevel:
     )
 
 
-def _consumer(group: Any, node_id: int) -> GroupLevel:
-    def places(assignment: Any) -> tuple[tuple[str, int], ...]:
+def _consumer(group: ConsumerGroupDescribeResponse.Group, node_id: int) -> GroupLevel:
+    def places(
+        assignment: ConsumerGroupDescribeResponse.Assignment | ConsumerGroupDescribeResponse.TargetAssignment,
+    ) -> tuple[tuple[str, int], ...]:
         return _flat((topic.topic_name, topic.partitions) for topic in assignment.topic_partitions)
 
     return GroupLevel(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.metadata import ClusterMetadata, by_topic
 from kafkalab.engine.client.offsets import EARLIEST, LATEST
@@ -11,6 +11,9 @@ from kafkalab.engine.cluster.attached.survey import Survey
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import ReplicaKey, ReplicaLevel
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeProducersRequest, ListOffsetsRequest
 
 _CONSUMER: Final = -1
 _DEBUGGER: Final = -2
@@ -56,7 +59,12 @@ def _offsets(
         return {}
     topics = by_topic((one, {"partition_index": one.partition, "timestamp": timestamp}) for one in partitions)
     timeout_ms = int(survey.client.request_timeout_s * 1000)
-    body = {"replica_id": replica_id, "isolation_level": int(read_committed), "topics": topics, "timeout": timeout_ms}
+    body: ListOffsetsRequest.Body = {
+        "replica_id": replica_id,
+        "isolation_level": int(read_committed),
+        "topics": topics,
+        "timeout": timeout_ms,
+    }
     return {
         TopicPartition(topic.name, one.partition_index): one.offset
         for topic in survey.ask(ApiKey.LIST_OFFSETS, body, "topics")
@@ -78,7 +86,7 @@ def _oldest_open_producers(survey: Survey, partitions: Collection[TopicPartition
     if not partitions:
         return {}
     found = {}
-    body = {"topics": by_topic(((one, one.partition) for one in partitions), partitions="partition_indexes")}
+    body: DescribeProducersRequest.Body = {"topics": by_topic(((one, one.partition) for one in partitions), partitions="partition_indexes")}
     for topic in survey.ask(ApiKey.DESCRIBE_PRODUCERS, body, "topics"):
         for partition in survey.granted(ApiKey.DESCRIBE_PRODUCERS, topic.partitions):
             begun = [

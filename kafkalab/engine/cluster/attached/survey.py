@@ -4,15 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import Unsupported
 from kafkalab.engine.client.topics import described_topics
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.protocol.codec import Body
+from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.telemetry.levels import Level, LevelKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor
 
 
 class Survey:
@@ -31,7 +34,7 @@ class Survey:
         """Why the broker could not be asked."""
         self.cpu_s = 0.0
 
-    def ask(self, api_key: ApiKey, body: Body, part: str, *, version_max: int | None = None) -> list[Any]:
+    def ask(self, api_key: Api[BodyT], body: BodyFor[BodyT], part: str, *, version_max: int | None = None) -> list[Any]:
         """The entries without an error in one list of the response."""
         try:
             response = self.client.send(self.node_id, api_key, body, version_max=version_max)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.metadata import ClusterMetadata, TopicMetadata
 from kafkalab.engine.cluster.attached.survey import Survey
@@ -11,6 +11,9 @@ from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import DescribeConfigsRequest
 
 _TOPIC_RESOURCE: Final = 2
 _MIN_ISR: Final = "min.insync.replicas"
@@ -46,7 +49,9 @@ def survey_topics(survey: Survey, metadata: ClusterMetadata, moves: Levels, min_
 
 
 def _min_insync_replicas(survey: Survey, topics: list[TopicMetadata]) -> dict[str, int]:
-    resources = [{"resource_type": _TOPIC_RESOURCE, "resource_name": topic.name, "configuration_keys": [_MIN_ISR]} for topic in topics]
+    resources: list[DescribeConfigsRequest.Resource.Body] = [
+        {"resource_type": _TOPIC_RESOURCE, "resource_name": topic.name, "configuration_keys": [_MIN_ISR]} for topic in topics
+    ]
     results = survey.ask(ApiKey.DESCRIBE_CONFIGS, {"resources": resources}, "results") if resources else []
     return {
         result.resource_name: int(one.value)

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MIN, SCRAM_MECHANISMS
 from kafkalab.engine.protocol.apis import ApiKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterUserScramCredentialsRequest, DescribeUserScramCredentialsRequest
 
 
 def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: float) -> None:
@@ -19,7 +22,7 @@ def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: f
     what = "Creating the users"
     # A request may name each user only once.
     for scram in SCRAM_MECHANISMS.values():
-        upsertions = []
+        upsertions: list[AlterUserScramCredentialsRequest.Upsertion.Body] = []
         for name, password in passwords.items():
             salt = secrets.token_bytes(24)
             salted = scram.salted(password, salt, ITERATIONS_MIN)
@@ -27,7 +30,7 @@ def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: f
                 {"name": name, "mechanism": scram.number, "iterations": ITERATIONS_MIN, "salt": salt, "salted_password": salted}
             )
         admin.ask(what, ApiKey.ALTER_USER_SCRAM_CREDENTIALS, {"deletions": [], "upsertions": upsertions}, _worst, timeout_s=timeout_s)
-    body = {"users": [{"name": name} for name in passwords]}
+    body: DescribeUserScramCredentialsRequest.Body = {"users": [{"name": name} for name in passwords]}
     admin.wait_until_applied(
         what, lambda connection: _has_all(connection.call(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, body)), timeout_s=timeout_s
     )

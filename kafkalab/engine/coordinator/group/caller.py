@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Callable
+from typing import NamedTuple
 
-Respond = Callable[[Mapping[str, Any]], None]
+from kafkalab.engine.protocol.messages import BodyT
+
+Respond = Callable[[BodyT], None]
 """Sends the response to a request; called once."""
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group.caller import Respond
@@ -18,6 +18,9 @@ from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, s
 from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
 from kafkalab.engine.protocol.codec import DecodeError
 from kafkalab.engine.protocol.offsets_topic import GroupMetadataValue, MemberMetadata
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import JoinGroupResponse, SyncGroupResponse
 
 Protocols = tuple[tuple[str, bytes], ...]
 """A member's assignment protocols in order of preference: (name, metadata)."""
@@ -41,8 +44,8 @@ class ClassicMember:
     assignment: bytes = b""
     is_new: bool = False
     """Its first JoinGroup has not been answered yet, so it cannot send heartbeats."""
-    awaiting_join: Respond | None = None
-    awaiting_sync: Respond | None = None
+    awaiting_join: Respond[JoinGroupResponse.Body] | None = None
+    awaiting_sync: Respond[SyncGroupResponse.Body] | None = None
 
     @property
     def is_static(self) -> bool:
@@ -65,13 +68,13 @@ class ClassicMember:
         """The protocol that the member prefers among those that all members support."""
         return next(name for name, _ in self.protocols if name in candidates)
 
-    def answer_join(self, body: Mapping[str, Any]) -> None:
+    def answer_join(self, body: JoinGroupResponse.Body) -> None:
         """Answer the member's JoinGroup, if one is waiting."""
         respond, self.awaiting_join = self.awaiting_join, None
         if respond is not None:
             respond(body)
 
-    def answer_sync(self, body: Mapping[str, Any]) -> bool:
+    def answer_sync(self, body: SyncGroupResponse.Body) -> bool:
         """Answer the member's SyncGroup, if one is waiting; returns whether there was one."""
         respond, self.awaiting_sync = self.awaiting_sync, None
         if respond is None:
@@ -316,7 +319,7 @@ class ClassicGroup:
     def replace_static(self, instance_id: str, old_id: str, new_id: str) -> ClassicMember:
         """Give a static member a new id. Requests with the old id are fenced."""
         old = self.members.pop(old_id)
-        fenced = {"error_code": Errors.FENCED_INSTANCE_ID, "member_id": old_id, "protocol_name": None}
+        fenced: JoinGroupResponse.Body = {"error_code": Errors.FENCED_INSTANCE_ID, "member_id": old_id, "protocol_name": None}
         old.answer_join(fenced)
         old.answer_sync({"error_code": Errors.FENCED_INSTANCE_ID})
         member = ClassicMember(

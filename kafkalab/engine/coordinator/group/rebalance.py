@@ -17,7 +17,7 @@ stored, or that it is deleted after all.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -33,6 +33,14 @@ from kafkalab.engine.protocol.offsets_topic import GroupMetadataKey, GroupMetada
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import (
+        HeartbeatRequest,
+        JoinGroupRequest,
+        JoinGroupResponse,
+        LeaveGroupResponse,
+        SyncGroupRequest,
+        SyncGroupResponse,
+    )
 
 NEW_MEMBER_JOIN_TIMEOUT_MS: Final = 300_000
 """The time limit for a new member, which cannot send heartbeats while its first JoinGroup waits. It removes clients that
@@ -169,7 +177,7 @@ class ClassicGroups:
 
     # --- JoinGroup -----------------------------------------------------------------------------
 
-    def join(self, caller: Caller, request: Any, respond: Respond) -> Result | None:
+    def join(self, caller: Caller, request: JoinGroupRequest, respond: Respond[JoinGroupResponse.Body]) -> Result | None:
         """Handle a JoinGroup; the response may have to wait until all members have joined."""
         group_id, member_id = request.group_id, request.member_id
         is_new_member = member_id == UNKNOWN_MEMBER_ID
@@ -220,7 +228,9 @@ class ClassicGroups:
             case GroupState.COMPLETING_REBALANCE | GroupState.STABLE:
                 return member is not None or len(group.members) < size_max
 
-    def _join_new(self, caller: Caller, request: Any, protocols: Protocols, group: ClassicGroup, respond: Respond) -> Result | None:
+    def _join_new(
+        self, caller: Caller, request: JoinGroupRequest, protocols: Protocols, group: ClassicGroup, respond: Respond[JoinGroupResponse.Body]
+    ) -> Result | None:
         instance_id = request.group_instance_id
         new_id = f"{caller.client_id if instance_id is None else instance_id}-{random_uuid(self._rng)}"
         if instance_id is None:
@@ -233,7 +243,9 @@ class ClassicGroups:
             return self._replace_static_member(caller, request, protocols, group, old_id, new_id, respond)
         return self._add_member(caller, request, protocols, group, new_id, respond)
 
-    def _join_known(self, caller: Caller, request: Any, protocols: Protocols, group: ClassicGroup, respond: Respond) -> Result | None:
+    def _join_known(
+        self, caller: Caller, request: JoinGroupRequest, protocols: Protocols, group: ClassicGroup, respond: Respond[JoinGroupResponse.Body]
+    ) -> Result | None:
         try:
             group.validate_member(request.member_id, request.group_instance_id)
         except ApiError as error:
@@ -261,7 +273,13 @@ class ClassicGroups:
         return self._update_member(caller, request, protocols, group, member, respond, cause)
 
     def _add_member(
-        self, caller: Caller, request: Any, protocols: Protocols, group: ClassicGroup, member_id: str, respond: Respond
+        self,
+        caller: Caller,
+        request: JoinGroupRequest,
+        protocols: Protocols,
+        group: ClassicGroup,
+        member_id: str,
+        respond: Respond[JoinGroupResponse.Body],
     ) -> Result | None:
         if group.state is GroupState.PREPARING_REBALANCE and group.previous_state is GroupState.EMPTY:
             group.new_member_added = True
@@ -285,11 +303,11 @@ class ClassicGroups:
     def _update_member(
         self,
         caller: Caller,
-        request: Any,
+        request: JoinGroupRequest,
         protocols: Protocols,
         group: ClassicGroup,
         member: ClassicMember,
-        respond: Respond,
+        respond: Respond[JoinGroupResponse.Body],
         cause: str,
     ) -> Result | None:
         # An older JoinGroup of the same member is superseded by this one.
@@ -302,12 +320,21 @@ class ClassicGroups:
         return self._rebalance_or_complete(group, cause)
 
     def _replace_static_member(
-        self, caller: Caller, request: Any, protocols: Protocols, group: ClassicGroup, old_id: str, new_id: str, respond: Respond
+        self,
+        caller: Caller,
+        request: JoinGroupRequest,
+        protocols: Protocols,
+        group: ClassicGroup,
+        old_id: str,
+        new_id: str,
+        respond: Respond[JoinGroupResponse.Body],
     ) -> Result | None:
         """A static member returned without its member id. It gets a new one and keeps its assignment."""
+        instance_id = request.group_instance_id
+        assert instance_id is not None, "static members have an instance id"
         leader_before = group.leader_id
         self._timers.cancel(("session", group.group_id, old_id))
-        member = group.replace_static(request.group_instance_id, old_id, new_id)
+        member = group.replace_static(instance_id, old_id, new_id)
         before = (member.protocols, member.rebalance_timeout_ms, member.session_timeout_ms)
         member.protocols = protocols
         member.rebalance_timeout_ms = rebalance_timeout_of(caller, request)
@@ -331,7 +358,7 @@ class ClassicGroups:
                         waiting, member.awaiting_join = member.awaiting_join, None
                         member.protocols, member.rebalance_timeout_ms, member.session_timeout_ms = before
                         self._timers.cancel(("session", group.group_id, new_id))
-                        old = group.replace_static(request.group_instance_id, new_id, old_id)
+                        old = group.replace_static(instance_id, new_id, old_id)
                         self._await_heartbeat(group, old, old.session_timeout_ms)
                         if waiting is not None:
                             refuse_join(waiting, error)
@@ -428,7 +455,7 @@ class ClassicGroups:
 
     # --- SyncGroup -----------------------------------------------------------------------------
 
-    def sync(self, request: Any, respond: Respond) -> Result | None:
+    def sync(self, request: SyncGroupRequest, respond: Respond[SyncGroupResponse.Body]) -> Result | None:
         """Handle a SyncGroup; the response follows when the leader's assignment is committed.
 
         :raises ApiError: when the member does not belong to this generation.
@@ -464,7 +491,7 @@ class ClassicGroups:
         if not group.pending_sync:
             self._timers.cancel(("sync", group.group_id))
 
-    def _store_assignment(self, group: ClassicGroup, request: Any) -> Result:
+    def _store_assignment(self, group: ClassicGroup, request: SyncGroupRequest) -> Result:
         given = {item.member_id: item.assignment for item in request.assignments}
         generation = group.generation
 
@@ -487,7 +514,7 @@ class ClassicGroups:
             member.assignment = b""
             self._answer_sync(group, member, {"error_code": error})
 
-    def _answer_sync(self, group: ClassicGroup, member: ClassicMember, body: dict[str, Any]) -> None:
+    def _answer_sync(self, group: ClassicGroup, member: ClassicMember, body: SyncGroupResponse.Body) -> None:
         if member.answer_sync(body):
             # Its session may have expired while it waited for the response.
             self._await_heartbeat(group, member, member.session_timeout_ms)
@@ -505,7 +532,7 @@ class ClassicGroups:
 
     # --- Heartbeat and LeaveGroup ----------------------------------------------------------------
 
-    def heartbeat(self, request: Any) -> Errors:
+    def heartbeat(self, request: HeartbeatRequest) -> Errors:
         """Handle a Heartbeat; returns NONE, or REBALANCE_IN_PROGRESS.
 
         :raises ApiError: when the member does not belong to this generation.
@@ -520,9 +547,11 @@ class ClassicGroups:
         self._await_heartbeat(group, member, member.session_timeout_ms)
         return Errors.REBALANCE_IN_PROGRESS if group.state is GroupState.PREPARING_REBALANCE else Errors.NONE
 
-    def leave(self, group_id: str, members: Iterable[tuple[str, str | None, str | None]], respond: Respond) -> Result | None:
+    def leave(
+        self, group_id: str, members: Iterable[tuple[str, str | None, str | None]], respond: Respond[LeaveGroupResponse.Body]
+    ) -> Result | None:
         """Handle a LeaveGroup of (member id, instance id, reason)."""
-        results: list[dict[str, Any]] = []
+        results: list[LeaveGroupResponse.Member.Body] = []
         group = self.by_id.get(group_id)
         if group is None:
             results += (
@@ -602,20 +631,20 @@ def generation_record(group: ClassicGroup, assignments: Mapping[str, bytes]) -> 
 # --- bodies of responses -------------------------------------------------------------------------
 
 
-def rebalance_timeout_of(caller: Caller, request: Any) -> int:
+def rebalance_timeout_of(caller: Caller, request: JoinGroupRequest) -> int:
     """The member's rebalance timeout; version 0 has only a session timeout."""
     timeout: int = request.session_timeout if caller.version == 0 else request.rebalance_timeout
     return timeout
 
 
-def refuse_join(respond: Respond, error: Errors, member_id: str = UNKNOWN_MEMBER_ID) -> None:
+def refuse_join(respond: Respond[JoinGroupResponse.Body], error: Errors, member_id: str = UNKNOWN_MEMBER_ID) -> None:
     """Answer a JoinGroup with an error."""
     respond({"error_code": error, "member_id": member_id, "protocol_name": None})
 
 
-def join_response(group: ClassicGroup, member: ClassicMember) -> dict[str, Any]:
+def join_response(group: ClassicGroup, member: ClassicMember) -> JoinGroupResponse.Body:
     """The JoinGroup response for a member; only the leader gets the list of members."""
-    members: tuple[dict[str, Any], ...] = ()
+    members: tuple[JoinGroupResponse.Member.Body, ...] = ()
     if group.leader_id == member.member_id:
         members = tuple(
             {"member_id": m.member_id, "group_instance_id": m.instance_id, "metadata": m.metadata(group.protocol)}
@@ -633,7 +662,7 @@ def join_response(group: ClassicGroup, member: ClassicMember) -> dict[str, Any]:
     }
 
 
-def sync_response(group: ClassicGroup, member: ClassicMember) -> dict[str, Any]:
+def sync_response(group: ClassicGroup, member: ClassicMember) -> SyncGroupResponse.Body:
     """The SyncGroup response, with the member's assignment."""
     return {
         "error_code": Errors.NONE,

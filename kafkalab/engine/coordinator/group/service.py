@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -34,6 +34,21 @@ from kafkalab.engine.telemetry.hub import TelemetrySink
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import (
+        ConsumerGroupDescribeResponse,
+        ConsumerGroupHeartbeatRequest,
+        ConsumerGroupHeartbeatResponse,
+        DeleteGroupsResponse,
+        DescribeGroupsResponse,
+        HeartbeatRequest,
+        HeartbeatResponse,
+        JoinGroupRequest,
+        JoinGroupResponse,
+        LeaveGroupResponse,
+        ListGroupsResponse,
+        SyncGroupRequest,
+        SyncGroupResponse,
+    )
 
 GROUP_ID_BYTES_MAX: Final = 0x7FFF
 """The longest string in a record's key."""
@@ -131,7 +146,7 @@ class GroupCoordinator:
 
     # --- members -------------------------------------------------------------------------------
 
-    def join_group(self, caller: Caller, request: Any, respond: Respond) -> None:
+    def join_group(self, caller: Caller, request: JoinGroupRequest, respond: Respond[JoinGroupResponse.Body]) -> None:
         """Handle a JoinGroup.
 
         :raises ApiError: when this broker cannot accept the member.
@@ -142,14 +157,14 @@ class GroupCoordinator:
             raise ApiError(Errors.INVALID_SESSION_TIMEOUT)
         self.runtime.run(self._partition_of_members(request.group_id), lambda shard: shard.join(caller, request, respond))
 
-    def sync_group(self, request: Any, respond: Respond) -> None:
+    def sync_group(self, request: SyncGroupRequest, respond: Respond[SyncGroupResponse.Body]) -> None:
         """Handle a SyncGroup.
 
         :raises ApiError: when the member does not belong to this generation.
         """
         self.runtime.run(self._partition_of_members(request.group_id), lambda shard: shard.sync(request, respond))
 
-    def heartbeat(self, request: Any, respond: Respond) -> None:
+    def heartbeat(self, request: HeartbeatRequest, respond: Respond[HeartbeatResponse.Body]) -> None:
         """Handle a Heartbeat.
 
         :raises ApiError: when the member does not belong to this generation.
@@ -162,14 +177,18 @@ class GroupCoordinator:
         else:
             respond({"error_code": self.runtime.active_shard(partition).heartbeat(request)})
 
-    def leave_group(self, group_id: str, members: Sequence[tuple[str, str | None, str | None]], respond: Respond) -> None:
+    def leave_group(
+        self, group_id: str, members: Sequence[tuple[str, str | None, str | None]], respond: Respond[LeaveGroupResponse.Body]
+    ) -> None:
         """Handle a LeaveGroup of (member id, instance id, reason).
 
         :raises ApiError: when this broker is not the group's coordinator.
         """
         self.runtime.run(self._partition_of_members(group_id), lambda shard: shard.leave(group_id, members, respond))
 
-    def consumer_group_heartbeat(self, caller: Caller, request: Any, respond: Respond) -> None:
+    def consumer_group_heartbeat(
+        self, caller: Caller, request: ConsumerGroupHeartbeatRequest, respond: Respond[ConsumerGroupHeartbeatResponse.Body]
+    ) -> None:
         """Handle a ConsumerGroupHeartbeat.
 
         :raises ApiError: when the request is invalid, or the member has to join again.
@@ -242,7 +261,7 @@ class GroupCoordinator:
 
     # --- administration --------------------------------------------------------------------------
 
-    def list_groups(self, states: Sequence[str], types: Sequence[str], respond: Respond) -> None:
+    def list_groups(self, states: Sequence[str], types: Sequence[str], respond: Respond[ListGroupsResponse.Body]) -> None:
         """Handle a ListGroups: return this broker's groups that match the filters.
 
         :raises ApiError: while a partition is being loaded.
@@ -250,7 +269,7 @@ class GroupCoordinator:
         shards = self.runtime.readable_shards()
         wanted_states = {state.strip().lower() for state in states}
         wanted_types = {kind.strip().lower() for kind in types}
-        groups = [
+        groups: list[ListGroupsResponse.Group.Body] = [
             {
                 "group_id": group.group_id,
                 "protocol_type": group.protocol_type or "",
@@ -263,11 +282,11 @@ class GroupCoordinator:
         ]
         respond({"error_code": Errors.NONE, "groups": groups})
 
-    def describe_groups(self, group_ids: Sequence[str], version: int, respond: Respond) -> None:
+    def describe_groups(self, group_ids: Sequence[str], version: int, respond: Respond[DescribeGroupsResponse.Body]) -> None:
         """Handle a DescribeGroups; each group has its own result."""
         respond({"groups": [self._describe(group_id, version) for group_id in group_ids]})
 
-    def _describe(self, group_id: str, version: int) -> dict[str, Any]:
+    def _describe(self, group_id: str, version: int) -> DescribeGroupsResponse.Group.Body:
         try:
             shard = self.runtime.readable_shard(self._partition_or_raise(group_id))
         except ApiError as error:
@@ -276,16 +295,16 @@ class GroupCoordinator:
         if group is not None:
             return _described(group)
         found = "is not a classic group" if group_id in shard.consumers.by_id else "not found"
-        dead: dict[str, Any] = {"group_id": group_id, "group_state": str(GroupState.DEAD), "error_code": Errors.NONE}
+        dead: DescribeGroupsResponse.Group.Body = {"group_id": group_id, "group_state": str(GroupState.DEAD), "error_code": Errors.NONE}
         if version >= DESCRIBE_NOT_FOUND_FROM:
             dead |= {"error_code": Errors.GROUP_ID_NOT_FOUND, "error_message": f"Group {group_id} {found}."}
         return dead
 
-    def describe_consumer_groups(self, group_ids: Sequence[str], respond: Respond) -> None:
+    def describe_consumer_groups(self, group_ids: Sequence[str], respond: Respond[ConsumerGroupDescribeResponse.Body]) -> None:
         """Handle a ConsumerGroupDescribe; each group has its own result."""
         respond({"groups": [self._describe_consumer_group(group_id) for group_id in group_ids]})
 
-    def _describe_consumer_group(self, group_id: str) -> dict[str, Any]:
+    def _describe_consumer_group(self, group_id: str) -> ConsumerGroupDescribeResponse.Group.Body:
         try:
             shard = self.runtime.readable_shard(self._partition_of_members(group_id))
         except ApiError as error:
@@ -297,7 +316,7 @@ class GroupCoordinator:
             return {"group_id": group_id, "error_code": Errors.GROUP_ID_NOT_FOUND, "error_message": message}
         return describe(group, self._topics.image, default_assignor=configured_assignors(self._config)[0])
 
-    def delete_groups(self, group_ids: Sequence[str], respond: Respond) -> None:
+    def delete_groups(self, group_ids: Sequence[str], respond: Respond[DeleteGroupsResponse.Body]) -> None:
         """Handle a DeleteGroups; the response follows when all deletions are committed."""
         errors: dict[str, Errors] = dict.fromkeys(group_ids, Errors.NONE)
         by_partition: dict[int, list[str]] = {}
@@ -327,7 +346,7 @@ class GroupCoordinator:
             self.runtime.run(partition, partial(GroupShard.delete_groups, group_ids=ids, answer=answered))
 
 
-def _described(group: ClassicGroup) -> dict[str, Any]:
+def _described(group: ClassicGroup) -> DescribeGroupsResponse.Group.Body:
     """A group in a DescribeGroups response. Metadata of members is included only while it is stable."""
     is_stable = group.state is GroupState.STABLE
     return {

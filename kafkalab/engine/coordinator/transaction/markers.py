@@ -8,7 +8,7 @@ earlier one is under way.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
@@ -17,12 +17,15 @@ from kafkalab.engine.coordinator.transaction.states import TransactionState
 from kafkalab.engine.coordinator.transaction.transitions import partitions_of
 from kafkalab.engine.protocol.transactions_topic import TransactionLogValue
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import WriteTxnMarkersRequest, WriteTxnMarkersResponse
+
 RETRY_MS: Final = 100
 NO_LEADER: Final = -1
 
 LeaderOf = Callable[[TopicPartition], int | None]
 """The broker that leads a partition, or ``NO_LEADER``; None for a partition that has been deleted."""
-Send = Callable[[int, Mapping[str, Any], Callable[[Any | None], None]], None]
+Send = Callable[[int, "WriteTxnMarkersRequest.Body", Callable[["WriteTxnMarkersResponse | None"], None]], None]
 """Sends a WriteTxnMarkers request to a broker; the callback gets the response, or None when there is none."""
 
 _WRITTEN: Final = frozenset({Errors.NONE, Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT, Errors.UNSUPPORTED_VERSION})
@@ -43,7 +46,7 @@ class _Ending:
         self.missing = set(partitions_of(value))
         self.is_cancelled = False
 
-    def marker(self, partitions: Iterable[TopicPartition]) -> dict[str, Any]:
+    def marker(self, partitions: Iterable[TopicPartition]) -> WriteTxnMarkersRequest.Marker.Body:
         by_topic: dict[str, list[int]] = {}
         for tp in sorted(partitions):
             by_topic.setdefault(tp.topic, []).append(tp.partition)
@@ -122,7 +125,7 @@ class MarkerSender:
         markers = [ending.marker(partitions) for ending, partitions in batch.items()]
         self._send(broker_id, {"markers": markers}, lambda response: self._answered(broker_id, batch, response))
 
-    def _answered(self, broker_id: int, batch: Mapping[_Ending, set[TopicPartition]], response: Any | None) -> None:
+    def _answered(self, broker_id: int, batch: Mapping[_Ending, set[TopicPartition]], response: WriteTxnMarkersResponse | None) -> None:
         self._busy.discard(broker_id)
         results: dict[tuple[int, TopicPartition], Errors] = {}
         if response is not None:

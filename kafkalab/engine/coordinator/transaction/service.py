@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from functools import partial
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -30,6 +30,14 @@ from kafkalab.engine.protocol.network import Network
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS, TransactionLogValue
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.levels import TransactionKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        DescribeTransactionsResponse,
+        ListTransactionsResponse,
+        WriteTxnMarkersRequest,
+        WriteTxnMarkersResponse,
+    )
 
 NextProducerId = Callable[[Callable[[int | None], None]], None]
 """Passes a new producer id to the callback, or None when the controller did not answer in time."""
@@ -215,7 +223,7 @@ class TransactionCoordinator:
 
     # --- administration --------------------------------------------------------------------------
 
-    def describe(self, transactional_id: str) -> dict[str, Any]:
+    def describe(self, transactional_id: str) -> DescribeTransactionsResponse.TransactionState.Body:
         """A transactional id in a DescribeTransactions response. While its transaction ends, only the partitions without a
         marker are returned."""
         try:
@@ -241,7 +249,7 @@ class TransactionCoordinator:
 
     def list_transactions(
         self, *, states: Collection[str], producer_ids: Collection[int], longer_than_ms: int, name_pattern: str | None
-    ) -> dict[str, Any]:
+    ) -> ListTransactionsResponse.Body:
         """Handle a ListTransactions: return this broker's transactional ids that match all filters. Empty filters and negative
         durations match all.
 
@@ -251,7 +259,7 @@ class TransactionCoordinator:
         wanted = {_STATES[name] for name in states if name in _STATES}
         matches = pattern(name_pattern) if name_pattern else None
         now_ms = self._clock.wall_ms()
-        found = [
+        found: list[ListTransactionsResponse.TransactionState.Body] = [
             {
                 "transactional_id": transactional_id,
                 "producer_id": value.producer_id,
@@ -300,7 +308,9 @@ class TransactionCoordinator:
         partition = self._image.partition(*tp)
         return None if partition is None else partition.leader
 
-    def _send_markers(self, broker_id: int, body: Mapping[str, Any], on_response: Callable[[Any | None], None]) -> None:
+    def _send_markers(
+        self, broker_id: int, body: WriteTxnMarkersRequest.Body, on_response: Callable[[WriteTxnMarkersResponse | None], None]
+    ) -> None:
         timeout_ms = self._config.get_int("request.timeout.ms")
         self._network.send(broker_id, ApiKey.WRITE_TXN_MARKERS, body, on_response, timeout_ms=timeout_ms)
 

@@ -17,6 +17,7 @@ from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import ConfigRecord, TopicRecord
+from tests.support.message_types import own_fields
 
 TOPIC, BROKER, LOGGER, METRICS, GROUP = 2, 4, 8, 16, 32
 SET, DELETE, APPEND, SUBTRACT = range(4)
@@ -70,7 +71,7 @@ class Setting:
             }
             for kind, name, changes in resources
         ]
-        raw = codec.encode_request_body(api_key, version, {"resources": rows, "validate_only": False})
+        raw = codec.encode_request_body(api_key, version, own_fields(api_key, {"resources": rows, "validate_only": False}))
         request = codec.decode_request(api_key, version, raw)
         answers: list[Any] = []
         ctx: Any = SimpleNamespace(version=version, respond=answers.append)

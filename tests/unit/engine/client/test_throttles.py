@@ -17,6 +17,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Sending
 from tests.support.fake_broker import FakeBroker
+from tests.support.message_types import own_fields
 
 DAY_MS = 86_400_000
 
@@ -37,9 +38,9 @@ def test_the_wait_is_announced_and_can_be_cancelled(api_key: ApiKey) -> None:
         throttling(api_key, DAY_MS) as broker,
         KafkaClient(lambda: [broker.address], "test", timeout_s=DAY_MS, cancel=cancel, on_throttle=on_throttle) as client,
     ):
-        client.send(None, api_key, {"acks": 1})
+        client.send(None, api_key, own_fields(api_key, {"acks": 1}))
         with pytest.raises(Cancelled):
-            client.send(None, api_key, {"acks": 1})
+            client.send(None, api_key, own_fields(api_key, {"acks": 1}))
     assert broker.asked == [api_key]
     assert len(told) == 1 and told[0].startswith("A quota slows this client")
 

@@ -45,6 +45,7 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers, read_header, stamp
 from kafkalab.engine.telemetry.events import GroupStateChanged
+from tests.support.message_types import own_fields
 from tests.support.recording_sink import RecordingSink
 
 HANDLERS: Mapping[ApiKey, Any] = {
@@ -388,8 +389,8 @@ class Lab:
         if wanted is not None:
             topics = [{"name": name, "topic_id": self.image.topic_id(name), "partition_indexes": what} for name, what in wanted.items()]
         one = {"group_id": group, "topics": topics}
-        body = {"groups": [one]} if version >= 8 else one
-        return self.call(ApiKey.OFFSET_FETCH, version, body | {"require_stable": require_stable})
+        body = own_fields(ApiKey.OFFSET_FETCH, {"groups": [one]} if version >= 8 else one)
+        return self.call(ApiKey.OFFSET_FETCH, version, {**body, "require_stable": require_stable})
 
     def state(self, group: str) -> str:
         return str(self.call(ApiKey.DESCRIBE_GROUPS, 6, {"groups": [group]}).groups[0].group_state)

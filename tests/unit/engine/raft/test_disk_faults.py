@@ -16,10 +16,11 @@ from kafkalab.engine.log.faulty_storage import FaultyStorage
 from kafkalab.engine.log.log import Log
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.raft import ElectionState, FileQuorumStateStore, RaftConfig, RaftNode, messages
+from kafkalab.engine.raft import ElectionState, FileQuorumStateStore, RaftConfig, RaftNode
 from kafkalab.engine.raft.quorum_state_store import QUORUM_STATE_FILE
 from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
+from tests.support.quorum_requests import partition_request
 from tests.unit.engine.raft.simulation import CLUSTER_ID, World
 
 # Disk failures are logged.
@@ -84,7 +85,7 @@ def run(world: World, for_ms: float) -> None:
 
 
 def vote_request(candidate: RaftNode, epoch: int) -> Any:
-    body = messages.partition_request(
+    body = partition_request(
         CLUSTER_ID,
         {
             "replica_epoch": epoch,

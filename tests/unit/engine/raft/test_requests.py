@@ -13,6 +13,7 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.raft import RaftNode, messages
 from kafkalab.engine.raft.metadata_log import MANY_RECORDS, committed_batches, values_batch
+from tests.support.quorum_requests import partition_request
 from tests.unit.engine.raft.simulation import CLUSTER_ID, World
 
 
@@ -168,9 +169,7 @@ def vote_body(node: RaftNode, **changes: Any) -> dict[str, Any]:
         "pre_vote": False,
     }
     outer = {key: changes.pop(key) for key in ("cluster_id", "voter_id") if key in changes}
-    return messages.partition_request(
-        outer.get("cluster_id", CLUSTER_ID), {**fields, **changes}, voter_id=outer.get("voter_id", node.node_id)
-    )
+    return partition_request(outer.get("cluster_id", CLUSTER_ID), {**fields, **changes}, voter_id=outer.get("voter_id", node.node_id))
 
 
 def answer_of(body: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -259,7 +258,7 @@ def test_a_vote_request_for_another_cluster_gets_a_top_level_error() -> None:
 def test_members_of_older_epochs_follow_the_sender_of_begin_quorum_epoch() -> None:
     world, leader, follower = quorum()
     other = next(one for one in world.voter_ids if one not in (leader.node_id, follower.node_id))
-    body = messages.partition_request(
+    body = partition_request(
         CLUSTER_ID, {"voter_directory_id": None, "leader_id": other, "leader_epoch": 5}, voter_id=follower.node_id, leader_endpoints=[]
     )
     answer = answer_of(follower.handle_begin_quorum_epoch(request(ApiKey.BEGIN_QUORUM_EPOCH, body)))
@@ -275,7 +274,7 @@ def test_members_of_older_epochs_follow_the_sender_of_begin_quorum_epoch() -> No
 def begin_body(node: RaftNode, leader_id: int, epoch: int, **changes: Any) -> dict[str, Any]:
     fields: dict[str, Any] = {"voter_id": node.node_id, "leader_endpoints": [], "cluster_id": CLUSTER_ID, **changes}
     cluster_id = fields.pop("cluster_id")
-    return messages.partition_request(cluster_id, {"voter_directory_id": None, "leader_id": leader_id, "leader_epoch": epoch}, **fields)
+    return partition_request(cluster_id, {"voter_directory_id": None, "leader_id": leader_id, "leader_epoch": epoch}, **fields)
 
 
 def end_body(leader_id: int, epoch: int, *candidates: int, cluster_id: str = CLUSTER_ID) -> dict[str, Any]:
@@ -285,7 +284,7 @@ def end_body(leader_id: int, epoch: int, *candidates: int, cluster_id: str = CLU
         "preferred_successors": list(candidates),
         "preferred_candidates": [{"candidate_id": one, "candidate_directory_id": None} for one in candidates],
     }
-    return messages.partition_request(cluster_id, partition, leader_endpoints=[])
+    return partition_request(cluster_id, partition, leader_endpoints=[])
 
 
 def begun(node: RaftNode, body: dict[str, Any]) -> Mapping[str, Any]:

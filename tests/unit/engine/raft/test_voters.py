@@ -14,6 +14,7 @@ from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.raft import messages
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import LeaderState
+from tests.support.quorum_requests import partition_request
 from tests.unit.engine.raft.dynamic import LISTENER, DynamicWorld
 from tests.unit.engine.raft.simulation import CLUSTER_ID
 
@@ -427,7 +428,7 @@ def test_a_new_voter_can_get_votes_from_members_that_do_not_know_it_yet() -> Non
     }
 
     def ask(**changes: object) -> tuple[Errors, bool]:
-        body = messages.partition_request(CLUSTER_ID, {**vote, **changes}, voter_id=voter.node_id)
+        body = partition_request(CLUSTER_ID, {**vote, **changes}, voter_id=voter.node_id)
         request = codec.decode_request(ApiKey.VOTE, 2, codec.encode_request_body(ApiKey.VOTE, 2, body))
         partition = voter.handle_vote(request)["topics"][0]["partitions"][0]
         return Errors(partition["error_code"]), partition["vote_granted"]

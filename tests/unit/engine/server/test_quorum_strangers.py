@@ -13,6 +13,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.raft import messages
 from tests.support.lab_nodes import LabNodes
 from tests.support.quorum_nodes import CLUSTER_ID, VOTERS, Controllers, vote_request
+from tests.support.quorum_requests import partition_request
 from tests.support.waiting import wait_for
 
 ANOTHER_CLUSTER = "YW5vdGhlci1jbHVzdGVyLQ"
@@ -72,14 +73,12 @@ def test_every_controller_refuses_requests_for_another_cluster(controllers: Cont
         (
             ApiKey.BEGIN_QUORUM_EPOCH,
             1,
-            messages.partition_request(ANOTHER_CLUSTER, {"voter_directory_id": None, **claim}, voter_id=-1, leader_endpoints=[]),
+            partition_request(ANOTHER_CLUSTER, {"voter_directory_id": None, **claim}, voter_id=-1, leader_endpoints=[]),
         ),
         (
             ApiKey.END_QUORUM_EPOCH,
             1,
-            messages.partition_request(
-                ANOTHER_CLUSTER, {"preferred_successors": [], "preferred_candidates": [], **claim}, leader_endpoints=[]
-            ),
+            partition_request(ANOTHER_CLUSTER, {"preferred_successors": [], "preferred_candidates": [], **claim}, leader_endpoints=[]),
         ),
         (ApiKey.FETCH, 17, fetch),
         (

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -28,6 +28,14 @@ from kafkalab.engine.coordinator.group.rebalance import MEMBER_ID_REQUIRED_FROM,
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import (
+        HeartbeatRequest,
+        JoinGroupRequest,
+        JoinGroupResponse,
+        LeaveGroupResponse,
+        SyncGroupRequest,
+        SyncGroupResponse,
+    )
 
 
 class ClassicMembers:
@@ -39,14 +47,14 @@ class ClassicMembers:
         self._config = config
         self._rng = rng
 
-    def join(self, group: ConsumerGroup, caller: Caller, request: Any, respond: Respond) -> None:
+    def join(self, group: ConsumerGroup, caller: Caller, request: JoinGroupRequest, respond: Respond[JoinGroupResponse.Body]) -> None:
         """Handle a JoinGroup."""
         try:
             self._join(group, caller, request, respond)
         except ApiError as refusal:
             refuse_join(respond, refusal.error)
 
-    def _join(self, group: ConsumerGroup, caller: Caller, request: Any, respond: Respond) -> None:
+    def _join(self, group: ConsumerGroup, caller: Caller, request: JoinGroupRequest, respond: Respond[JoinGroupResponse.Body]) -> None:
         member_id, instance_id = request.member_id, request.group_instance_id
         protocols = tuple((protocol.name, protocol.metadata) for protocol in request.protocols)
         if migration_policy(self._config) == "disabled" or not _supports(group, request.protocol_type, [name for name, _ in protocols]):
@@ -110,7 +118,7 @@ class ClassicMembers:
 
         self._groups.append(change, answer, f"member {after.name} joined")
 
-    def sync(self, group: ConsumerGroup, request: Any, respond: Respond) -> None:
+    def sync(self, group: ConsumerGroup, request: SyncGroupRequest, respond: Respond[SyncGroupResponse.Body]) -> None:
         """Handle a SyncGroup.
 
         :raises ApiError: when the member has to join again.
@@ -125,7 +133,7 @@ class ClassicMembers:
             self._await_rejoin(group, member)
             raise ApiError(Errors.REBALANCE_IN_PROGRESS)
         partitions = {topic_id: frozenset(epochs) for topic_id, epochs in member.assigned.items()}
-        body = {
+        body: SyncGroupResponse.Body = {
             "error_code": Errors.NONE,
             "protocol_type": request.protocol_type,
             "protocol_name": request.protocol_name,
@@ -140,7 +148,7 @@ class ClassicMembers:
 
         self._groups.append(Change(group), answer, "")
 
-    def heartbeat(self, group: ConsumerGroup, request: Any) -> Errors:
+    def heartbeat(self, group: ConsumerGroup, request: HeartbeatRequest) -> Errors:
         """Handle a Heartbeat; returns NONE, or REBALANCE_IN_PROGRESS when the member should join again.
 
         :raises ApiError: when the member does not belong to this generation.
@@ -159,9 +167,11 @@ class ClassicMembers:
             return Errors.REBALANCE_IN_PROGRESS
         return Errors.NONE
 
-    def leave(self, group: ConsumerGroup, members: Iterable[tuple[str, str | None, str | None]], respond: Respond) -> None:
+    def leave(
+        self, group: ConsumerGroup, members: Iterable[tuple[str, str | None, str | None]], respond: Respond[LeaveGroupResponse.Body]
+    ) -> None:
         """Handle a LeaveGroup of (member id, instance id, reason), which can also remove members with the consumer protocol."""
-        results: list[dict[str, Any]] = []
+        results: list[LeaveGroupResponse.Member.Body] = []
         leaving: dict[str, ConsumerMember] = {}
         for member_id, instance_id, _ in members:
             error = Errors.NONE
@@ -183,7 +193,7 @@ class ClassicMembers:
             self._groups.remove_members(change, list(leaving.values()), cause)
         self._groups.append(change, lambda error: respond({"error_code": error, "members": () if error else results}), cause)
 
-    def _member(self, group: ConsumerGroup, request: Any) -> ConsumerMember:
+    def _member(self, group: ConsumerGroup, request: SyncGroupRequest | HeartbeatRequest) -> ConsumerMember:
         instance_id = request.group_instance_id
         member = group.member(request.member_id) if instance_id is None else group.static_member_or_raise(instance_id, request.member_id)
         if member.classic is None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Collection, Mapping
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
@@ -12,11 +12,14 @@ from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
 from kafkalab.engine.coordinator.group.consumer.partitions import Target
 from kafkalab.engine.metadata.image import MetadataImage
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ConsumerGroupDescribeResponse
+
 CLASSIC_MEMBER: Final = 0
 CONSUMER_MEMBER: Final = 1
 
 
-def describe(group: ConsumerGroup, image: MetadataImage, *, default_assignor: str) -> dict[str, Any]:
+def describe(group: ConsumerGroup, image: MetadataImage, *, default_assignor: str) -> ConsumerGroupDescribeResponse.Group.Body:
     """The group with its epochs, and the current and target assignment of each member."""
     return {
         "error_code": Errors.NONE,
@@ -29,7 +32,7 @@ def describe(group: ConsumerGroup, image: MetadataImage, *, default_assignor: st
     }
 
 
-def _member(member: ConsumerMember, target: Target, image: MetadataImage) -> dict[str, Any]:
+def _member(member: ConsumerMember, target: Target, image: MetadataImage) -> ConsumerGroupDescribeResponse.Member.Body:
     # The member is responsible for what it is giving up until it has done so.
     current = {topic_id: set(partitions) for topic_id, partitions in member.assigned.items()}
     for topic_id, partitions in member.revoking.items():
@@ -49,7 +52,7 @@ def _member(member: ConsumerMember, target: Target, image: MetadataImage) -> dic
     }
 
 
-def _assignment(topics: Mapping[uuid.UUID, Collection[int]], image: MetadataImage) -> dict[str, Any]:
+def _assignment(topics: Mapping[uuid.UUID, Collection[int]], image: MetadataImage) -> ConsumerGroupDescribeResponse.Assignment.Body:
     named = ((topic_id, image.topic_name(topic_id), partitions) for topic_id, partitions in topics.items())
     return {
         "topic_partitions": [

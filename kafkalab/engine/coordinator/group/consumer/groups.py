@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -54,6 +54,7 @@ from kafkalab.engine.protocol.record_parts import RecordValue
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse
 
 EXPIRY_RETRY_MS: Final = 500
 """When the removal of a member is tried again after it could not be written."""
@@ -184,7 +185,9 @@ class ConsumerGroups:
 
     # --- ConsumerGroupHeartbeat ------------------------------------------------------------------
 
-    def heartbeat(self, caller: Caller, request: Any, respond: Respond) -> None:
+    def heartbeat(
+        self, caller: Caller, request: ConsumerGroupHeartbeatRequest, respond: Respond[ConsumerGroupHeartbeatResponse.Body]
+    ) -> None:
         """Handle a valid ConsumerGroupHeartbeat; the response follows when the member's new state is committed.
 
         :raises ApiError: when the member has to join again, or cannot join.
@@ -239,7 +242,9 @@ class ConsumerGroups:
 
         change.on_appended.append(follow_up)
 
-    def _beat(self, change: Change, caller: Caller, request: Any) -> tuple[dict[str, Any], str]:
+    def _beat(
+        self, change: Change, caller: Caller, request: ConsumerGroupHeartbeatRequest
+    ) -> tuple[ConsumerGroupHeartbeatResponse.Body, str]:
         group = change.group
         member_id = request.member_id or uuid_to_text(random_uuid(self._rng))
         self.refuse_if_full(group, member_id)
@@ -264,7 +269,7 @@ class ConsumerGroups:
         has_subscription_changed = self.update_member(caller, change, before, member)
         after = self.update_assignment(change, member_id, reported, has_subscription_changed=has_subscription_changed)
         self.await_heartbeat(group, after)
-        body: dict[str, Any] = {
+        body: ConsumerGroupHeartbeatResponse.Body = {
             "error_code": Errors.NONE,
             "member_id": member_id,
             "member_epoch": after.epoch,
@@ -277,8 +282,11 @@ class ConsumerGroups:
             and reported is not None
         )
         if is_joining or is_full or after.assigned != before.assigned:
-            assigned = [{"topic_id": topic_id, "partitions": sorted(partitions)} for topic_id, partitions in after.assigned.items()]
-            body["assignment"] = {"topic_partitions": assigned}
+            body["assignment"] = {
+                "topic_partitions": [
+                    {"topic_id": topic_id, "partitions": sorted(partitions)} for topic_id, partitions in after.assigned.items()
+                ]
+            }
         if is_joining:
             return body, f"member {after.name} joined"
         return body, f"member {after.name} changed its subscription" if has_subscription_changed else "the subscribed topics changed"
@@ -414,7 +422,7 @@ class ConsumerGroups:
 
     # --- leaving -------------------------------------------------------------------------------
 
-    def _leave(self, change: Change, request: Any) -> tuple[dict[str, Any], str]:
+    def _leave(self, change: Change, request: ConsumerGroupHeartbeatRequest) -> tuple[ConsumerGroupHeartbeatResponse.Body, str]:
         group, instance_id = change.group, request.instance_id
         member = group.member(request.member_id) if instance_id is None else group.static_member_or_raise(instance_id, request.member_id)
         if instance_id is not None and request.member_epoch == STATIC_LEFT:
@@ -424,7 +432,11 @@ class ConsumerGroups:
             change.put(ConsumerGroupCurrentMemberAssignmentKey(group.group_id, member.member_id), left.assignment_record())
         else:
             self.remove_members(change, [member], f"member {member.name} left")
-        body = {"error_code": Errors.NONE, "member_id": member.member_id, "member_epoch": request.member_epoch}
+        body: ConsumerGroupHeartbeatResponse.Body = {
+            "error_code": Errors.NONE,
+            "member_id": member.member_id,
+            "member_epoch": request.member_epoch,
+        }
         return body, f"member {member.name} left"
 
     def remove_members(self, change: Change, members: Sequence[ConsumerMember], cause: str) -> None:

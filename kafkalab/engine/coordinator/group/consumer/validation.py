@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group.consumer.member import LEFT, STATIC_LEFT
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ConsumerGroupHeartbeatRequest
 
 MEMBER_ID_FROM: Final = 1
 """The first version in which new members choose their ids themselves."""
 
 
-def validate_heartbeat(request: Any, version: int, assignors: Sequence[str]) -> None:
+def validate_heartbeat(request: ConsumerGroupHeartbeatRequest, version: int, assignors: Sequence[str]) -> None:
     """Check the fields of a ConsumerGroupHeartbeat.
 
     :raises ApiError: INVALID_REQUEST or UNSUPPORTED_ASSIGNOR.
