@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QAbstractItemModel, QEvent, QPointF, QRect, QSignalBlocker, QSize, QStringListModel, Qt, Signal
+from PySide6.QtCore import QAbstractItemModel, QEvent, QObject, QPointF, QRect, QSignalBlocker, QSize, QStringListModel, Qt, Signal
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleAnnouncementEvent,
@@ -13,6 +13,7 @@ from PySide6.QtGui import (
     QGuiApplication,
     QKeyEvent,
     QKeySequence,
+    QMouseEvent,
     QPainter,
     QPaintEvent,
     QPalette,
@@ -110,13 +111,33 @@ def warning_box(parent: QWidget, text: str, details: str = "") -> QMessageBox:
 
 
 class Completer(QCompleter):
-    """Shows its words as text."""
+    """Shows its words as text. A click beside its list closes the list, and also reaches what was clicked."""
 
     def __init__(self, parent: QWidget) -> None:
         super().__init__(parent)
         popup = self.popup()
         assert popup is not None, "a completer makes its popup when it is asked for it"
         popup.setItemDelegate(TextDelegate(popup))
+        # Qt repeats the click on Windows only.
+        popup.setAttribute(Qt.WidgetAttribute.WA_NoMouseReplay)
+        popup.installEventFilter(_ClickPasser(popup))
+
+
+class _ClickPasser(QObject):
+    """Passes a press of the mouse outside a popup on to the window below it."""
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if event.type() != QEvent.Type.MouseButtonPress or not isinstance(event, QMouseEvent) or not isinstance(watched, QWidget):
+            return False
+        place = event.globalPosition()
+        if watched.geometry().contains(place.toPoint()):
+            return False
+        watched.hide()
+        # To the window, not to the widget: the window then sends the release to the same widget. Not posted: the release may be next.
+        if (window := QGuiApplication.topLevelAt(place.toPoint())) is not None:
+            local = window.mapFromGlobal(place)
+            QGuiApplication.sendEvent(window, QMouseEvent(event.type(), local, place, event.button(), event.buttons(), event.modifiers()))
+        return True
 
 
 def completer(words: Sequence[str] | QAbstractItemModel, parent: QWidget) -> QCompleter:

@@ -78,6 +78,13 @@ class RowDelegate(TextDelegate):
         width = QFontMetrics(font).horizontalAdvance(visible(str(index.data() or ""))) + self._padding * 2
         return QSize(width, self._height)
 
+    def width_of(self, index: _Index) -> int:
+        """The width in which a cell's text is not cut, with room for a text of wider letters."""
+        cell = _cell_of(index.model(), index)
+        metrics = QFontMetrics(mono_font() if cell.is_mono else ui_font())
+        margins = self._edge + self._padding + (0 if cell.colour is None else GLYPH_WIDTH)
+        return metrics.horizontalAdvance(visible(cell.text) + "M") + margins
+
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: _Index) -> None:
         theme = self._theme
         area: QRect = option.rect

@@ -23,6 +23,9 @@ from kafkalab.ui.widgets.table_menu import add_copy_entries, add_filter_entries,
 FILTER_WIDTH: Final = 200
 SPARE_WIDTH_MAX: Final = 240
 """What a column of names may gain, in pixels. More would only part the names from their figures."""
+NAMES_SHARE_MAX: Final = 0.4
+"""Of the table's width. Up to this, long names may push the last columns out of view."""
+NAMES_MEASURED_MAX: Final = 200
 
 
 class SortHeader(QHeaderView):
@@ -67,10 +70,11 @@ class RowTable(QTableView):
         super().__init__()
         self.filter_field: QLineEdit | None = None
         """Receives what is typed on the rows."""
+        self.freezes_under_pointer = True
         self._kept: tuple[WindowSettings, str] | None = None
         self._original_columns = QByteArray()
         self._growing: tuple[int, int] | None = None
-        self._spare = 0
+        self._spare = self._spare_max = self._names_width = 0
         self._is_fitting = False
         self.setHorizontalHeader(SortHeader())
         self.setModel(model)
@@ -96,6 +100,10 @@ class RowTable(QTableView):
         header.customContextMenuRequested.connect(self._open_header_menu)
         for column, width in enumerate(widths):
             self.setColumnWidth(column, width)
+        header.sectionResized.connect(self._column_resized)
+        if isinstance(model, SortedTable) and (names := [place for place, column in enumerate(model.columns()) if column.name]):
+            self._growing = names[0], self.columnWidth(names[0])
+            model.rows_replaced.connect(self._fit_names)
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
@@ -107,7 +115,19 @@ class RowTable(QTableView):
     def let_grow(self, column: int) -> None:
         """Give the room that all columns leave to one of them, until the user sets its width. Call before :meth:`keep_columns`."""
         self._growing = column, self.columnWidth(column)
-        self.horizontalHeader().sectionResized.connect(self._column_resized)
+        self._spare_max = SPARE_WIDTH_MAX
+
+    def _fit_names(self) -> None:
+        """Widen the column of names for the longest one. It never narrows again, or the columns would jump with each filter."""
+        model = self.model()
+        assert isinstance(model, SortedTable) and self._growing is not None
+        column = self._growing[0]
+        lengths = [len(name) for name in map(model.columns()[column].text, model.rows[:NAMES_MEASURED_MAX])]
+        if lengths:
+            width = self._delegate.width_of(model.index(lengths.index(max(lengths)), column))
+            if width > self._names_width:
+                self._names_width = width
+                self._share_spare_room()
 
     def _column_resized(self, column: int) -> None:
         if not self._is_fitting and self._growing is not None and column == self._growing[0]:
@@ -116,7 +136,9 @@ class RowTable(QTableView):
     def _share_spare_room(self) -> None:
         if self._growing is not None and self.columnWidth(self._growing[0]) - self._spare == self._growing[1]:
             room = self.viewport().width() - self.horizontalHeader().length() + self._spare
-            self._set_spare(max(0, min(room, SPARE_WIDTH_MAX)))
+            width = self._growing[1]
+            needed = min(self._names_width, max(width + room, int(NAMES_SHARE_MAX * self.viewport().width()))) - width
+            self._set_spare(max(0, needed, min(room, self._spare_max)))
 
     def _set_spare(self, spare: int) -> None:
         if self._growing is not None and spare != self._spare:
@@ -273,7 +295,7 @@ class RowTable(QTableView):
 
     def viewportEvent(self, event: QEvent) -> bool:
         if event.type() in (QEvent.Type.Enter, QEvent.Type.Leave) and isinstance(model := self.model(), SortedTable):
-            model.set_frozen(event.type() == QEvent.Type.Enter)
+            model.set_frozen(self.freezes_under_pointer and event.type() == QEvent.Type.Enter)
         return super().viewportEvent(event)
 
     def keyboardSearch(self, search: str) -> None:

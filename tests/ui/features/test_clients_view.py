@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 from confluent_kafka import Producer
-from PySide6.QtCore import Qt
-from PySide6.QtGui import QGuiApplication
+from PySide6.QtCore import QPointF, Qt
+from PySide6.QtGui import QEnterEvent, QGuiApplication
 from PySide6.QtTest import QAbstractItemModelTester, QTest
 from PySide6.QtWidgets import QTableView
 
@@ -106,6 +106,18 @@ def test_a_program_with_several_connections_is_one_entry(live: LiveWindow, shop:
     assert facts["producer id"].endswith(", epoch 0")
     assert {"Produce", "Metadata"} <= {name for name, _, _ in summary.versions.rows}
     assert set(cells(tab(live, "connections").panel.table, 3)) == {"1", "2"}
+
+
+def test_new_requests_are_at_the_top_also_under_the_pointer(live: LiveWindow, shop: Producer) -> None:
+    click_program(live, "shop")
+    panel = tab(live, "requests").panel
+    live.wait(lambda: panel.model.rows)
+    QGuiApplication.sendEvent(panel.table.viewport(), QEnterEvent(QPointF(5, 5), QPointF(5, 5), QPointF(5, 5)))
+    newest_ms = max(row.request.began_ms for row in panel.model.rows)
+    send(shop, "plain")
+    live.wait(lambda: any(row.request.began_ms > newest_ms for row in panel.model.rows))
+    times_ms = [row.request.began_ms for row in panel.model.rows]
+    assert times_ms == sorted(times_ms, reverse=True)
 
 
 def test_the_table_of_connections_follows_the_selection_and_the_cluster(live: LiveWindow, shop: Producer) -> None:

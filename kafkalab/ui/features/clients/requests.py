@@ -59,6 +59,8 @@ class RequestsPage(RosterPage):
         empty = EmptyState(tr("Select a program to see its last requests."))
         self.panel = TablePanel(context, "client-requests", tr("Requests"), COLUMNS, _key, widths=WIDTHS, empty=empty)
         self.panel.table.horizontalHeader().setStretchLastSection(True)
+        # New requests belong at the top, also under the pointer. A click stops them.
+        self.panel.table.freezes_under_pointer = False
         self.follows = QCheckBox(tr("Follow new requests"))
         self.follows.setChecked(True)
         self.panel.head.addWidget(self.follows)

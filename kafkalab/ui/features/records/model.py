@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
 
-from kafkalab.records.reading.query import Query, Status
+from kafkalab.records.reading.query import Query, Start, Status
 from kafkalab.records.reading.shown import Cell, Row
 from kafkalab.records.record import Standing
 from kafkalab.records.times import format_time
@@ -59,6 +59,8 @@ class RecordsModel(QAbstractTableModel):
         self.mistake = ""
         """Of the filter that was last asked for."""
         self.is_live = False
+        self.is_in_time_order = True
+        """No row that was fetched contradicts it. Rows keep the order of their log, and producers choose the timestamps."""
         self._next: RemoteListing | None = None
         self._rows: dict[int, Row | Line] = {}
         self._is_fetching = self._is_stopped = False
@@ -128,9 +130,20 @@ class RecordsModel(QAbstractTableModel):
     def _take_rows(self, rows: dict[int, Row]) -> None:
         self._is_fetching = False
         self._rows.update(rows)
+        if self.is_in_time_order and any(self._goes_against_time(first) for number in rows for first in (number - 1, number)):
+            self.is_in_time_order = False
+            self.status_changed.emit()
         for number in list(islice(self._rows, max(0, len(self._rows) - CACHED_ROWS_MAX))):
             del self._rows[number]
         self.lines_arrived.emit()
+
+    def _goes_against_time(self, number: int) -> bool:
+        """Whether the timestamps of a row and the next one contradict the direction of reading."""
+        pair = [one.row if isinstance(one, Line) else one for one in (self._rows.get(number), self._rows.get(number + 1))]
+        times = [row.timestamp_ms for row in pair if row is not None and row.timestamp_ms >= 0]
+        if len(times) < len(pair) or self.listing is None:
+            return False
+        return times[0] < times[1] if self.listing.query.start is Start.NEWEST else times[0] > times[1]
 
     def _show(self, listing: RemoteListing | None) -> None:
         if self.listing is not None:
@@ -138,6 +151,7 @@ class RecordsModel(QAbstractTableModel):
         self.beginResetModel()
         self.listing, self._next, self.status, self._rows = listing, None, Status(is_busy=listing is not None), {}
         self._is_fetching = self._is_stopped = False
+        self.is_in_time_order = True
         self._today = time.strftime("%Y-%m-%d ")
         self.endResetModel()
         if listing is not None and self.is_live:

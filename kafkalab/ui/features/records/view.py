@@ -189,7 +189,8 @@ class RecordsView(StageView):
 
     def _show_order(self) -> None:
         order = Qt.SortOrder.DescendingOrder if self.bar.start is Start.NEWEST else Qt.SortOrder.AscendingOrder
-        self.table.horizontalHeader().setSortIndicator(TIME if self.bar.partition is None else OFFSET, order)
+        column = OFFSET if self.bar.partition is not None else TIME if self.records.is_in_time_order else -1
+        self.table.horizontalHeader().setSortIndicator(column, order)
 
     def _show_status(self) -> None:
         records, status = self.records, self.records.status
@@ -202,7 +203,8 @@ class RecordsView(StageView):
         for field, mistake in ((self.bar.search, records.mistake), (self.bar.position, self._position_mistake)):
             set_role(field, "invalid" if mistake else "")
             field.setAccessibleDescription(mistake)
-        self.summary.set_text(wording.summary(query, status) if query else "")
+        self.summary.set_text(wording.summary(query, status, is_in_time_order=records.is_in_time_order) if query else "")
+        self._show_order()
         self.progress.setValue(PROGRESS_STEPS * status.passed // max(1, status.total))
         self.progress.setVisible(status.is_busy)
         self.stop.setVisible(status.is_busy)

@@ -43,7 +43,7 @@ def plain_tip(*lines: str) -> str:
     return "\n".join(filter(None, lines))
 
 
-def summary(query: Query, status: Status) -> str:
+def summary(query: Query, status: Status, *, is_in_time_order: bool = True) -> str:
     """How much was listed or searched, and which offsets had no record."""
     rows, passed, total = status.rows + status.tail_rows, format_count(status.passed), format_count(status.total)
     is_whole = status.passed >= status.total
@@ -56,6 +56,8 @@ def summary(query: Query, status: Status) -> str:
             parts.append(trn("{n} more offset not read yet", "{n} more offsets not read yet", unread))
     if query.start is Start.TIME:
         parts.append(tr("from {time}").format(time=format_time(query.position).removesuffix(".000")))
+    if not is_in_time_order:
+        parts.append(tr("ordered by offset in each partition, not by time"))
     if status.compacted:
         parts.append(trn("{n} offset emptied by compaction", "{n} offsets emptied by compaction", status.compacted))
     if status.deleted:

@@ -14,7 +14,7 @@ from kafkalab.records.formats import FormatChoice, Kind
 from kafkalab.records.reading.shown import TEXT_CHARACTERS
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import detail
-from kafkalab.ui.features.records.model import FIRST_ROWS, KEY, VALUE
+from kafkalab.ui.features.records.model import FIRST_ROWS, KEY, TIME, VALUE
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.records_focus import focus_of, show_records
 from kafkalab.ui.shell.stage import CLUSTER, RECORDS, TOPIC
@@ -120,6 +120,18 @@ def test_the_name_of_a_field_is_completed(live, view):
     QTest.keyClicks(field, " = SKU-7")
     QTest.keyClick(field, Qt.Key.Key_Return)
     assert texts(live, view) == ["order-7"]
+
+
+def test_the_arrow_claims_an_order_by_time_only_where_there_is_one(live, view):
+    header = view.table.horizontalHeader()
+    texts(live, view)
+    assert header.sortIndicatorSection() == TIME and "not by time" not in view.summary.whole_text()
+    live.lab.create_topic("late", 2)
+    produce(live.lab, "late", [{"key": str(hour), "partition": 0, "timestamp": FIRST_MS + hour} for hour in (1, 5, 2)])
+    live.wait(lambda: "late" in live.context.cluster.topics)
+    show_records(live.context, "late")
+    live.wait(lambda: texts(live, view) == ["2", "5", "1"])
+    assert header.sortIndicatorSection() == -1 and "not by time" in view.summary.whole_text()
 
 
 def test_scrolling_reads_on(live, view):

@@ -1,0 +1,63 @@
+"""Names get the room that they need, and a click beside a list of suggestions is not lost."""
+
+from __future__ import annotations
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QFontMetrics
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QPushButton, QWidget
+from pytestqt.qtbot import QtBot
+
+from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
+from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.widgets.basic import completer
+from kafkalab.ui.widgets.row_table import NAMES_SHARE_MAX, RowTable
+
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+LEFT = Qt.MouseButton.LeftButton
+
+
+def test_a_column_of_names_grows_with_its_longest_name_until_the_user_sets_its_width(qtbot: QtBot) -> None:
+    source = TableModel((Column[str]("Segment", str, name=True), Column[str]("Fate", lambda _: "kept")), str, lambda _: None)
+    table = RowTable(SortedTable(source, source), "Segments", widths=(100, 100))
+    qtbot.addWidget(table)
+    table.horizontalHeader().setStretchLastSection(True)
+    table.resize(800, 200)
+    table.show()
+    source.set_rows(["a"])
+    assert table.columnWidth(0) == 100
+    name = "payments-received-1 @ 3 498"
+    source.set_rows(["a", name])
+    assert table.columnWidth(0) >= QFontMetrics(ui_font()).horizontalAdvance(name) + 16
+    source.set_rows([name * 9])
+    assert table.columnWidth(0) == int(NAMES_SHARE_MAX * table.viewport().width())
+    table.setColumnWidth(0, 130)
+    source.set_rows([name * 10])
+    assert table.columnWidth(0) == 130
+
+
+@pytest.mark.parametrize("is_beside", [True, False])
+def test_a_click_beside_the_suggestions_presses_the_button_and_one_on_them_chooses(qtbot: QtBot, is_beside: bool) -> None:
+    window, field, button = QWidget(), QLineEdit(), QPushButton("Apply")
+    qtbot.addWidget(window)
+    row = QHBoxLayout(window)
+    row.addWidget(field)
+    row.addWidget(button)
+    words = completer(["compact", "compact,delete"], window)
+    field.setCompleter(words)
+    clicks: list[str] = []
+    button.clicked.connect(lambda: clicks.append(field.text()))
+    with qtbot.waitActive(window):
+        window.show()
+    popup = words.popup()
+    assert popup is not None
+    QTest.keyClicks(field, "comp")
+    assert popup.isVisible()
+    if is_beside:
+        QTest.mouseClick(window.windowHandle(), LEFT, pos=button.geometry().center())
+    else:
+        QTest.mouseClick(popup.viewport(), LEFT, pos=QPoint(20, 8))
+    assert (field.text(), clicks) == (("comp", ["comp"]) if is_beside else ("compact", []))
+    assert not popup.isVisible()
