@@ -8,6 +8,7 @@ from collections import OrderedDict
 from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.config.describe import is_sensitive_on_broker
 from kafkalab.engine.common.features import levels_to_raise, upgrade_command
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.common.time import Clock
@@ -16,6 +17,7 @@ from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.controller.partition_change import election_kind
 from kafkalab.engine.metadata.image import (
     CONFIG_BROKER,
+    CONFIG_GROUP,
     CONFIG_TOPIC,
     BrokerRegistration,
     MetadataDelta,
@@ -23,7 +25,7 @@ from kafkalab.engine.metadata.image import (
     PartitionRegistration,
     TopicImage,
 )
-from kafkalab.engine.protocol.metadata_records import LEADER_RECOVERING
+from kafkalab.engine.protocol.metadata_records import CONFIG_CLIENT_METRICS, LEADER_RECOVERING, ConfigRecord
 from kafkalab.engine.telemetry.events import (
     BrokerFenced,
     BrokerRegistered,
@@ -31,6 +33,9 @@ from kafkalab.engine.telemetry.events import (
     PartitionChanged,
     PartitionsAdded,
     ReassignmentChanged,
+    ResourceKind,
+    SettingChange,
+    SettingsChanged,
     TopicCreated,
     TopicDeleted,
 )
@@ -40,6 +45,12 @@ from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, LevelKey, P
 log = logging.getLogger(__name__)
 
 GONE_KEPT_MAX: Final = 10_000
+_RESOURCE_KINDS: Final[dict[int, ResourceKind]] = {
+    CONFIG_TOPIC: "topic",
+    CONFIG_BROKER: "broker",
+    CONFIG_GROUP: "group",
+    CONFIG_CLIENT_METRICS: "client-metrics",
+}
 
 
 class ControllerTelemetry:
@@ -98,6 +109,9 @@ class ControllerTelemetry:
                     replication_factor=_replication_factor(topic),
                 )
             )
+        # The settings with which a cluster or a topic begins are no change.
+        if not delta.created_topics and not delta.changed_features:
+            self._tell_settings(plan, at_ms)
         self._tell_partitions(delta, image, plan, touched, at_ms)
         self._add_configured(delta, image, touched)
         for topic_id in touched:
@@ -134,6 +148,16 @@ class ControllerTelemetry:
                 new.broker_id,
             )
         self._broker_level(new)
+
+    def _tell_settings(self, plan: Plan, at_ms: float) -> None:
+        changes: dict[tuple[ResourceKind, str], list[SettingChange]] = {}
+        for record in plan.records:
+            if isinstance(record, ConfigRecord) and (kind := _RESOURCE_KINDS.get(record.resource_type)):
+                is_sensitive = kind == "broker" and is_sensitive_on_broker(record.name)
+                value = "" if is_sensitive and record.value is not None else record.value
+                changes.setdefault((kind, record.resource_name), []).append(SettingChange(record.name, value, is_sensitive))
+        for (kind, name), changed in changes.items():
+            self._sink.emit(SettingsChanged(at_ms=at_ms, node_id=self._node_id, kind=kind, name=name, changes=tuple(changed)))
 
     def _tell_partitions(
         self, delta: MetadataDelta, image: MetadataImage, plan: Plan, touched: dict[uuid.UUID, None], at_ms: float

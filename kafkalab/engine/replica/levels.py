@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from types import MappingProxyType
 from typing import TYPE_CHECKING
 
+from kafkalab.engine.replica.record_counts import RecordCounts
 from kafkalab.engine.telemetry.levels import (
     SEGMENTS_INTERVAL_MS,
     SEGMENTS_TOLD_MAX,
@@ -17,6 +19,8 @@ from kafkalab.engine.telemetry.levels import (
 )
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from kafkalab.engine.common.time import Clock, Timer
     from kafkalab.engine.log.log import Log
     from kafkalab.engine.replica.partition import Partition
@@ -34,6 +38,7 @@ class ReplicaLevels:
         self._timer: Timer | None = None
         self._segments_changed: dict[Partition, None] = {}
         self._segments_timer: Timer | None = None
+        self._counts = RecordCounts()
 
     def mark(self, partition: Partition) -> None:
         """Include the partition in the next sample."""
@@ -80,9 +85,14 @@ class ReplicaLevels:
         self._tell_offsets()
         self._segments_timer = None
         changed, self._segments_changed = self._segments_changed, {}
+        self._counts.begin_sample()
         for partition in changed:
             topic, index = partition.topic_partition
-            self._sink.level(SegmentsKey(self._node_id, topic, index), segments_level(partition.log))
+            log = partition.log
+            empty = self._counts.empty_offsets(log) if partition.is_leader or not log.first_dirty_offset else None
+            self._sink.level(SegmentsKey(self._node_id, topic, index), segments_level(log, empty))
+            if empty is None and partition.is_leader and self._counts.is_exhausted:
+                self.mark(partition)
 
     def forget(self, partition: Partition) -> None:
         """The replica is deleted or offline."""
@@ -92,6 +102,7 @@ class ReplicaLevels:
         partition.is_changed = True
         topic, index = partition.topic_partition
         self._segments_changed.pop(partition, None)
+        self._counts.forget(partition.topic_partition)
         self._sink.level(ReplicaKey(self._node_id, topic, index), None)
         self._sink.level(SegmentsKey(self._node_id, topic, index), None)
 
@@ -105,8 +116,8 @@ class ReplicaLevels:
             self._segments_timer = None
 
 
-def segments_level(log: Log) -> SegmentsLevel:
-    """A log's newest segments."""
+def segments_level(log: Log, empty: Mapping[int, int] | None = MappingProxyType({})) -> SegmentsLevel:
+    """A log's newest segments. ``empty`` has the offsets without a record by segment; None if they are not counted."""
     segments = log.segments()
     omitted = max(0, len(segments) - SEGMENTS_TOLD_MAX)
     del segments[:omitted]
@@ -115,10 +126,13 @@ def segments_level(log: Log) -> SegmentsLevel:
     active = len(segments) - 1
     return SegmentsLevel(
         segments=tuple(
-            SegmentFacts(one.base_offset, end, one.size_bytes, one.max_timestamp, number == active)
+            SegmentFacts(
+                one.base_offset, end, one.size_bytes, one.max_timestamp, number == active, empty.get(one.base_offset, 0) if empty else 0
+            )
             for number, (one, end) in enumerate(zip(segments, ends, strict=True))
         ),
         omitted=omitted,
+        empty_offsets=-1 if empty is None else sum(empty.values()),
         first_dirty_offset=-1 if log.first_dirty_offset is None else log.first_dirty_offset,
         retention=RetentionFacts(
             deletes=log.config.deletes_old_segments,

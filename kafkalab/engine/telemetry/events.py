@@ -8,6 +8,7 @@ fractions. Events are plain values and can be pickled.
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Literal, NamedTuple
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -184,6 +185,26 @@ class ReassignmentChanged(Event):
     cause: str
 
 
+ResourceKind = Literal["topic", "broker", "group", "client-metrics"]
+
+
+class SettingChange(NamedTuple):
+    """One setting that was set or removed."""
+
+    name: str
+    value: str | None  # None: removed; empty if it is sensitive
+    is_sensitive: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SettingsChanged(Event):
+    """A client changed settings of one resource. The event never holds a sensitive value."""
+
+    kind: ResourceKind
+    name: str  # empty for the defaults of all brokers
+    changes: tuple[SettingChange, ...]
+
+
 # --- replicas ----------------------------------------------------------------------------------
 
 
@@ -282,6 +303,23 @@ class GroupStateChanged(Event):
     cause: str  # "member consumer-1 joined", "member consumer-2: no heartbeat for 45 000 ms"
     coordinator_epoch: int = -1  # leader epoch of the group's partition of __consumer_offsets
     group_type: str = "classic"  # or "consumer" (KIP-848), whose group epoch is in ``generation``
+
+
+class OffsetMove(NamedTuple):
+    """The committed offset of one partition before and after a change; -1: none."""
+
+    topic: str
+    partition: int
+    old: int
+    new: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OffsetsReset(Event):
+    """A client that is not a member changed or deleted committed offsets of a group."""
+
+    group_id: str
+    moves: tuple[OffsetMove, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -245,6 +245,7 @@ class SegmentFacts(NamedTuple):
     size_bytes: int
     max_timestamp: int  # -1: no records
     is_active: bool  # receives appends; it is neither deleted nor compacted
+    empty_offsets: int = 0  # offsets whose records compaction has removed, as far as they are counted
 
 
 class RetentionFacts(NamedTuple):
@@ -268,6 +269,7 @@ class SegmentsLevel:
     omitted: int  # older segments that are left out
     first_dirty_offset: int  # start of the part that was not compacted yet; -1: this log is not compacted
     retention: RetentionFacts = KEPT_FOR_EVER
+    empty_offsets: int = 0  # offsets of the whole log whose records compaction has removed; -1: not counted
 
 
 class ClientMetric(NamedTuple):

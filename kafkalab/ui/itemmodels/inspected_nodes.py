@@ -38,6 +38,9 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
         )
     if node.cause:
         facts.append(Fact(tr("cause"), tr_message(node.cause), sign.tone if node.is_down else Tone.TEXT, prose=True))
+    if node.obstacle:
+        tip = tr("A broker serves clients only after it has registered with the active controller.")
+        facts.append(Fact(tr("start"), node.obstacle, Tone.WARN, prose=True, tip=tip))
     if node.logs is not None:
         tip = (
             tr("the broker did not close its logs cleanly: each is read from its recovery point on")
@@ -118,7 +121,7 @@ def _member_facts(model: ClusterModel, node_id: int, now_ms: float) -> list[Fact
     if member is None:
         return []
     is_voter = not member.is_observer and (not member.voters or node_id in member.voters)
-    role = raft_state(member.state) + (" ♛" if quorum.leader_id == node_id else "")
+    role = raft_state(member.state)
     stale = member.epoch < quorum.epoch
     lag = quorum.lag_of(node_id)
     facts = [
@@ -137,7 +140,7 @@ def _member_facts(model: ClusterModel, node_id: int, now_ms: float) -> list[Fact
         Fact(tr("high watermark"), format_offset(member.high_watermark)),
         Fact(
             tr("log end"),
-            format_offset(member.log_end_offset) + (f" (−{format_count(lag)})" if lag else ""),
+            format_offset(member.log_end_offset) + _behind(lag),
             Tone.WARN if lag else Tone.TEXT,
         ),
     ]
@@ -162,14 +165,17 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
     leader = quorum.leader_id
     if leader < 0 and model.attachment is not None:
         return Inspection(tr("quorum"), tr("not described by the cluster"), Tone.MUTED)
-    shown = Inspection(tr("quorum"), f"♛ {leader}" if leader >= 0 else "✕ " + tr("no leader"), Tone.ACCENT if leader >= 0 else Tone.ERROR)
+    shown = Inspection(
+        tr("quorum"),
+        tr("leader {id}").format(id=leader) if leader >= 0 else "✕ " + tr("no leader"),
+        Tone.ACCENT if leader >= 0 else Tone.ERROR,
+    )
     shown.facts = [
         Fact(tr("epoch"), format_count(quorum.epoch)),
         Fact(tr("voters"), format_count(len(quorum.voters if model.attachment is None else model.controllers))),
     ]
     for one in quorum.voters:
-        lag = quorum.lag_of(one.node_id)
-        behind = f" (−{format_count(lag)})" if lag else ""
+        behind = _behind(quorum.lag_of(one.node_id))
         words = tr("{state} · end {end} · hw {watermark}").format(
             state=raft_state(one.state), end=format_offset(one.log_end_offset) + behind, watermark=format_offset(one.high_watermark)
         )
@@ -184,7 +190,11 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
     if quorum.elections:
         won = quorum.elections[-1]
         shown.facts.append(
-            Fact(tr("last election"), f"{format_clock(won.at_ms)} · {won.leader} ♛ {_epoch(won.epoch)}", link=Link.node(won.leader))
+            Fact(
+                tr("last election"),
+                f"{format_clock(won.at_ms)} · {tr('leader {id}').format(id=won.leader)} · {_epoch(won.epoch)}",
+                link=Link.node(won.leader),
+            )
         )
         if won.cause:
             shown.facts.append(Fact(tr("because"), tr_message(won.cause), prose=True))
@@ -207,3 +217,7 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
 
 def pause_word(node: Node | None) -> str:
     return tr("Resume") if node is not None and node.state is NodeState.PAUSED else tr("Pause")
+
+
+def _behind(lag: int) -> str:
+    return " · " + tr("{count} behind").format(count=format_count(lag)) if lag else ""

@@ -70,7 +70,7 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
         shown.more.append(
             Fact(
                 tr("partition {number}").format(number=one.partition),
-                f"★{leader} isr {one.isr_words}" if leader >= 0 else f"{no_leader.glyph} {no_leader.word}",
+                _leader_words(one) if leader >= 0 else f"{no_leader.glyph} {no_leader.word}",
                 no_leader.tone if leader < 0 else Tone.WARN if one.is_under_replicated or one.silent else Tone.TEXT,
                 one.link,
             )
@@ -78,7 +78,7 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
     if len(partitions) > ROWS_LISTED_MAX:
         more = tr("and {count} more").format(count=format_count(len(partitions) - ROWS_LISTED_MAX))
         shown.more.append(Fact(more, "", Tone.MUTED, action=NoticeAction(tr("Show all"), "show", topic.link)))
-    shown.actions = [("topic.show", tr("Topic")), ("topic.delete", tr("Delete…"))]
+    shown.actions = [("topic.show", tr("Open")), ("topic.delete", tr("Delete…"))]
     return shown
 
 
@@ -87,7 +87,7 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
     leader = partition.serving_leader
     shown = Inspection(str(partition.topic_partition), colour=topic.colour)
     glyph, word, tone = model.no_leader.glyph, model.no_leader.word, model.no_leader.tone
-    shown.badge, shown.badge_tone = ("★ " + tr("broker {id}").format(id=leader), Tone.TEXT) if leader >= 0 else (f"{glyph} {word}", tone)
+    shown.badge, shown.badge_tone = (tr("leader {id}").format(id=leader), Tone.TEXT) if leader >= 0 else (f"{glyph} {word}", tone)
     previous, epoch = partition.previous_leader_epoch, partition.leader_epoch
     facts = shown.facts
     facts.append(Fact(tr("leader epoch"), f"{previous} → {epoch}" if 0 <= previous != epoch else format_offset(epoch)))
@@ -156,16 +156,23 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
         shown.actions.append(("partition.elect", tr("Elect preferred")))
     if partition.leader < 0:
         shown.actions.append(("partition.elect_unclean", tr("Elect unclean")))
-    shown.actions.append(("topic.show", tr("Topic")))
+    shown.actions.append(("topic.show", tr("Open")))
     return shown
+
+
+def _leader_words(partition: Partition) -> str:
+    """Members of the ISR that do not answer are named apart, because acks=all waits for them."""
+    in_sync = ", ".join(str(node_id) for node_id in partition.isr if node_id not in partition.silent)
+    words = tr("leader {leader} · in sync {ids}").format(leader=partition.serving_leader, ids=in_sync)
+    return f"{words} · {tr('waits for {ids}').format(ids=', '.join(map(str, partition.silent)))}" if partition.silent else words
 
 
 def _distance(partition: Partition, replica: Replica) -> str:
     """How far a replica is behind the leader's log end, or beyond it: an earlier leader may have records that no other replica has."""
     if replica.lag:
-        return f" (−{format_count(replica.lag)})"
+        return " · " + tr("{count} behind").format(count=format_count(replica.lag))
     beyond = replica.log_end_offset - partition.log_end_offset
-    return f" (+{format_count(beyond)})" if beyond > 0 else ""
+    return " · " + tr("{count} ahead").format(count=format_count(beyond)) if beyond > 0 else ""
 
 
 def _election_facts(partition: Partition) -> list[Fact]:

@@ -76,7 +76,7 @@ class TimelineModel(QAbstractTableModel):
             self.beginRemoveRows(NO_PARENT, 0, removed - 1)
             self._count -= removed
             self.endRemoveRows()
-        # New rows are only ever appended.
+        # A row that came late has moved the newer ones down, and they count as rewritten.
         total = len(self._rows)
         if 0 <= changes.timeline_rewritten_from < self._count:
             self.dataChanged.emit(self.index(changes.timeline_rewritten_from, 0), self.index(self._count - 1, DETAIL))

@@ -28,6 +28,7 @@ from kafkalab.ui.model.nodes import Nodes
 from kafkalab.ui.model.notice import Notice, compose_notice, starvation_notice
 from kafkalab.ui.model.outages import Outages
 from kafkalab.ui.model.partitions import OWN_PREFIX, Partitions
+from kafkalab.ui.model.progress import note_obstacles
 from kafkalab.ui.model.quorum import QuorumTracker
 from kafkalab.ui.model.rates import TimeSeries, is_sample_due
 from kafkalab.ui.model.replicas import ReplicaReports
@@ -303,6 +304,7 @@ class ClusterModel:
         if change.touches(Part.NODES, Part.QUORUM, Part.PARTITIONS, Part.TOPICS, Part.FAILOVER, Part.FAULTS):
             health, notice = self.health, self.notice
             self._judge()
+            note_obstacles(self.nodes.values(), self.health.level, self.quorum, self.faults, change)
             if self.health != health:
                 change.parts.add(Part.HEALTH)
             if self.notice != notice:
@@ -362,10 +364,12 @@ class ClusterModel:
         self._partition_narrator.partition_changed(event, self._partitions.changed(event, change))
 
     def _first_write_acknowledged(self, event: ev.FirstWriteAcknowledged, change: ChangeSet) -> None:
-        self.failover.count_first_write(event.at_ms)
         partition = self.partition(event.topic, event.partition)
         election = None if partition is None else partition.election
-        if election is None or election.epoch != event.leader_epoch or self.topics[event.topic].internal:
+        if election is None:
+            return
+        self.failover.count_first_write(event.at_ms)
+        if election.epoch != event.leader_epoch or self.topics[event.topic].internal:
             return
         if self._outages.first_write_acknowledged(event, election):
             change.parts.add(Part.FAILOVER)

@@ -68,6 +68,7 @@ class Node:
     reports_since_ms: float = 0.0  # since when it has reported them without a break
     bad_input: tuple[tuple[str, int], ...] = ()
     logs: LogsLevel | None = None  # its progress with opening or closing logs, while it starts or stops
+    obstacle: str = ""  # why a starting broker cannot register, in a few words
 
     @property
     def name(self) -> str:
@@ -172,6 +173,7 @@ class Replica:
     segments: int = 0
     segment_list: tuple[SegmentFacts, ...] = ()  # the newest of them, by offset
     first_dirty_offset: int = -1  # where the part that was not compacted yet begins, -1: the log is not compacted
+    empty_offsets: int = 0  # offsets whose records compaction has removed, -1: not counted
     retention: RetentionFacts = KEPT_FOR_EVER  # the settings by which segments are deleted
     lag: int = 0  # records behind the leader's log end
     left_isr_at_ms: float = -1.0  # when it last left the ISR, -1: it is in it
@@ -410,7 +412,8 @@ class GroupPartition:
     committed: int = -1  # the committed offset, -1: none
     commit_ms: int = -1
     metadata: str = ""
-    lag: int = 0  # records to the high watermark
+    sampled: tuple[int, int] = (-1, -1)  # the committed offset and the high watermark from which the lag was computed
+    lag: int = 0  # records to the high watermark, as of the last sample
     lag_ms: float = 0.0  # how long ago the high watermark passed the committed offset
     member_id: str = ""  # the member to which it is assigned; empty: none
     lag_history: TimeSeries = field(default_factory=TimeSeries)

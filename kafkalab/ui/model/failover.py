@@ -1,8 +1,8 @@
 """Leadership over time: the leaders of each partition and of the quorum, the gaps between them, and when acks=all waited.
 
 A gap begins when the leader's node goes away, not when the controller notices it, and ends when a new leader is committed: in that
-time no write can succeed. A wait begins when a follower in the ISR goes away and ends when an ISR without it is committed: in that
-time the high watermark does not advance, and writes with acks=all are not acknowledged although the partition has a leader.
+time no write can succeed. A wait begins with the first record that a follower in the ISR does not fetch because it went away, and ends
+when an ISR without it is committed: in that time writes with acks=all are not acknowledged although the partition has a leader.
 """
 
 from __future__ import annotations

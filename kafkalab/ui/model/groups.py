@@ -194,6 +194,7 @@ class Groups:
                     seen[tp] = self._watch(tp, topics, now_ms)
                 watermarks = seen[tp]
                 place.lag, place.lag_ms = _lag(place, watermarks, now_ms)
+                place.sampled = place.committed, -1 if watermarks is None else watermarks.offsets[-1]
                 if place.lag and self.is_before_samples(tp, place.committed):
                     _, written_ms = self.record_times.get((group.group_id, tp), (-1, -1))
                     if written_ms < 0:

@@ -54,6 +54,8 @@ def compose_notice(
         # Without a quorum no broker that comes back is unfenced: controllers come first.
         controllers_first = sorted(out, key=lambda node: not node.is_controller)
         said = _without_quorum(nodes, health, costs)
+        if starting := [node for node in nodes if _is_starting(node)]:
+            said += " " + tr("{names} cannot finish starting without an active controller.").format(names=_names(starting))
         return Notice(f"{_cut_words(cuts, name_of)} {said}" if cuts else said, _actions(controllers_first, cuts), Tone.ERROR)
     # The broker that could lead most of the leaderless partitions comes first.
     helpful = sorted(out, key=lambda node: -costs.could_lead.get(node.node_id, 0))

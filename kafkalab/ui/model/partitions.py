@@ -320,11 +320,15 @@ class Partitions:
         _keep(self.under_replicated, tp, partition.is_under_replicated)
         _keep(self.leaderless, tp, partition.is_leaderless)
         _keep(self.waiting, tp, partition.waits)
-        if partition.waits:
-            self._failover.hold(tp, partition.silent, at_ms if partition.silent else partition.uncommitted_since_ms)
-        else:
-            self._failover.release(tp, at_ms)
+        self.refresh_wait(partition, at_ms)
         change.touch_partition(tp)
+
+    def refresh_wait(self, partition: Partition, at_ms: float) -> None:
+        """Begin or end a wait in the history. Where nobody writes, nobody waits, however long a follower is silent."""
+        if partition.waits and partition.uncommitted_since_ms >= 0:
+            self._failover.hold(partition.topic_partition, partition.silent, at_ms if partition.silent else partition.uncommitted_since_ms)
+        else:
+            self._failover.release(partition.topic_partition, at_ms)
 
     def refresh_hosted(self, node_id: int, at_ms: float, change: ChangeSet) -> None:
         """A node's state changed, and with it the roles of its replicas."""

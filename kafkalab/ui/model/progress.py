@@ -1,12 +1,15 @@
-"""The progress of brokers with opening or closing their logs, in words."""
+"""The progress of brokers with opening or closing their logs, and what keeps them from starting, in words."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 
 from kafkalab.engine.telemetry.levels import LogsLevel
-from kafkalab.ui.language import trn
-from kafkalab.ui.model.entities import Node
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.changes import ChangeSet
+from kafkalab.ui.model.entities import Node, Quorum
+from kafkalab.ui.model.faults import Faults
+from kafkalab.ui.model.states import HealthLevel, NodeState
 from kafkalab.ui.theme.formats import format_count
 
 
@@ -24,3 +27,17 @@ def logs_under_way(nodes: Iterable[Node]) -> LogsLevel | None:
     """The progress of the slowest starting broker, which is that of the cluster. None if no broker is opening logs."""
     levels = [node.logs for node in nodes if node.logs is not None and node.logs.total and node.logs.work != "closing"]
     return min(levels, key=lambda level: level.done / level.total, default=None)
+
+
+def note_obstacles(nodes: Iterable[Node], level: HealthLevel, quorum: Quorum, faults: Faults, change: ChangeSet) -> None:
+    """Note on each starting broker why it cannot register with the active controller."""
+    for node in nodes:
+        obstacle = ""
+        if node.is_broker and node.state is NodeState.STARTING:
+            if level is HealthLevel.NO_QUORUM:
+                obstacle = tr("waits for a quorum")
+            elif quorum.leader_id >= 0 and faults.is_cut(node.node_id, quorum.leader_id):
+                obstacle = tr("cannot reach the controller")
+        if obstacle != node.obstacle:
+            node.obstacle = obstacle
+            change.touch_node(node.node_id)

@@ -58,6 +58,8 @@ class ReplicaReports:
             moved = level.high_watermark != replica.high_watermark
             if not self._nodes.are_polled:
                 self._partitions.commits.update(partition, moved, level, now_ms)
+                if partition.silent:
+                    self._partitions.refresh_wait(partition, now_ms)
             if partition.is_stalled and moved:
                 # The next sample would find this too, but the time that producers waited should be exact.
                 partition.is_stalled = False
@@ -79,6 +81,7 @@ class ReplicaReports:
         if level is None or replica is None:
             return
         replica.segment_list, replica.first_dirty_offset, replica.retention = level.segments, level.first_dirty_offset, level.retention
+        replica.empty_offsets = level.empty_offsets
         change.touch_replica(TopicPartition(key.topic, key.partition))
 
     def sample(self, span_ms: float) -> None:

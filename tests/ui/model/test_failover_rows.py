@@ -66,10 +66,13 @@ def test_acks_all_waits_from_the_kill_until_the_isr_is_committed_without_the_bro
             if any(band.is_gap for band in model.failover.bands[partition.topic_partition]):
                 assert waits == [], "it had no leader: that is a gap, not a wait"
                 continue
+            if topic.internal:
+                assert waits == [], "nobody wrote to it"
+                continue
             (wait,) = waits
             assert wait.silent == (2,)
             assert 9_000 <= wait.end_ms - wait.start_ms <= 9_200
-    assert 9_000 < model.failover.longest_wait(0, model.now_ms, [TopicPartition("orders", 0)]) < 9_200
+    assert 9_000 <= model.failover.longest_wait(0, model.now_ms, [TopicPartition("orders", 0)]) < 9_200
 
 
 def _first_write(model: ClusterModel, client_id: str, partition: int, after_ms: float) -> None:

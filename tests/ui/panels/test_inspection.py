@@ -39,7 +39,7 @@ def test_a_replaced_leader_that_does_not_know_it(model: ClusterModel, healthy: S
     partition.replicas[1].log_end_offset, partition.replicas[1].lag = partition.log_end_offset + 28, 0
     said = inspect(model, partition.link, model.now_ms)
     assert said is not None and said.outlook is not None
-    assert _value(said, "log end of 1").endswith(" (+28)")
+    assert _value(said, "log end of 1").endswith(" · 28 ahead")
     assert "Broker 1 still acts as the leader" in said.outlook.note
     partition.replicas[1].log_end_offset -= 28
     said = inspect(model, partition.link, model.now_ms)
@@ -57,7 +57,7 @@ def test_brokers_that_are_starting_are_not_in_service(model: ClusterModel, healt
 def test_a_partition_after_its_leader_was_killed(model: ClusterModel, broken: SampleCluster) -> None:
     said = inspect(model, Link.of_partition("orders", 1), model.now_ms)
     assert said is not None
-    assert (said.title, said.badge) == ("orders-1", "★ broker 3")
+    assert (said.title, said.badge) == ("orders-1", "leader 3")
     assert _value(said, "leader epoch") == "4 → 5"
     assert _value(said, "replicas") == "2, 3, 1"
     assert _value(said, "ISR") == "3, 1"

@@ -100,13 +100,18 @@ def broker_config_view(broker_config: BrokerConfig) -> tuple[ConfigEntry, ...]:
     return tuple(entry for name in sorted(names) if (entry := broker_entry(name, broker_config)) is not None)
 
 
+def is_sensitive_on_broker(name: str) -> bool:
+    """Whether the value of a broker's setting must not be shown. An unknown setting may be a plugin's password."""
+    definition = _definition(name)
+    return definition is None or definition.is_sensitive
+
+
 def broker_entry(name: str, broker_config: BrokerConfig) -> ConfigEntry | None:
     """One setting of a broker; None for an internal one."""
     definition = _definition(name)
     if definition is not None and definition.is_internal:
         return None
-    # An unknown setting may be a plugin's password.
-    is_sensitive = definition is None or definition.is_sensitive
+    is_sensitive = is_sensitive_on_broker(name)
     synonyms = _broker_synonyms(name, broker_config, is_sensitive=is_sensitive)
     if definition is None:
         return _unknown_entry(name, synonyms)

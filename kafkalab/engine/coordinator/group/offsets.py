@@ -11,13 +11,16 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.all_groups import AllGroups, Group
+from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.committed import CommittedOffsets
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit
+from kafkalab.engine.coordinator.group.resets import Resets
 from kafkalab.engine.coordinator.group.telemetry import GroupTelemetry
 from kafkalab.engine.coordinator.result import CoordinatorRecord, Result
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.protocol.offsets_topic import OffsetCommitKey, OffsetCommitValue
 from kafkalab.engine.protocol.record_parts import RecordKey
+from kafkalab.engine.telemetry.events import OffsetMove
 
 LONG_MAX: Final = 2**63 - 1
 
@@ -46,6 +49,7 @@ class GroupOffsets:
         self._telemetry = telemetry
         self._config = config
         self._clock = clock
+        self._resets = Resets()
         self._held = context.writes.held
         self._held.on_held = self._record_held
 
@@ -92,14 +96,26 @@ class GroupOffsets:
                 topic_id=partition.topic_id,
             )
             records.append((OffsetCommitKey(commit.group_id, tp.topic, tp.partition), value))
+        moves = self._moves_from_outside(commit)
 
         def done(error: Errors) -> None:
             if error:
                 for tp, own in errors.items():
                     errors[tp] = own or error
+            elif moves:
+                self._telemetry.offsets_reset(
+                    commit.group_id, (one for one in moves if not errors[TopicPartition(one.topic, one.partition)])
+                )
             answer(errors)
 
         return Result(records, done, commit.producer)
+
+    def _moves_from_outside(self, commit: OffsetCommit) -> list[OffsetMove]:
+        if commit.generation >= 0 or commit.is_transactional:
+            return []
+        group = self._groups.get(commit.group_id)
+        had_members = group is not None and (not isinstance(group, ClassicGroup) or group.generation > 0)
+        return self._resets.moves(commit, self._committed.of_group(commit.group_id), had_members=had_members, now_ms=self._clock.now_ms())
 
     # --- OffsetFetch ---------------------------------------------------------------------------
 
@@ -150,7 +166,14 @@ class GroupOffsets:
             key = OffsetCommitKey(group_id, tp.topic, tp.partition)
             if tp in known or key in pending:
                 records.append((key, None))
-        return Result(records, lambda error: answer(error, results))
+        moves = [OffsetMove(*tp, known[tp].offset, -1) for tp, error in results.items() if not error and tp in known]
+
+        def done(error: Errors) -> None:
+            if not error:
+                self._telemetry.offsets_reset(group_id, moves)
+            answer(error, results)
+
+        return Result(records, done)
 
     # --- expiry --------------------------------------------------------------------------------
 

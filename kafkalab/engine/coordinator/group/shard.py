@@ -141,7 +141,7 @@ class GroupShard:
         """Delete groups without members, including their offsets."""
         errors: dict[str, Errors] = {}
         records: list[CoordinatorRecord] = []
-        taken: list[Group] = []
+        taken: list[tuple[Group, str]] = []
         for group_id in dict.fromkeys(group_ids):
             group = self.all_groups.get(group_id)
             if group is None:
@@ -151,24 +151,24 @@ class GroupShard:
             else:
                 errors[group_id] = Errors.NONE
                 records += self.offsets.tombstones(group_id)
-                taken.append(group)
+                taken.append((group, "deleted"))
 
         def done(error: Errors) -> None:
             if error:
-                for group in taken:
+                for group, _ in taken:
                     errors[group.group_id] = error
             answer(errors)
 
-        return self._delete(taken, records, "deleted", done)
+        return self._delete(taken, records, done)
 
-    def _delete(self, groups: Sequence[Group], records: list[CoordinatorRecord], cause: str, answer: Callable[[Errors], None]) -> Result:
-        """The tombstones of offsets and groups. The groups disappear at once, so that a member that joins meanwhile starts a
-        new one."""
-        for group in groups:
+    def _delete(self, groups: Sequence[tuple[Group, str]], records: list[CoordinatorRecord], answer: Callable[[Errors], None]) -> Result:
+        """The tombstones of offsets and of groups, each with its cause. The groups disappear at once, so that a member that joins
+        meanwhile starts a new one."""
+        for group, _ in groups:
             records += self.all_groups.take_out(group)
 
         def done(error: Errors) -> None:
-            for group in groups:
+            for group, cause in groups:
                 if error:
                     self.all_groups.put_back(group)
                 else:
@@ -193,14 +193,14 @@ class GroupShard:
             expired, has_no_offsets = self.offsets.expired(group)
             records += expired
             if has_no_offsets and group.is_unused:
-                emptied.append(group)
+                emptied.append((group, "its offsets expired" if expired else "it has neither members nor committed offsets"))
             checked += 1 + len(self.committed.of_group(group_id))
             if checked >= EXPIRY_CHECKS_PER_TURN_MAX:
                 self.context.timers.schedule(("expiry",), 0, lambda: self._expire(group_ids))
                 break
         else:
             self._schedule_expiry()
-        return self._delete(emptied, records, "its offsets expired", lambda error: None) if records or emptied else None
+        return self._delete(emptied, records, lambda error: None) if records or emptied else None
 
     def topics_deleted(self, topics: Mapping[str, uuid.UUID]) -> Result:
         """Delete the offsets of deleted topics (id by name)."""

@@ -16,7 +16,7 @@ from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, a
 from kafkalab.engine.coordinator.group.states import GroupState
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.protocol.offsets_topic import OffsetCommitValue
-from kafkalab.engine.telemetry.events import CoordinatorLoaded, GroupStateChanged
+from kafkalab.engine.telemetry.events import CoordinatorLoaded, GroupStateChanged, OffsetMove, OffsetsReset
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.levels import (
     GroupKey,
@@ -146,6 +146,11 @@ class GroupTelemetry:
             )
         )
         self.touch_group(group_id)
+
+    def offsets_reset(self, group_id: str, moves: Iterable[OffsetMove]) -> None:
+        """Report the offsets that a client outside the group has changed, if there are any."""
+        if moves := tuple(moves):
+            self._sink.emit(OffsetsReset(at_ms=float(self._clock.wall_ms()), node_id=self._node_id, group_id=group_id, moves=moves))
 
     def loaded(self, took_ms: float) -> None:
         """The shard is loaded: report all its groups and offsets."""

@@ -9,6 +9,8 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
 
+MOVES_SHOWN_MAX: Final = 6
+
 
 def _state_changed(event: ev.GroupStateChanged, say: Voice) -> Words:
     headline = f"{event.group_id} {event.old_state} → {event.new_state}, {generation(event, say)}"
@@ -28,6 +30,23 @@ def _stepped(event: RebalanceStepped, say: Voice) -> Words:
         return Words(f"member {gone} removed from group {event.group_id}", event.removal)
     steps = say.names([f"{step.member_id} {step.phase} with {len(step.owned)} partitions" for step in event.members])
     return Words(f"group {event.group_id}, generation {event.generation}", steps, event.cause)
+
+
+def _offsets_reset(event: ev.OffsetsReset, say: Voice) -> Words:
+    if all(move.new < 0 for move in event.moves):
+        headline = say.tr("offsets of group {group_id} deleted")
+    elif all(move.old < 0 for move in event.moves):
+        headline = say.tr("offsets of group {group_id} set")
+    else:
+        headline = say.tr("offsets of group {group_id} reset")
+
+    def offset(value: int) -> str:
+        return say.tr("none") if value < 0 else say.number(value)
+
+    moves = [f"{move.topic}-{move.partition} {offset(move.old)} → {offset(move.new)}" for move in event.moves[:MOVES_SHOWN_MAX]]
+    if more := len(event.moves) - len(moves):
+        moves.append(say.trn("{n} more partition", "{n} more partitions", more))
+    return Words(headline.format(group_id=event.group_id), say.tr("by a client that is not a member"), ", ".join(moves))
 
 
 def _coordinator_loaded(event: ev.CoordinatorLoaded, say: Voice) -> Words:
@@ -58,6 +77,7 @@ WORDINGS: Final[Wordings] = {
     ev.GroupStateChanged: Wording(_state_changed),
     RebalanceStepped: Wording(_stepped, lambda event: logging.INFO if event.removal else logging.DEBUG),
     ev.CoordinatorLoaded: Wording(_coordinator_loaded, lambda event: logging.INFO if event.groups else logging.DEBUG),
+    ev.OffsetsReset: Wording(_offsets_reset),
     ev.CoordinatorStalled: Wording(_coordinator_stalled),
     ev.TransactionTimedOut: Wording(_transaction_timed_out),
 }

@@ -193,11 +193,13 @@ class OffsetsTab(StageView):
             )
 
     def _present_rows(self, group: Group) -> list[OffsetRow]:
-        return [
-            OffsetRow(tp, place.committed, -1, range(partition.log_start_offset, partition.high_watermark))
-            for tp, place in sorted(group.partitions.items())
-            if (partition := self._context.cluster.partition(*tp)) is not None
-        ]
+        """The offsets of the last sample, so that the rows add up to the lag that the rest of the window shows."""
+        rows = []
+        for tp, place in sorted(group.partitions.items()):
+            if (partition := self._context.cluster.partition(*tp)) is not None:
+                committed, end = place.sampled if place.sampled[1] >= 0 else (place.committed, partition.high_watermark)
+                rows.append(OffsetRow(tp, committed, -1, range(partition.log_start_offset, end)))
+        return rows
 
     def _offer_entries(self, menu: QMenu, index: QModelIndex) -> None:
         context, row = self._context, self.table.shown.rows[index.row()]

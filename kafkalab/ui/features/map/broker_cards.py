@@ -67,7 +67,7 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme) -> None:
     state_rect = line_rect(right - state_width, rect.top() + 19, state_width)
     draw_text(painter, state_rect, state, ui_font(), theme.tone(sign.tone), RIGHT, elide=False)
 
-    fact, tone = _fact(node), theme.muted
+    fact, tone = _fact(node), theme.warn if node.obstacle else theme.muted
     if node.clock_offset_s and not node.is_down:
         # Records and leases are stamped with this clock, so its offset matters more than the fact it replaces.
         fact, tone = "▲ " + tr("clock {offset}").format(offset=describe_offset(node.clock_offset_s)), theme.warn
@@ -87,6 +87,8 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme) -> None:
 
 
 def _fact(node: Node) -> str:
+    if node.obstacle:
+        return node.obstacle
     if node.logs is not None and node.logs.total:
         return logs_words(node.logs)
     if node.fenced and node.fenced_at_ms >= 0:

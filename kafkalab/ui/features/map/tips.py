@@ -48,6 +48,7 @@ def broker_tip(model: ClusterModel, node_id: int) -> str:
     lines = [
         f"{node.name} · {NODE_SIGNS[node.state].word}" + (f" · {tr_message(node.cause)}" if node.cause else ""),
         node.address,
+        node.obstacle,
         logs_words(node.logs) if node.logs is not None else "",
         trn(
             "leads {count}, in the ISR of {total} of {n} replica",

@@ -53,7 +53,8 @@ def forecast(topic: Topic, changes: Mapping[str, str], now_ms: float) -> list[Se
         name = partition.topic_partition
         for segment, present, coming in zip(replica.segment_list, old, new, strict=True):
             if segment.size_bytes:
-                rows.append(SegmentForecast(name, segment, max(0, segment.end_offset - max(start, segment.base_offset)), present, coming))
+                records = segment.end_offset - max(start, segment.base_offset) - segment.empty_offsets
+                rows.append(SegmentForecast(name, segment, max(0, records), present, coming))
     return sorted(rows, key=lambda row: row.changed.due_ms)
 
 
@@ -81,6 +82,14 @@ def risk_words(name: str, old: str, new: str) -> str:
     if _begins_compaction(name, old, new):
         return tr("Compaction deletes all but the latest record of each key.")
     return tr("Records beyond the new limit are deleted at the next check.") if _is_stricter(name, old, new) else ""
+
+
+def deletion_words(offsets: int, topics: Iterable[Topic | None]) -> str:
+    """How many records go with so many offsets of these topics."""
+    replicas = (partition.leader_replica for topic in topics if topic is not None for partition in topic.partitions.values())
+    if any(replica is not None and replica.empty_offsets for replica in replicas):
+        return trn("Deletes at most {n} record.", "Deletes at most {n} records.", offsets)
+    return trn("Deletes {n} record.", "Deletes {n} records.", offsets)
 
 
 def unread_words(groups: Iterable[Group], before: Mapping[TopicPartition, int]) -> str:

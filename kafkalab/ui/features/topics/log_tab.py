@@ -16,6 +16,7 @@ from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Topic
 from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.eliding import fit_facts
@@ -152,7 +153,7 @@ class TopicView(StageView):
         self._stack.setCurrentWidget(self._empty if topic is None else self._page)
         self._bars.set_topic(topic)
         if topic is not None:
-            self._facts.set_text(f"{topic.name} · {topic_line(topic)}")
+            self._facts.set_text(f"{topic.name} · {topic_line(topic, is_attached=self._cluster.attachment is not None)}")
         self._show_segments(topic)
 
     def _show_segments(self, topic: Topic | None) -> None:
@@ -180,9 +181,10 @@ class TopicView(StageView):
             self.context_requested.emit(partition.link, self._bars.mapToGlobal(position))
 
 
-def topic_line(topic: Topic) -> str:
-    """A topic's figures in one line."""
+def topic_line(topic: Topic, *, is_attached: bool = False) -> str:
+    """A topic's figures in one line. An attached cluster does not tell what compaction has removed."""
     partitions = topic.sorted_partitions
+    records, is_upper_bound = count_records(topic, may_be_compacted=is_attached)
     return " · ".join(
         (
             trn("{n} partition", "{n} partitions", len(partitions)) + " × " + trn("{n} replica", "{n} replicas", topic.replication_factor),
@@ -190,6 +192,6 @@ def topic_line(topic: Topic) -> str:
             topic_size(topic),
             format_rate(sum(one.records.rate for one in partitions), tr("records")),
             format_byte_rate(sum(one.appended.rate for one in partitions)),
-            trn("{n} record", "{n} records", sum(max(0, one.log_end_offset - one.log_start_offset) for one in partitions)),
+            ("≤ " if is_upper_bound and records > 0 else "") + trn("{n} record", "{n} records", max(0, records)),
         )
     )

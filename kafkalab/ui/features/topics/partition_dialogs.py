@@ -11,9 +11,9 @@ from kafkalab.engine.client.offsets import list_offsets, log_ranges, partitions_
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.times import parse_time
 from kafkalab.ui.bridge.calls import Call, call
-from kafkalab.ui.features.topics.forecast import unread_words
+from kafkalab.ui.features.topics.forecast import deletion_words, unread_words
 from kafkalab.ui.itemmodels.tables import Column
-from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.shell.changes import tool_lines
 from kafkalab.ui.shell.changes.amounts import is_integer, parse_integer
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
@@ -141,7 +141,7 @@ class DeleteRecordsDialog(ChangeDialog):
     def _show(self, rows: list[Deletion], failure: str = "") -> None:
         self._failure = failure
         self.preview.source.set_rows(rows)
-        count = trn("Deletes {n} record.", "Deletes {n} records.", sum(row.start - row.log.start for row in rows))
+        count = deletion_words(sum(row.start - row.log.start for row in rows), [self._context.cluster.topics.get(self._topic)])
         unread = unread_words(
             self._context.cluster.groups.values(), {row.partition: row.start for row in rows if row.start > row.log.start}
         )

@@ -9,9 +9,9 @@ from typing import Final
 from kafkalab.engine.client.configs import Changes, Setting, describe_topic
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.undo import Change
-from kafkalab.ui.features.topics.forecast import RETENTION_SETTINGS, forecast, loss_words, risk_words, unread_words
+from kafkalab.ui.features.topics.forecast import RETENTION_SETTINGS, deletion_words, forecast, loss_words, risk_words, unread_words
 from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
-from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.shell.changes import tool_lines
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog, confirm
 from kafkalab.ui.shell.changes.query import Query
@@ -102,7 +102,8 @@ def ask_to_delete_records(context: WindowContext, order: Order) -> None:
     if all(name in named and str(offset).isdecimal() for name, offset in before.items()):
         starts = {named[name].topic_partition: min(int(offset), named[name].high_watermark) for name, offset in before.items()}
         count = sum(max(0, start - named[str(partition)].log_start_offset) for partition, start in starts.items())
-        effect = f"▲ {trn('Deletes {n} record.', 'Deletes {n} records.', count)} {unread_words(cluster.groups.values(), starts)}".strip()
+        concerned = [cluster.topics[name] for name in {partition.topic for partition in starts}]
+        effect = f"▲ {deletion_words(count, concerned)} {unread_words(cluster.groups.values(), starts)}".strip()
     topics = ",".join(sorted({name.rpartition("-")[0] or name for name in before}))
     confirm(context, order.asked, tr("Delete records"), effect, name=topics)
 

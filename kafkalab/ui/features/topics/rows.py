@@ -9,16 +9,17 @@ from kafkalab.engine.telemetry.levels import RetentionFacts
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.entities import Topic
+from kafkalab.ui.model.record_counts import RecordCount, count_records
 from kafkalab.ui.model.retention import plain_span
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_offset, format_rate
+from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_rate
 
 
 class TopicRow(NamedTuple):
     """Sums over the leaders of a topic's partitions."""
 
     topic: Topic
-    records: int  # -1: not known
+    records: RecordCount
     size_bytes: int  # -1: not known
     records_per_second: float
     retention: RetentionFacts | None
@@ -30,7 +31,7 @@ class TopicRow(NamedTuple):
 def topic_row(topic: Topic, now_ms: float, retention: RetentionFacts | None = None, newest_ms: int = -1) -> TopicRow:
     """A topic's row. The last two arguments stand in for the segments, which an attached cluster does not report."""
     under_replicated = leaderless = 0
-    records, size, rate = -1, -1, 0.0
+    size, rate = -1, 0.0
     for partition in topic.partitions.values():
         under_replicated += partition.is_under_replicated
         leaderless += partition.is_leaderless
@@ -38,14 +39,13 @@ def topic_row(topic: Topic, now_ms: float, retention: RetentionFacts | None = No
         replica = partition.leader_replica or next(iter(partition.replicas.values()), None)
         if replica is None:
             continue
-        if replica.high_watermark >= replica.log_start_offset >= 0:
-            records = max(records, 0) + replica.high_watermark - replica.log_start_offset
         if replica.size_bytes >= 0:
             size = max(size, 0) + replica.size_bytes
         # The active segment may be empty.
         for segment in replica.segment_list[-2:]:
             retention, newest_ms = replica.retention, max(newest_ms, segment.max_timestamp)
     idle_ms = 0.0 if rate else inf if newest_ms < 0 else max(0.0, now_ms - newest_ms)
+    records = count_records(topic, may_be_compacted=retention is not None and not retention.deletes)
     return TopicRow(topic, records, size, rate, retention, under_replicated, leaderless, idle_ms)
 
 
@@ -85,10 +85,10 @@ COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
     Column(translatable("Replicas"), lambda row: str(row.topic.replication_factor), lambda row: row.topic.replication_factor, mono=True),
     Column(
         translatable("Records"),
-        lambda row: format_offset(row.records),
-        lambda row: row.records,
+        lambda row: str(row.records),
+        lambda row: row.records.records,
         mono=True,
-        tip=translatable("Offsets from the log start to the high watermark. With compaction or transactions there are fewer records."),
+        tip=translatable("Committed records, including markers of transactions. ≤: compaction may have removed some of them."),
     ),
     Column(
         translatable("Size"),

@@ -30,6 +30,7 @@ class GroupNarrator:
         self._rebalances: dict[str, JoinedRow] = {}  # under way, by group; the total is the generation they began with
         self.event_writers: Final[EventWriters] = {
             ev.CoordinatorLoaded: self._coordinator_loaded,
+            ev.OffsetsReset: self._offsets_reset,
             ev.CoordinatorStalled: self._coordinator_stalled,
             ev.ConsumerProtocolRefused: self._protocol_refused,
         }
@@ -76,6 +77,9 @@ class GroupNarrator:
             ),
             detail,
         )
+
+    def _offsets_reset(self, event: ev.OffsetsReset) -> None:
+        self._timeline.tell(event, "⇄", Tone.TEXT, Link.group(event.group_id))
 
     def _coordinator_loaded(self, event: ev.CoordinatorLoaded) -> None:
         key: tuple[object, ...] = ("coordinator", event.node_id)

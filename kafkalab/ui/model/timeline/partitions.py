@@ -1,4 +1,4 @@
-"""Topics and partitions in the timeline: leaders, ISR, reassignments, first writes."""
+"""Topics and partitions in the timeline: settings, leaders, ISR, reassignments, first writes."""
 
 from __future__ import annotations
 
@@ -31,6 +31,7 @@ class PartitionNarrator:
             ev.TopicCreated: self._topic_created,
             ev.TopicCreationFailed: self._topic_creation_failed,
             ev.TopicDeleted: self._topic_deleted,
+            ev.SettingsChanged: self._settings_changed,
             ev.PartitionsAdded: self._partitions_added,
             ev.ReassignmentChanged: self._reassignment_changed,
             ev.FirstWriteAcknowledged: self._first_write,
@@ -55,6 +56,13 @@ class PartitionNarrator:
 
     def _topic_deleted(self, event: ev.TopicDeleted) -> None:
         self._timeline.tell(event, "✕", Tone.TEXT, Link.topic(event.topic))
+
+    def _settings_changed(self, event: ev.SettingsChanged) -> None:
+        if event.kind == "broker" and event.name.isdecimal():
+            link = Link.node(int(event.name))
+        else:
+            link = Link.topic(event.name) if event.kind == "topic" else Link.group(event.name) if event.kind == "group" else Link.cluster()
+        self._timeline.tell(event, "✓", Tone.TEXT, link)
 
     def _partitions_added(self, event: ev.PartitionsAdded) -> None:
         self._timeline.tell(event, "✓", Tone.TEXT, Link.topic(event.topic))
@@ -101,7 +109,7 @@ class PartitionNarrator:
         self._timeline.keep_joinable(key, row, name)
 
     def _more_leaders_changed(self, event: ev.PartitionChanged, name: str, first: JoinedRow) -> None:
-        key = ("leaders", first.row.number)
+        key = ("leaders", first.row.at_ms, first.names[0])
         more = self._timeline.joinable(key, event)
         if more is None:
             row = self._timeline.add(event, first.row.glyph, first.row.tone, Words(""), Link.of_partition(event.topic, event.partition))
@@ -159,7 +167,8 @@ class PartitionNarrator:
         joined = self._timeline.joinable(key, event)
         if joined is None:
             partition = self._partitions.find(event.topic, event.partition)
-            since = -1.0 if partition is None else partition.elected_at_ms
+            # The first leader of a new partition was not elected.
+            since = -1.0 if partition is None or partition.election is None else partition.elected_at_ms
             after = tr("{span} after the election").format(span=format_ms(event.at_ms - since)) if 0 <= since <= event.at_ms else ""
             row = self._timeline.tell(event, "✓", Tone.OK, Link.of_partition(event.topic, event.partition), after)
             self._timeline.keep_joinable(key, row, place)

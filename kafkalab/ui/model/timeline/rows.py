@@ -22,6 +22,8 @@ ROWS_MAX: Final = 200_000
 ROWS_REMOVED_AT_ONCE: Final = 10_000
 JOIN_WINDOW_MS: Final = 1_000.0
 """An event joins a row when it comes within this time of the row's first event."""
+LATE_MAX_MS: Final = 60_000.0
+"""Nodes report independently, so an event may arrive after later ones. If it seems older than this, a clock was set back."""
 JOINABLE_MAX: Final = 256
 NAMES_SHOWN_MAX: Final = 4
 
@@ -33,7 +35,7 @@ EventWriters = Mapping[type[ev.Event], Callable[[Any], None]]
 class TimelineRow:
     """One event in words. Recent rows may be rewritten when similar events join them."""
 
-    number: int  # from 0, never reused
+    number: int  # its place among all rows that there have been, from 0
     at_ms: float
     glyph: str
     tone: Tone
@@ -68,12 +70,12 @@ class TimelineRows:
         self._joinable: dict[tuple[object, ...], JoinedRow] = {}
 
     def tell(self, event: ev.Event, glyph: str, tone: Tone, link: Link, *more: str) -> TimelineRow:
-        """Append a row with the event's own words, and more details."""
+        """Add a row with the event's own words, and more details."""
         words = words_of(event, self.voice)
         return self.add(event, glyph, tone, Words(words.headline, *words.details, *more), link)
 
     def add(self, event: ev.Event, glyph: str, tone: Tone, words: Words, link: Link) -> TimelineRow:
-        """Append a row."""
+        """Add a row, in the order of time."""
         row = TimelineRow(
             number=self.removed_total + len(self.rows),
             at_ms=event.at_ms,
@@ -85,17 +87,30 @@ class TimelineRows:
             kind=type(event).__name__,
             node_id=event.node_id,
         )
-        self.rows.append(row)
+        self._insert(row)
         if len(self.rows) > ROWS_MAX:
             del self.rows[:ROWS_REMOVED_AT_ONCE]
             self.removed_total += ROWS_REMOVED_AT_ONCE
             self._removed += ROWS_REMOVED_AT_ONCE
         return row
 
+    def _insert(self, row: TimelineRow) -> None:
+        place = len(self.rows)
+        if self.rows and self.rows[-1].at_ms - row.at_ms <= LATE_MAX_MS:
+            while place and 0 < self.rows[place - 1].at_ms - row.at_ms <= LATE_MAX_MS:
+                place -= 1
+                self.rows[place].number += 1
+        row.number = self.removed_total + place
+        self.rows.insert(place, row)
+        self._note_rewritten(row)
+
     def rewrite(self, row: TimelineRow, headline: str, detail: str) -> None:
         """Change the words of a row that one more event joined."""
         row.headline, row.detail = headline, detail
         row.count += 1
+        self._note_rewritten(row)
+
+    def _note_rewritten(self, row: TimelineRow) -> None:
         if row.number < self._known and (self._rewritten_from < 0 or row.number < self._rewritten_from):
             self._rewritten_from = row.number
 

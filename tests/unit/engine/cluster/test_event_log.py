@@ -50,6 +50,9 @@ def sample(kind: type[ev.Event], text: str = "word", **given: Any) -> Any:
         "bool": True,
         "tuple[int, ...]": (1, 2),
         "Presence": "fenced",
+        "ResourceKind": "group",
+        "tuple[SettingChange, ...]": (ev.SettingChange(text, text),),
+        "tuple[OffsetMove, ...]": (ev.OffsetMove(text, 0, 2, 1),),
         "tuple[MemberStep, ...]": (MemberStep(text, "gone"),),
         "tuple[tuple[str, str], ...]": ((text, text),),
     }

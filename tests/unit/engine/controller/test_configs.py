@@ -11,7 +11,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.configs import RECORDS_PER_REQUEST_MAX, VALUE_LENGTH_MAX
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import ConfigRecord
-from kafkalab.engine.telemetry.events import PartitionChanged
+from kafkalab.engine.telemetry.events import PartitionChanged, SettingsChanged
 from kafkalab.engine.telemetry.levels import TopicKey, TopicLevel
 from tests.unit.engine.controller.harness import ControllerHarness
 
@@ -55,6 +55,18 @@ def test_settings_are_set_and_removed_separately(lab: ControllerHarness, version
     assert lab.image.topic_config("orders") == {"cleanup.policy": "delete", "min.insync.replicas": "2"}
     level = lab.sink.levels[TopicKey("orders")]
     assert isinstance(level, TopicLevel) and level.min_insync_replicas == 2
+
+
+def test_changes_are_events_without_sensitive_values(lab: ControllerHarness) -> None:
+    secrets = ["listener.name.x.ssl.key.password", "listener.name.x.plain.sasl.jaas.config", "plugin.token"]
+    alter(lab, (TOPIC, "orders", [("retention.ms", SET, "6")]), validate_only=True)
+    alter(lab, (TOPIC, "orders", [("retention.ms", SET, "5")]))
+    alter(lab, (TOPIC, "orders", [("retention.ms", DELETE, None), ("cleanup.policy", APPEND, "compact")]))
+    assert alter(lab, (BROKER, "1", [("log.retention.ms", SET, "9"), *((name, SET, "hunter2") for name in secrets)])) == [(0, None)]
+    assert [(event.kind, event.name, event.changes) for event in lab.sink.of(SettingsChanged)] == [
+        ("topic", "orders", (("retention.ms", None, False), ("cleanup.policy", "delete,compact", False))),
+        ("broker", "1", (("log.retention.ms", "9", False), *((name, "", True) for name in secrets))),
+    ]
 
 
 def test_lists_are_changed_incrementally(lab: ControllerHarness) -> None:

@@ -31,6 +31,7 @@ from tests.unit.engine.replica.world import World
 class FakeLog:
     """As much of a log as is told."""
 
+    topic_partition = TopicPartition("t", 0)
     log_start_offset = 0
     producer_state = SimpleNamespace(last_stable_offset=lambda high_watermark: high_watermark, oldest_open_producer=-1)
 

@@ -1,0 +1,38 @@
+"""The words for changes of settings."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
+
+VALUE_LENGTH_MAX: Final = 200
+"""A list of throttled replicas can have thousands of characters."""
+
+_HEADLINES: Final = {
+    "topic": translatable("settings of topic {name} changed"),
+    "broker": translatable("settings of broker {name} changed"),
+    "group": translatable("settings of group {name} changed"),
+    "client-metrics": translatable("settings of metrics subscription {name} changed"),
+}
+
+
+def _settings_changed(event: ev.SettingsChanged, say: Voice) -> Words:
+    if event.kind == "broker" and not event.name:
+        headline = say.tr("default settings of all brokers changed")
+    else:
+        headline = say.tr(_HEADLINES[event.kind]).format(name=event.name)
+    return Words(headline, *(_change(change, say) for change in event.changes))
+
+
+def _change(change: ev.SettingChange, say: Voice) -> str:
+    if change.value is None:
+        return say.tr("{setting} back to its default").format(setting=change.name)
+    if change.is_sensitive:
+        return say.tr("{setting} set (the value is hidden)").format(setting=change.name)
+    return f"{change.name}={change.value[:VALUE_LENGTH_MAX]}{'…' if len(change.value) > VALUE_LENGTH_MAX else ''}"
+
+
+WORDINGS: Final[Wordings] = {ev.SettingsChanged: Wording(_settings_changed)}
