@@ -133,7 +133,7 @@ def crowd(bootstrap: str) -> None:
         for client, name in zip(clients, names, strict=False):
             batch = build_batch([Record(0, int(time.time() * 1000), b"key", b'{"amount": 1}')])
             data = [{"name": name, "partition_data": [{"index": 0, "records": batch}]}]
-            body = {"transactional_id": None, "acks": 0, "timeout_ms": 30_000, "topic_data": data}
+            body = {"transactional_id": None, "acks": 0, "timeout": 30_000, "topic_data": data}
             client.send(client.leader(TopicPartition(name, 0)), ApiKey.PRODUCE, body)
             time.sleep(ROUND_S / CLIENTS)
 
