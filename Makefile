@@ -10,7 +10,7 @@ WORKERS ?= 4
 # Otherwise each process of a cluster compiles the whole program again, which takes it some seconds.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help setup setup-dev setup-installers run serve test quick oracle simulate check format bench installers thorough try-windows try-linux clean
+.PHONY: help setup setup-dev setup-installers run serve test quick oracle simulate check format bench installers thorough try-windows try-linux everything clean
 
 help:
 	@echo "make run      the window over a running cluster (ARGS='serve --port 9092' for the cluster alone)"
@@ -20,6 +20,7 @@ help:
 	@echo "make oracle   tests with Apache Kafka's own brokers, tools and clients, where a JDK and Maven are"
 	@echo "make simulate  some thousands of failovers from seeds, on virtual time"
 	@echo "make check    ruff, mypy --strict, import-linter"
+	@echo "make everything  check, test, thorough, simulate, oracle and try-windows, one after another: before a release"
 	@echo "make format   ruff, mending what it can"
 	@echo "make bench    the benchmark table; beside Apache Kafka where a JDK and Maven are"
 	@echo "make installers  the programs for Windows, macOS and Linux into dist/ (ARGS='linux' for one of them)"
@@ -79,6 +80,10 @@ try-windows: $(STAMPS)/installers
 
 try-linux: $(STAMPS)/installers
 	$(BIN)/python packaging/linux/try_in_bare_root.py
+
+# One after another also with -j: each takes all processors.
+everything:
+	for target in check test thorough simulate oracle try-windows; do $(MAKE) $$target || exit; done
 
 $(STAMPS)/venv:
 	sh packaging/linux/make-venv.sh "$(VENV)"

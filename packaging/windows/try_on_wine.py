@@ -2,7 +2,7 @@
 
 ``make try-windows`` runs it. Each step prints a line; the first that fails ends the script. With ``--if-available`` it
 ends well, and says so, where a package registry does not answer. ``--setup-only`` ends after the steps of ``try_setup.py``,
-which need no build of the program.
+which need no build of the program; ``--short`` after the first cluster.
 """
 
 from __future__ import annotations
@@ -32,6 +32,7 @@ from windows.wine import Program
 HERE: Final = Path(__file__).resolve().parent
 IF_AVAILABLE: Final = "--if-available"
 SETUP_ONLY: Final = "--setup-only"
+SHORT: Final = "--short"
 DATA: Final = r"C:\Data with spaces\클러스터"
 DATA_FOLDER: Final = wine.DRIVE_C / "Data with spaces" / "클러스터"
 RECORDS: Final = 2_000
@@ -426,15 +427,18 @@ def try_window(program: Path, picture: Path) -> None:
     wine.kill_all()
 
 
-def try_program() -> None:
+def try_program(*, is_short: bool) -> None:
     """Build the program, install it, use it, and remove it."""
     setup = build.build_for_trial(wine.FOLDER / "KafkaLab-setup.exe")
-    unit_tests.fetch_packages()
+    if not is_short:
+        unit_tests.fetch_packages()
     done(f"a setup was made ({setup.stat().st_size / 1e6:.0f} MB, packed in haste)")
     program = install(setup)
     import_all(program)
-    simulate(program)
     try_cluster(setup, program)
+    if is_short:
+        return
+    simulate(program)
     with Screen() as screen:
         try_files(program, screen.display)
     try_secure(program)
@@ -457,7 +461,7 @@ def main(arguments: list[str]) -> None:
             wine.begin()
             try_setup.run()
             if SETUP_ONLY not in arguments:
-                try_program()
+                try_program(is_short=SHORT in arguments)
         finally:
             wine.kill_all()
     except bundle.NotFetched as failure:
