@@ -23,7 +23,7 @@ from kafkalab.ui.widgets.table_menu import add_copy_entries, add_filter_entries,
 FILTER_WIDTH: Final = 200
 SPARE_WIDTH_MAX: Final = 240
 """What a column of names may gain, in pixels. More would only part the names from their figures."""
-NAMES_SHARE_MAX: Final = 0.4
+NAMES_SHARE_MAX: Final = 0.5
 """Of the table's width. Up to this, long names may push the last columns out of view."""
 NAMES_MEASURED_MAX: Final = 200
 

@@ -141,5 +141,5 @@ def test_resets_and_changed_settings_are_rows(model: ClusterModel) -> None:
         ("default settings of all brokers changed", Link.cluster()),
     ]
     details = [row.detail for row in model.timeline]
-    assert details[0].endswith("orders-5 50 → 7, 2 more partitions") and details[1].endswith("orders-0 7 → none")
+    assert details[0].endswith("orders-5: 50 → 7, 2 more partitions") and details[1].endswith("orders-0: 7 → none")
     assert details[2:4] == ["retention.ms=7200000 · segment.ms back to its default", "ssl.key.password set (the value is hidden)"]

@@ -43,7 +43,7 @@ def _offsets_reset(event: ev.OffsetsReset, say: Voice) -> Words:
     def offset(value: int) -> str:
         return say.tr("none") if value < 0 else say.number(value)
 
-    moves = [f"{move.topic}-{move.partition} {offset(move.old)} → {offset(move.new)}" for move in event.moves[:MOVES_SHOWN_MAX]]
+    moves = [f"{move.topic}-{move.partition}: {offset(move.old)} → {offset(move.new)}" for move in event.moves[:MOVES_SHOWN_MAX]]
     if more := len(event.moves) - len(moves):
         moves.append(say.trn("{n} more partition", "{n} more partitions", more))
     return Words(headline.format(group_id=event.group_id), say.tr("by a client that is not a member"), ", ".join(moves))

@@ -101,7 +101,7 @@ class SettingsTab(StageView):
         self.setFocusProxy(self.field)
         self.validity, self.note = StatusLine(), StatusLine()
         self.apply_button, self.default_button = QPushButton(tr("Apply")), QPushButton(tr("Use default"))
-        self.table = PlainTable(context, tr("Settings"), _SETTINGS, lambda row: row.name, (170, 76, 70, 104))
+        self.table = PlainTable(context, tr("Settings"), _SETTINGS, lambda row: row.name, (170, 120, 76, 104))
         self.segments = PlainTable(
             context,
             tr("Segments, the next to be deleted first"),
