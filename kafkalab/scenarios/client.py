@@ -3,12 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch, iter_headers, records_of
 from kafkalab.scenarios.stage import REQUEST_WITHIN_S, RETRY_S, WITHIN_S, PartitionState, Pending, ReplicaState, ScenarioStage
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import (
+        FetchRequest,
+        InitProducerIdRequest,
+        ListOffsetsRequest,
+        OffsetForLeaderEpochRequest,
+        ProduceRequest,
+    )
 
 PRODUCE_VERSION: Final = 11
 FETCH_VERSION: Final = 17
@@ -130,7 +139,7 @@ class PartitionClient:
             base_sequence=sequence,
             transactional=transactional_id is not None,
         )
-        body = {
+        body: ProduceRequest.Body = {
             "transactional_id": transactional_id,
             "acks": acks,
             "timeout": int(within_s * 1000.0),
@@ -195,7 +204,7 @@ class PartitionClient:
         :param broker_epoch: the broker epoch to send with it; by default the current one.
         :param is_committed: fetch with ``isolation.level=read_committed``.
         """
-        partition = {
+        partition: FetchRequest.Partition.Body = {
             "partition": self.index,
             "current_leader_epoch": current_leader_epoch,
             "fetch_offset": offset,
@@ -203,7 +212,7 @@ class PartitionClient:
             "log_start_offset": -1,
             "partition_max_bytes": FETCH_BYTES,
         }
-        body: dict[str, Any] = {
+        body: FetchRequest.Body = {
             "max_wait": 0,
             "min_bytes": 0,
             "max_bytes": FETCH_BYTES,
@@ -298,7 +307,7 @@ class PartitionClient:
 
 def producer_id(stage: ScenarioStage, node_id: int) -> int:
     """Get a new producer id."""
-    body = {"transactional_id": None, "transaction_timeout": 60_000, "producer_id": -1, "producer_epoch": -1}
+    body: InitProducerIdRequest.Body = {"transactional_id": None, "transaction_timeout": 60_000, "producer_id": -1, "producer_epoch": -1}
 
     def attempt() -> int | None:
         response = stage.ask(node_id, ApiKey.INIT_PRODUCER_ID, 4, body)
@@ -310,8 +319,12 @@ def producer_id(stage: ScenarioStage, node_id: int) -> int:
 
 def epoch_end(partition: PartitionClient, node_id: int, epoch: int, *, current_leader_epoch: int = -1) -> tuple[Errors, int, int]:
     """The end of a leader epoch according to a broker: the response's error, epoch and end offset."""
-    row = {"partition": partition.index, "current_leader_epoch": current_leader_epoch, "leader_epoch": epoch}
-    body = {"replica_id": -1, "topics": [{"topic": partition.topic, "partitions": [row]}]}
+    row: OffsetForLeaderEpochRequest.Partition.Body = {
+        "partition": partition.index,
+        "current_leader_epoch": current_leader_epoch,
+        "leader_epoch": epoch,
+    }
+    body: OffsetForLeaderEpochRequest.Body = {"replica_id": -1, "topics": [{"topic": partition.topic, "partitions": [row]}]}
     response = partition.stage.ask_until(
         lambda: partition.stage.ask(node_id, ApiKey.OFFSET_FOR_LEADER_EPOCH, 4, body), f"broker {node_id} answers for epoch {epoch}"
     )
@@ -321,8 +334,12 @@ def epoch_end(partition: PartitionClient, node_id: int, epoch: int, *, current_l
 
 def latest_offset(partition: PartitionClient, node_id: int, *, current_leader_epoch: int = -1) -> tuple[Errors, int]:
     """The latest offset from ListOffsets: the response's error and offset."""
-    row = {"partition_index": partition.index, "current_leader_epoch": current_leader_epoch, "timestamp": -1}
-    body = {"replica_id": -1, "isolation_level": 0, "topics": [{"name": partition.topic, "partitions": [row]}]}
+    row: ListOffsetsRequest.Partition.Body = {
+        "partition_index": partition.index,
+        "current_leader_epoch": current_leader_epoch,
+        "timestamp": -1,
+    }
+    body: ListOffsetsRequest.Body = {"replica_id": -1, "isolation_level": 0, "topics": [{"name": partition.topic, "partitions": [row]}]}
     response = partition.stage.ask_until(
         lambda: partition.stage.ask(node_id, ApiKey.LIST_OFFSETS, 8, body), f"broker {node_id} returns the end of {partition}"
     )

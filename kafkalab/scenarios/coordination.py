@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC
@@ -11,6 +11,9 @@ from kafkalab.scenarios.client import PartitionClient
 from kafkalab.scenarios.replication import TOPIC, one_topic
 from kafkalab.scenarios.scenario import Scenario
 from kafkalab.scenarios.stage import ScenarioStage, Setup
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import OffsetCommitRequest, OffsetFetchRequest
 
 GROUP: Final = "readers"
 
@@ -59,9 +62,14 @@ def coordinator(stage: ScenarioStage) -> int:
     return answer
 
 
-def _commit_body(offset: int) -> dict[str, Any]:
-    partition = {"partition_index": 0, "committed_offset": offset, "committed_leader_epoch": -1, "committed_metadata": ""}
-    topics = [{"name": TOPIC, "partitions": [partition]}]
+def _commit_body(offset: int) -> OffsetCommitRequest.Body:
+    partition: OffsetCommitRequest.Partition.Body = {
+        "partition_index": 0,
+        "committed_offset": offset,
+        "committed_leader_epoch": -1,
+        "committed_metadata": "",
+    }
+    topics: list[OffsetCommitRequest.Topic.Body] = [{"name": TOPIC, "partitions": [partition]}]
     return {"group_id": GROUP, "generation_id_or_member_epoch": -1, "member_id": "", "group_instance_id": None, "topics": topics}
 
 
@@ -78,8 +86,8 @@ def _commit(stage: ScenarioStage, node_id: int, offset: int) -> None:
 
 def _committed(stage: ScenarioStage, node_id: int) -> int:
     """The group's committed offset according to a coordinator."""
-    topics = [{"name": TOPIC, "partition_indexes": [0]}]
-    body = {"groups": [{"group_id": GROUP, "topics": topics}], "require_stable": True}
+    topics: list[OffsetFetchRequest.GroupTopic.Body] = [{"name": TOPIC, "partition_indexes": [0]}]
+    body: OffsetFetchRequest.Body = {"groups": [{"group_id": GROUP, "topics": topics}], "require_stable": True}
 
     def attempt() -> int | None:
         response = stage.ask(node_id, ApiKey.OFFSET_FETCH, 8, body)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
@@ -11,6 +11,9 @@ from kafkalab.engine.record.batch import iter_headers
 from kafkalab.scenarios.replication import TOPIC, one_topic
 from kafkalab.scenarios.scenario import Scenario
 from kafkalab.scenarios.stage import ScenarioStage, Setup
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateTopicsRequest
 
 LONELY: Final = "lonely"
 AGREED: Final = "agreed"
@@ -103,8 +106,8 @@ def _active(stage: ScenarioStage) -> int:
     return active
 
 
-def _topic_body(name: str) -> dict[str, object]:
-    topic = {"name": name, "num_partitions": 1, "replication_factor": 3, "assignments": [], "configs": []}
+def _topic_body(name: str) -> CreateTopicsRequest.Body:
+    topic: CreateTopicsRequest.Topic.Body = {"name": name, "num_partitions": 1, "replication_factor": 3, "assignments": [], "configs": []}
     return {"topics": [topic], "timeout": 20_000, "validate_only": False}
 
 

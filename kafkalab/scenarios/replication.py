@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
@@ -10,6 +10,9 @@ from kafkalab.engine.telemetry.events import PartitionChanged
 from kafkalab.scenarios.client import PartitionClient, epoch_end, latest_offset
 from kafkalab.scenarios.scenario import Scenario
 from kafkalab.scenarios.stage import ScenarioStage, Setup
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterPartitionRequest, ElectLeadersRequest
 
 TOPIC: Final = "orders"
 QUIET_S: Final = 1.0
@@ -169,7 +172,7 @@ def elections_without_data(stage: ScenarioStage) -> None:
 
 def _prefer_first(stage: ScenarioStage, partition: PartitionClient) -> bool | None:
     """Elect the preferred replica, as an administrator would; True when it is the leader."""
-    topics = [{"topic": partition.topic, "partitions": [partition.index]}]
+    topics: list[ElectLeadersRequest.TopicPartition.Body] = [{"topic": partition.topic, "partitions": [partition.index]}]
     response = stage.ask(2, ApiKey.ELECT_LEADERS, 2, {"election_type": 0, "topic_partitions": topics, "timeout": 10_000})
     if response is None or response.error_code:
         return None
@@ -284,8 +287,10 @@ def _alter_isr(stage: ScenarioStage, partition: PartitionClient, epoch_of_3: int
         controller = stage.active_controller()
         state = partition.state
         assert state.leader is not None
-        members = [{"broker_id": node_id, "broker_epoch": stage.broker_epoch(node_id)} for node_id in (1, 2)]
-        body = {
+        members: list[AlterPartitionRequest.NewIsrWithEpoch.Body] = [
+            {"broker_id": node_id, "broker_epoch": stage.broker_epoch(node_id)} for node_id in (1, 2)
+        ]
+        body: AlterPartitionRequest.Body = {
             "broker_id": state.leader,
             "broker_epoch": stage.broker_epoch(state.leader),
             "topics": [

@@ -10,13 +10,17 @@ import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
 
 from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import ForwardedCommands, setting_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.telemetry.events import Event
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import Api, BodyFor, CreateTopicsRequest
 
 WITHIN_S: Final = 30.0
 REQUEST_WITHIN_S: Final = 10.0
@@ -257,10 +261,10 @@ class ScenarioStage(ForwardedCommands, ABC):
     # --- requests --------------------------------------------------------------------------------------
 
     @abstractmethod
-    def send(self, node_id: int, api_key: ApiKey, version: int, body: Mapping[str, Any], within_s: float = REQUEST_WITHIN_S) -> Pending:
+    def send(self, node_id: int, api_key: Api[BodyT], version: int, body: BodyFor[BodyT], within_s: float = REQUEST_WITHIN_S) -> Pending:
         """Send one request on a connection of its own, without waiting."""
 
-    def ask(self, node_id: int, api_key: ApiKey, version: int, body: Mapping[str, Any], within_s: float = REQUEST_WITHIN_S) -> Any | None:
+    def ask(self, node_id: int, api_key: Api[BodyT], version: int, body: BodyFor[BodyT], within_s: float = REQUEST_WITHIN_S) -> Any | None:
         """Send one request and wait for the response; None if there is none."""
         pending = self.send(node_id, api_key, version, body, within_s)
         self.holds_within(lambda: pending.is_done, within_s + 1.0)
@@ -285,7 +289,7 @@ class ScenarioStage(ForwardedCommands, ABC):
 
         :param config: settings under Kafka's names, with ``_`` instead of dots.
         """
-        body = {
+        body: CreateTopicsRequest.Body = {
             "topics": [
                 {
                     "name": name,

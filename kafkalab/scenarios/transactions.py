@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
@@ -13,6 +13,9 @@ from kafkalab.scenarios.client import PartitionClient, Written
 from kafkalab.scenarios.replication import TOPIC, one_topic
 from kafkalab.scenarios.scenario import Scenario
 from kafkalab.scenarios.stage import ScenarioStage, Setup
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AddPartitionsToTxnRequest, EndTxnRequest, InitProducerIdRequest, WriteTxnMarkersRequest
 
 TRANSACTIONAL_ID: Final = "transfers"
 TIMEOUT_MS: Final = 60_000
@@ -32,7 +35,7 @@ class TransactionalProducer:
         self._partition = partition
         self._is_old = is_old
         self.sequence = 0
-        body = {
+        body: InitProducerIdRequest.Body = {
             "transactional_id": TRANSACTIONAL_ID,
             "transaction_timeout": TIMEOUT_MS,
             "producer_id": -1,
@@ -52,7 +55,7 @@ class TransactionalProducer:
 
         :raises Violated: when that is not possible in time.
         """
-        body = {
+        body: AddPartitionsToTxnRequest.Body = {
             "v3_and_below_transactional_id": TRANSACTIONAL_ID,
             "v3_and_below_producer_id": self.id,
             "v3_and_below_producer_epoch": self.epoch,
@@ -101,7 +104,7 @@ class TransactionalProducer:
 
         :param epoch: the epoch to send; by default the current one. The producer adopts the next epoch only without it.
         """
-        body = {
+        body: EndTxnRequest.Body = {
             "transactional_id": TRANSACTIONAL_ID,
             "producer_id": self.id,
             "producer_epoch": self.epoch if epoch is None else epoch,
@@ -246,7 +249,7 @@ def late_marker(stage: ScenarioStage) -> None:
     _wait_markers(partition, 1, "the first transaction is complete")
     producer.write([b"second"])
     stage.tell(f"a producer has committed a transaction, whose marker had epoch {producer.epoch}, and has begun the next with that epoch")
-    marker = {
+    marker: WriteTxnMarkersRequest.Marker.Body = {
         "producer_id": producer.id,
         "producer_epoch": producer.epoch,
         "transaction_result": True,

@@ -3,17 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import ERRORS, MESSAGES, Access
 from kafkalab.engine.broker.config_resources import ConfigResourceType
 from kafkalab.engine.common.acls import CLUSTER_NAME, AclOperation, ResourceType
 
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import AlterConfigsRequest, DescribeConfigsRequest, IncrementalAlterConfigsRequest
 
-def sift_resources(access: Access, request: Any, resources: Iterable[Any], operation: AclOperation) -> None:
+    _Resource = AlterConfigsRequest.Resource | IncrementalAlterConfigsRequest.Resource | DescribeConfigsRequest.Resource
+
+
+def sift_resources(access: Access, request: object, resources: Iterable[_Resource], operation: AclOperation) -> None:
     """Refuse resources of a request to which the client may not do it. All but topics and groups belong to the cluster."""
-    protected = {ConfigResourceType.TOPIC: ResourceType.TOPIC, ConfigResourceType.GROUP: ResourceType.GROUP}
-    refused: dict[ResourceType, list[Any]] = {}
+    protected: dict[int, ResourceType] = {ConfigResourceType.TOPIC: ResourceType.TOPIC, ConfigResourceType.GROUP: ResourceType.GROUP}
+    refused: dict[ResourceType, list[_Resource]] = {}
     for resource in resources:
         kind = protected.get(resource.resource_type, ResourceType.CLUSTER)
         if not access.allows(operation, kind, CLUSTER_NAME if kind is ResourceType.CLUSTER else resource.resource_name):

@@ -7,7 +7,7 @@ resources are forwarded to the active controller. The response has the results o
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.broker.config_resources import ConfigResourceType, broker_id_of
@@ -19,28 +19,35 @@ from kafkalab.engine.controller.configs import Operation, result_row
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import AlterConfigsRequest, AlterConfigsResponse, IncrementalAlterConfigsRequest
+
+    _Request = AlterConfigsRequest | IncrementalAlterConfigsRequest
+    _Resource = AlterConfigsRequest.Resource | IncrementalAlterConfigsRequest.Resource
+    # Both APIs have the same response.
+    _Row = AlterConfigsResponse.Response.Body
 
 _STORED: Final = (ConfigResourceType.TOPIC, ConfigResourceType.CLIENT_METRICS, ConfigResourceType.GROUP)
 
 
-def handle(services: BrokerServices, ctx: RequestContext, request: Any, *, is_incremental: bool) -> None:
+def handle(services: BrokerServices, ctx: RequestContext[AlterConfigsResponse.Body], request: _Request, *, is_incremental: bool) -> None:
     """Validate every resource, and forward the ones that the controller must change."""
-    counts = Counter((resource.resource_type, resource.resource_name) for resource in request.resources)
-    own_rows = [_own_row(services, request, resource, counts, is_incremental=is_incremental) for resource in request.resources]
-    remaining = [resource for resource, row in zip(request.resources, own_rows, strict=True) if row is None]
+    resources: Sequence[_Resource] = request.resources
+    counts = Counter((resource.resource_type, resource.resource_name) for resource in resources)
+    own_rows = [_own_row(services, request, resource, counts, is_incremental=is_incremental) for resource in resources]
+    remaining = [resource for resource, row in zip(resources, own_rows, strict=True) if row is None]
 
-    def respond(decided: Callable[[Any], Mapping[str, Any]]) -> None:
-        rows = [decided(resource) if row is None else row for resource, row in zip(request.resources, own_rows, strict=True)]
+    def respond(decided: Callable[[_Resource], _Row]) -> None:
+        rows = [decided(resource) if row is None else row for resource, row in zip(resources, own_rows, strict=True)]
         ctx.respond({"throttle_time": 0, "responses": rows})
 
     if not remaining:
         respond(lambda resource: result_row(resource.resource_type, resource.resource_name, None))
         return
 
-    def answered(response: Any) -> None:
+    def answered(response: AlterConfigsResponse) -> None:
         rows = {(row.resource_type, row.resource_name): row for row in response.responses}
 
-        def decided(resource: Any) -> Mapping[str, Any]:
+        def decided(resource: _Resource) -> _Row:
             key = (resource.resource_type, resource.resource_name)
             row = rows.get(key)
             if row is None:
@@ -65,8 +72,8 @@ def _copy(resource: Any, is_incremental: bool) -> Mapping[str, Any]:
 
 
 def _own_row(
-    services: BrokerServices, request: Any, resource: Any, counts: Mapping[tuple[int, str], int], *, is_incremental: bool
-) -> Mapping[str, Any] | None:
+    services: BrokerServices, request: _Request, resource: Any, counts: Mapping[tuple[int, str], int], *, is_incremental: bool
+) -> _Row | None:
     """The result for a resource that is rejected or changed here; None if it must be forwarded."""
     key = (resource.resource_type, resource.resource_name)
     try:
@@ -107,7 +114,7 @@ def _check(services: BrokerServices, resource: Any, *, is_incremental: bool) -> 
         raise ApiError(Errors.INVALID_REQUEST, f"Unknown resource type {kind}")
 
 
-def _apply(configs: dict[str, str], change: Any) -> None:
+def _apply(configs: dict[str, str], change: IncrementalAlterConfigsRequest.Config) -> None:
     """Apply one change to a copy of a broker's settings.
 
     :raises ApiError: with the message of Kafka's brokers, which differs from that of controllers.
@@ -116,6 +123,7 @@ def _apply(configs: dict[str, str], change: Any) -> None:
     if operation == Operation.DELETE:
         configs.pop(name, None)
         return
+    assert change.value is not None, "null values are refused before"
     if operation == Operation.SET:
         configs[name] = change.value
         return

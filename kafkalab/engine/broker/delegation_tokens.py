@@ -12,19 +12,19 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final, TypedDict
 
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.router import ErrorResponse
 from kafkalab.engine.broker.services import ControllerServices, Services
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import metadata_version_of
 from kafkalab.engine.controller.operation import Body, Plan
 from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.protocol.metadata_records import DelegationTokenRecord
 from kafkalab.engine.security.accounts import TOKEN_SECRET, token_hmac
 from kafkalab.engine.security.principal import ANONYMOUS, Principal
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import CreateDelegationTokenRequest, DescribeDelegationTokenRequest
+    from kafkalab.engine.protocol.messages import CreateDelegationTokenRequest, DescribeDelegationTokenRequest, RenewDelegationTokenResponse
 
 TOKENS_SINCE: Final = 14
 """The metadata.version 3.6-IV2."""
@@ -49,7 +49,11 @@ def check(services: Services, ctx: RequestContext) -> None:
 
 
 def change(
-    services: Services, ctx: RequestContext, body: Body, plan: Callable[[QuorumController, Any], Plan], error_response: ErrorResponse
+    services: Services,
+    ctx: RequestContext[BodyT],
+    body: Body,
+    plan: Callable[[QuorumController, Any], Plan[BodyT]],
+    error_response: Callable[[Any, Errors, str | None, int], BodyT],
 ) -> None:
     """A broker forwards the request's body, and a controller queues the plan."""
     if isinstance(services, ControllerServices):
@@ -80,7 +84,7 @@ def limited_ms(services: Services, asked_ms: int, key: str) -> int:
     return min(asked_ms, limit_ms) if asked_ms > 0 else limit_ms
 
 
-def plan_expiry(token: DelegationTokenRecord, now_ms: int, period_ms: int) -> Plan:
+def plan_expiry(token: DelegationTokenRecord, now_ms: int, period_ms: int) -> Plan[RenewDelegationTokenResponse.Body]:
     """Let a token expire after a period, or at the end of its life.
 
     :raises ApiError: when it has expired already.

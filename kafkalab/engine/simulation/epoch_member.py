@@ -12,7 +12,12 @@ from kafkalab.engine.simulation.history import Ownership
 from kafkalab.engine.simulation.member import HEARTBEAT_MS, REBALANCE_TIMEOUT_MS, SimMember
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, OffsetCommitRequest
+    from kafkalab.engine.protocol.messages import (
+        ConsumerGroupHeartbeatRequest,
+        ConsumerGroupHeartbeatResponse,
+        OffsetCommitRequest,
+        OffsetFetchResponse,
+    )
 
 _REJOIN: Final = frozenset({Errors.FENCED_MEMBER_EPOCH, Errors.STALE_MEMBER_EPOCH, Errors.UNKNOWN_MEMBER_ID, Errors.GROUP_ID_NOT_FOUND})
 
@@ -100,7 +105,7 @@ class SimEpochMember(SimMember):
         else:
             self.owned -= lost
 
-    def _got_offsets(self, found: Any, asked_ms: float) -> None:
+    def _got_offsets(self, found: OffsetFetchResponse.Group, asked_ms: float) -> None:
         if self._commit is not None:
             self._commit.cancel()
         kept = {tp: position for tp, position in self.positions.items() if tp in self.owned}

@@ -6,7 +6,7 @@ The leader assigns the partitions round-robin. After any error that it does not 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kio.schema.consumer_protocol_assignment.v0.data import ConsumerProtocolAssignment
 from kio.schema.consumer_protocol_subscription.v0.data import ConsumerProtocolSubscription
@@ -296,7 +296,7 @@ class SimMember(SimConsumer):
 
         self._ask(ApiKey.OFFSET_FETCH, {"groups": [group], "require_stable": True}, answered)
 
-    def _got_offsets(self, found: Any, asked_ms: float) -> None:
+    def _got_offsets(self, found: OffsetFetchResponse.Group, asked_ms: float) -> None:
         now_ms = self.clock.now_ms()
         positions: dict[TopicPartition, int] = {}
         for topic in found.topics:
@@ -392,7 +392,7 @@ class SimMember(SimConsumer):
         }
 
     def _note_commits(
-        self, response: Any, positions: Mapping[TopicPartition, int], generation: int, asked_ms: float
+        self, response: OffsetCommitResponse, positions: Mapping[TopicPartition, int], generation: int, asked_ms: float
     ) -> tuple[list[TopicPartition], Errors]:
         """Record the successful commits; returns them, and the error of the others."""
         now_ms = self.clock.now_ms()

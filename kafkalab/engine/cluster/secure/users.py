@@ -4,14 +4,19 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MIN, SCRAM_MECHANISMS
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import AlterUserScramCredentialsRequest, DescribeUserScramCredentialsRequest
+    from kafkalab.engine.protocol.messages import (
+        AlterUserScramCredentialsRequest,
+        AlterUserScramCredentialsResponse,
+        DescribeUserScramCredentialsRequest,
+        DescribeUserScramCredentialsResponse,
+    )
 
 
 def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: float) -> None:
@@ -36,9 +41,9 @@ def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: f
     )
 
 
-def _worst(response: Any) -> Any:
+def _worst(response: AlterUserScramCredentialsResponse) -> AlterUserScramCredentialsResponse.Result:
     return max(response.results, key=lambda result: abs(result.error_code))
 
 
-def _has_all(response: Any) -> bool:
+def _has_all(response: DescribeUserScramCredentialsResponse) -> bool:
     return all(len(result.credential_infos) == len(SCRAM_MECHANISMS) for result in response.results)
