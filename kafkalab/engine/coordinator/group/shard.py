@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
@@ -30,6 +30,14 @@ if TYPE_CHECKING:
     import uuid
 
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import (
+        HeartbeatRequest,
+        JoinGroupRequest,
+        JoinGroupResponse,
+        LeaveGroupResponse,
+        SyncGroupRequest,
+        SyncGroupResponse,
+    )
 
 EXPIRY_CHECKS_PER_TURN_MAX: Final = 5_000
 """How many offsets are checked for expiry before other work of the node gets its turn."""
@@ -95,7 +103,7 @@ class GroupShard:
 
     # --- members with the classic protocol -------------------------------------------------------
 
-    def join(self, caller: Caller, request: Any, respond: Respond) -> Result | None:
+    def join(self, caller: Caller, request: JoinGroupRequest, respond: Respond[JoinGroupResponse.Body]) -> Result | None:
         """Handle a JoinGroup.
 
         :raises ApiError: when the member cannot join.
@@ -108,7 +116,7 @@ class GroupShard:
             self.consumers.delete_empty(group)
         return self.groups.join(caller, request, respond)
 
-    def sync(self, request: Any, respond: Respond) -> Result | None:
+    def sync(self, request: SyncGroupRequest, respond: Respond[SyncGroupResponse.Body]) -> Result | None:
         """Handle a SyncGroup.
 
         :raises ApiError: when the member does not belong to this generation.
@@ -119,7 +127,7 @@ class GroupShard:
         self._classic_members.sync(group, request, respond)
         return None
 
-    def heartbeat(self, request: Any) -> Errors:
+    def heartbeat(self, request: HeartbeatRequest) -> Errors:
         """Handle a Heartbeat; returns NONE, or REBALANCE_IN_PROGRESS.
 
         :raises ApiError: when the member does not belong to this generation.
@@ -127,7 +135,9 @@ class GroupShard:
         group = self.consumers.by_id.get(request.group_id)
         return self.groups.heartbeat(request) if group is None else self._classic_members.heartbeat(group, request)
 
-    def leave(self, group_id: str, members: Sequence[tuple[str, str | None, str | None]], respond: Respond) -> Result | None:
+    def leave(
+        self, group_id: str, members: Sequence[tuple[str, str | None, str | None]], respond: Respond[LeaveGroupResponse.Body]
+    ) -> Result | None:
         """Handle a LeaveGroup of (member id, instance id, reason)."""
         group = self.consumers.by_id.get(group_id)
         if group is None:
