@@ -89,7 +89,7 @@ class SimEpochMember(SimMember):
             return
         self.run_number += 1
         self.rebalances += 1
-        final = {tp: self.positions[tp] for tp in lost if tp in self.positions}
+        final = {tp: self.positions[tp] for tp in sorted(lost) if tp in self.positions}
         self.positions = {tp: position for tp, position in self.positions.items() if tp not in lost}
         self.owned |= gained
         now_ms = self.clock.now_ms()
