@@ -944,6 +944,18 @@
       <source>Records beyond the new limit are deleted at the next check.</source>
       <translation>새 한도를 넘는 레코드는 다음 검사 때 삭제됩니다.</translation>
     </message>
+    <message numerus="yes">
+      <source>Deletes at most {n} records.</source>
+      <translation>
+        <numerusform>레코드를 최대 {n}개 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes {n} records.</source>
+      <translation>
+        <numerusform>레코드 {n}개를 삭제합니다.</numerusform>
+      </translation>
+    </message>
     <message>
       <source>Not yet read by {groups}.</source>
       <translation>{groups} 그룹이 아직 읽지 않았습니다.</translation>
@@ -1208,12 +1220,6 @@
       <source>Preview</source>
       <translation>미리 보기</translation>
     </message>
-    <message numerus="yes">
-      <source>Deletes {n} records.</source>
-      <translation>
-        <numerusform>레코드 {n}개를 삭제합니다.</numerusform>
-      </translation>
-    </message>
     <message>
       <source>The offset must be from 0 to {end}.</source>
       <translation>오프셋은 0부터 {end}까지여야 합니다.</translation>
@@ -1236,12 +1242,6 @@
     <message>
       <source>Delete records</source>
       <translation>레코드 삭제</translation>
-    </message>
-    <message numerus="yes">
-      <source>Deletes {n} records.</source>
-      <translation>
-        <numerusform>레코드 {n}개를 삭제합니다.</numerusform>
-      </translation>
     </message>
     <message>
       <source>Elect unclean</source>
@@ -1414,8 +1414,8 @@
       <translation>레코드</translation>
     </message>
     <message>
-      <source>Offsets from the log start to the high watermark. With compaction or transactions there are fewer records.</source>
-      <translation>로그 시작부터 하이 워터마크까지의 오프셋 수입니다. 컴팩션이나 트랜잭션이 있으면 레코드는 더 적습니다.</translation>
+      <source>Committed records, including markers of transactions. ≤: compaction may have removed some of them.</source>
+      <translation>커밋된 레코드 수이며 트랜잭션 마커를 포함합니다. ≤: 컴팩션이 일부를 제거했을 수 있습니다.</translation>
     </message>
     <message>
       <source>Size</source>
@@ -1756,16 +1756,16 @@
       <translation>모두 보기</translation>
     </message>
     <message>
-      <source>Topic</source>
-      <translation>토픽</translation>
+      <source>Open</source>
+      <translation>열기</translation>
     </message>
     <message>
       <source>Delete…</source>
       <translation>삭제…</translation>
     </message>
     <message>
-      <source>broker {id}</source>
-      <translation>브로커 {id}</translation>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
     </message>
     <message>
       <source>leader epoch</source>
@@ -1846,6 +1846,22 @@
     <message>
       <source>Elect unclean</source>
       <translation>언클린 선출</translation>
+    </message>
+    <message>
+      <source>leader {leader} · in sync {ids}</source>
+      <translation>리더 {leader} · 동기화됨 {ids}</translation>
+    </message>
+    <message>
+      <source>waits for {ids}</source>
+      <translation>{ids} 대기</translation>
+    </message>
+    <message>
+      <source>{count} behind</source>
+      <translation>{count} 뒤처짐</translation>
+    </message>
+    <message>
+      <source>{count} ahead</source>
+      <translation>{count} 앞섬</translation>
     </message>
     <message>
       <source>lost its leader</source>

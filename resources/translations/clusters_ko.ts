@@ -689,6 +689,14 @@
       <translation>원인</translation>
     </message>
     <message>
+      <source>A broker serves clients only after it has registered with the active controller.</source>
+      <translation>브로커는 활성 컨트롤러에 등록한 뒤에만 클라이언트 요청을 처리합니다.</translation>
+    </message>
+    <message>
+      <source>start</source>
+      <translation>시작</translation>
+    </message>
+    <message>
       <source>the broker did not close its logs cleanly: each is read from its recovery point on</source>
       <translation>브로커가 로그를 정상적으로 닫지 않아 각 로그를 복구 지점부터 읽습니다</translation>
     </message>
@@ -893,6 +901,10 @@
       <translation>클러스터가 알려 주지 않음</translation>
     </message>
     <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
+    </message>
+    <message>
       <source>no leader</source>
       <translation>리더 없음</translation>
     </message>
@@ -943,6 +955,10 @@
     <message>
       <source>Pause</source>
       <translation>일시 정지</translation>
+    </message>
+    <message>
+      <source>{count} behind</source>
+      <translation>{count} 뒤처짐</translation>
     </message>
   </context>
   <context>

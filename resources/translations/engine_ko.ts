@@ -457,6 +457,10 @@
       <translation>오프셋 만료됨</translation>
     </message>
     <message>
+      <source>it has neither members nor committed offsets</source>
+      <translation>멤버도 커밋된 오프셋도 없음</translation>
+    </message>
+    <message>
       <source>controller {node_id} started an election</source>
       <translation>컨트롤러 {node_id}이(가) 선출을 시작함</translation>
     </message>

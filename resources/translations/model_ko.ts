@@ -193,6 +193,32 @@
       <translation>세대 {number}</translation>
     </message>
     <message>
+      <source>offsets of group {group_id} deleted</source>
+      <translation>그룹 {group_id}의 오프셋 삭제됨</translation>
+    </message>
+    <message>
+      <source>offsets of group {group_id} set</source>
+      <translation>그룹 {group_id}의 오프셋 설정됨</translation>
+    </message>
+    <message>
+      <source>offsets of group {group_id} reset</source>
+      <translation>그룹 {group_id}의 오프셋 재설정됨</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} more partitions</source>
+      <translation>
+        <numerusform>그 외 파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>by a client that is not a member</source>
+      <translation>멤버가 아닌 클라이언트가 변경</translation>
+    </message>
+    <message>
       <source>{groups}, {offsets} loaded in {span}</source>
       <translation>{groups}, {offsets} 로드에 {span} 소요</translation>
     </message>
@@ -508,6 +534,37 @@
     <message>
       <source>a client</source>
       <translation>클라이언트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/settings.py</name>
+    <message>
+      <source>settings of topic {name} changed</source>
+      <translation>토픽 {name}의 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>settings of broker {name} changed</source>
+      <translation>브로커 {name}의 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>settings of group {name} changed</source>
+      <translation>그룹 {name}의 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>settings of metrics subscription {name} changed</source>
+      <translation>메트릭 구독 {name}의 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>default settings of all brokers changed</source>
+      <translation>모든 브로커의 기본 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>{setting} back to its default</source>
+      <translation>{setting} 기본값으로 되돌림</translation>
+    </message>
+    <message>
+      <source>{setting} set (the value is hidden)</source>
+      <translation>{setting} 설정됨(값은 숨김)</translation>
     </message>
   </context>
   <context>
@@ -828,6 +885,10 @@
   </context>
   <context>
     <name>kafkalab/ui/model/notice.py</name>
+    <message>
+      <source>{names} cannot finish starting without an active controller.</source>
+      <translation>{names}: 활성 컨트롤러가 없어 시작을 마칠 수 없습니다.</translation>
+    </message>
     <message numerus="yes">
       <source>{count} of {n} controllers still form a quorum.</source>
       <translation>
@@ -1265,6 +1326,14 @@
       <translation>
         <numerusform>로그 {n}개 중 {done}개 닫힘</numerusform>
       </translation>
+    </message>
+    <message>
+      <source>waits for a quorum</source>
+      <translation>쿼럼을 기다리는 중</translation>
+    </message>
+    <message>
+      <source>cannot reach the controller</source>
+      <translation>컨트롤러에 연결할 수 없음</translation>
     </message>
   </context>
   <context>

@@ -45,7 +45,7 @@
     </message>
     <message>
       <source>JSON has no {name}. Put it in quotes, or write null.</source>
-      <translation type="unfinished" />
+      <translation>JSON에는 {name}이(가) 없습니다. 따옴표로 감싸거나 null을 쓰세요.</translation>
     </message>
     <message>
       <source>it is nested too deeply</source>
@@ -72,7 +72,7 @@
     </message>
     <message>
       <source>The type {name} is not defined.</source>
-      <translation type="unfinished" />
+      <translation>타입 {name}이(가) 정의되어 있지 않습니다.</translation>
     </message>
     <message>
       <source>The type {name} is not defined. {reason}</source>
@@ -182,11 +182,11 @@
     <name>kafkalab/records/formats/proto_compiler.py</name>
     <message>
       <source>The type {name} is not defined.</source>
-      <translation type="unfinished" />
+      <translation>타입 {name}이(가) 정의되어 있지 않습니다.</translation>
     </message>
     <message>
       <source>The type {name} is not defined, and these imports were not found: {files}</source>
-      <translation type="unfinished" />
+      <translation>타입 {name}이(가) 정의되어 있지 않고, 다음 import를 찾지 못했습니다: {files}</translation>
     </message>
     <message>
       <source>The files import each other: {files}</source>
@@ -194,7 +194,7 @@
     </message>
     <message>
       <source>{name}, line {line}: {reason}</source>
-      <translation type="unfinished" />
+      <translation>{name}, {line}번째 줄: {reason}</translation>
     </message>
     <message>
       <source>The schema is too large: with its imports it may have {files} files and {megabytes} MB, {depth} imports deep.</source>
@@ -244,7 +244,7 @@
     </message>
     <message>
       <source>The record has fields that the schema lacks. They are not shown, and are lost if it is edited.</source>
-      <translation type="unfinished" />
+      <translation>레코드에 스키마에 없는 필드가 있습니다. 이 필드는 표시되지 않으며, 레코드를 편집하면 사라집니다.</translation>
     </message>
     <message>
       <source>{field} is a number that JSON lacks. It is shown as text, and becomes text if it is edited.</source>
@@ -272,7 +272,7 @@
     </message>
     <message>
       <source>The type {name} is not defined.</source>
-      <translation type="unfinished" />
+      <translation>타입 {name}이(가) 정의되어 있지 않습니다.</translation>
     </message>
     <message>
       <source>The field {field} takes {reason}.</source>
@@ -1007,6 +1007,10 @@
     <message>
       <source>from {time}</source>
       <translation>{time}부터</translation>
+    </message>
+    <message>
+      <source>ordered by offset in each partition, not by time</source>
+      <translation>시간순이 아닌 파티션별 오프셋순</translation>
     </message>
     <message numerus="yes">
       <source>{n} offsets emptied by compaction</source>

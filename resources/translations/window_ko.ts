@@ -156,7 +156,7 @@
     <name>kafkalab/ui/features/map/feature.py</name>
     <message>
       <source>Map</source>
-      <translation type="unfinished" />
+      <translation>지도</translation>
     </message>
   </context>
   <context>
