@@ -28,6 +28,7 @@ from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.saved_clusters import Switch, Switcher
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.widgets.actions import Action
 from kafkalab.workload.remote import RemoteWorkload
 
 if TYPE_CHECKING:
@@ -65,7 +66,7 @@ class DesktopApp(Session):
         # Do not write among a user's own records unless asked to.
         self._begins_traffic = not is_of_kafka(folder_of(options)) and not options.topics
         self._socket: WindowSocket | None = None
-        self._start_again = self.window.registry.add("cluster.start", tr("Start the cluster"), self.start_cluster, in_palette=False)
+        self._start_again = self.window.registry.add(Action("cluster.start", tr("Start the cluster"), self.start_cluster, in_palette=False))
         self.window.data_folder = folder_of(options)
         host.on_ended = self._cluster_ended.emit
         self._cluster_ended.connect(self._tell_end, Qt.ConnectionType.QueuedConnection)

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QPoint, QSettings, Qt, QTimer, Signal
-from PySide6.QtGui import QAction, QCloseEvent, QDragEnterEvent, QDropEvent
-from PySide6.QtWidgets import QApplication, QLineEdit, QMainWindow, QMenu, QVBoxLayout, QWidget
+from PySide6.QtGui import QAction, QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent
+from PySide6.QtWidgets import QApplication, QMainWindow, QMenu, QVBoxLayout, QWidget
 
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.fault_undo import FaultUndo
@@ -23,7 +24,7 @@ from kafkalab.ui.shell.closing import ClosingOverlay
 from kafkalab.ui.shell.commands import Commands
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.context_menus import context_menu
-from kafkalab.ui.shell.docks import EXPLORER, INSPECTOR, TIMELINE, Docks
+from kafkalab.ui.shell.docks import INSPECTOR, SIDEBAR, TIMELINE, Docks
 from kafkalab.ui.shell.drops import dropped_paths, take_drop
 from kafkalab.ui.shell.exports import Exports
 from kafkalab.ui.shell.facts import facts_of
@@ -35,13 +36,16 @@ from kafkalab.ui.shell.menus import MenuBar
 from kafkalab.ui.shell.navigation import Navigation
 from kafkalab.ui.shell.palette import CommandPalette
 from kafkalab.ui.shell.sample_traffic import SampleTraffic
-from kafkalab.ui.shell.sidebar import ExplorerPanel
-from kafkalab.ui.shell.stage import CLIENTS, CLUSTER, FAILOVER, GROUPS, TOPIC
-from kafkalab.ui.shell.status import StatusLine
+from kafkalab.ui.shell.showing import Showing
+from kafkalab.ui.shell.sidebar import Sidebar
+from kafkalab.ui.shell.stage import CLIENTS
+from kafkalab.ui.shell.time_strip import TimeStrip
 from kafkalab.ui.shell.timeline import TimelinePanel
 from kafkalab.ui.shell.window_actions import add_window_actions
 from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.actions import Action
+from kafkalab.ui.widgets.basic import LinkLabel
 from kafkalab.ui.widgets.row_table import RowTable
 
 WIDTH_MIN, HEIGHT_MIN = 820, 520
@@ -93,16 +97,16 @@ class MainWindow(QMainWindow):
 
         context = self.context = WindowContext(self, cluster, gateway, self.settings)
         self.selection, self.registry, self.stage, self.inspector = context.selection, context.registry, context.stage, context.inspector
-        self.menus = MenuBar(self.registry)
-        self.commands = Commands(cluster, gateway, self.selection, self.registry, context.questions, self)
+        self.top_bar = context.top_bar
+        self.setCentralWidget(self.stage)
+        self.commands = Commands(context)
+        self.traffic = SampleTraffic(context)
         FaultUndo(cluster, gateway, context.undo)
-        self._build_views()
-        self._build_docks()
-        self._build_bars()
-        self._add_actions()
-        navigation = Navigation(context, self.docks)
         install_features(context)
-        navigation.add_view_actions()
+        self.commands.faults.add_other_commands()
+        self._build_docks()
+        self._add_actions()
+        self._build_bars()
         self.palette_panel = CommandPalette(self)
         self._closing_overlay = ClosingOverlay(self, cluster)
         self._closing_overlay.quit_now.connect(self.quit_now)
@@ -117,51 +121,48 @@ class MainWindow(QMainWindow):
         self._tick.timeout.connect(preload_next)
         self._tick.start()
 
-        self.selection.changed.connect(self._selection_changed)
         context.menu_requested.connect(self.show_context_menu)
+        context.explanation_requested.connect(self.explain)
+        context.painted.connect(self._meter.add_paint)
+        self.stage.head.more_requested.connect(self._show_more)
+        for source in (self.inspector, self.stage.diagnosis):
+            source.action_requested.connect(context.notice_chosen)
         context.appearance.changed.connect(self._apply_motion)
-        for panel in (self.top_bar, self.explorer, self.timeline):
+        for panel in (self.top_bar, self.sidebar, self.timeline):
             context.adopt(panel)
         self._apply_motion()
         self.set_show_internal(self.settings.flag("internal_topics", False))
         self.layouts.restore_last()
-        self.explorer.tree.setFocus()
-        self.selection.select(Link.cluster())
+        self.sidebar.tree.setFocus()
         self.refresh()
 
     # --- building ------------------------------------------------------------------------------------
 
-    def _build_views(self) -> None:
-        add = self.context.add_view
-        add(CLUSTER, tr("Cluster"), order=10)
-        add(TOPIC, tr("Topics"), order=20, help_page="topics.md")
-        add(GROUPS, tr("Groups"), order=40, help_page="groups.md")
-        add(FAILOVER, tr("Failover"), order=50)
-        add(CLIENTS, tr("Clients"), order=60, help_page="clients.md")
-        self.stage.view_changed.connect(lambda _: self.registry.refresh())
-        self.setCentralWidget(self.stage)
-        self.context.painted.connect(self._meter.add_paint)
-        self.context.notice_chosen.connect(self.commands.take_notice_action)
-
     def _build_docks(self) -> None:
-        self.explorer = ExplorerPanel(self.cluster, self.selection)
-        self.traffic = SampleTraffic(self.context)
-        self.inspector.action_requested.connect(self.commands.take_notice_action)
+        places = [(link, page.title) for page in self.stage.pages.values() if not page.place and (link := page.subject) is not None]
+        self.sidebar = Sidebar(self.cluster, places, self.context.diagnose)
+        self.sidebar.context_requested.connect(self.show_context_menu)
+        self.sidebar.chosen.connect(self.show_link)
         self.timeline = TimelinePanel(self.cluster, self.selection)
+        self.timeline.activated.connect(self.show_link)
+        close = LinkLabel("✕")
+        close.setProperty("role", "hint")
+        close.setAccessibleName(tr("Close the inspector"))
         self.docks = Docks(self)
-        self.docks.add(EXPLORER, self.explorer)
-        self.docks.add(INSPECTOR, self.inspector)
+        self.docks.add(SIDEBAR, self.sidebar)
+        self.docks.add(INSPECTOR, self.inspector, close)
         self.docks.add(TIMELINE, self.timeline, self.timeline.follow, self.timeline.filter)
         self.layouts = Layouts(self.context, self.docks)
-        self.explorer.context_requested.connect(self.show_context_menu)
-        self.explorer.activated.connect(self.show_link)
-        self.timeline.activated.connect(self.show_link)
+        self.showing = Showing(self.context, self.sidebar, self.docks[INSPECTOR])
+        close.clicked.connect(self.showing.close_inspector)
 
     def _build_bars(self) -> None:
-        self.top_bar = self.context.top_bar
         self.top_bar.link_clicked.connect(self.show_link)
         self.top_bar.palette_requested.connect(self.open_palette)
         self.top_bar.connect_requested.connect(lambda: self.registry["clients.connect"].trigger())
+        self.strip = TimeStrip(self.context, self.registry["view.timeline"])
+        Navigation(self.context, self.docks, self.strip).add_page_actions()
+        self.menus = MenuBar(self.registry, self.layouts.menu)
         head = QWidget()
         column = QVBoxLayout(head)
         column.setContentsMargins(0, 0, 0, 0)
@@ -169,10 +170,8 @@ class MainWindow(QMainWindow):
         column.addWidget(self.menus)
         column.addWidget(self.top_bar)
         self.setMenuWidget(head)
-        self.status = StatusLine(self.context, self.layouts.menu)
-        foot = self.statusBar()
-        foot.setSizeGripEnabled(False)
-        foot.addPermanentWidget(self.status, 1)
+        self.statusBar().setSizeGripEnabled(False)
+        self.statusBar().addPermanentWidget(self.strip, 1)
 
     def _add_actions(self) -> None:
         add_window_actions(self.context)
@@ -180,30 +179,51 @@ class MainWindow(QMainWindow):
         self.help = Help(self.context, self)
         add = self.registry.add
         self.top_bar.follow_palette(
-            add("go.palette", tr("Command palette…"), self.open_palette, menu="Go", shortcut="Ctrl+K", in_palette=False)
+            add(Action("go.palette", tr("Command palette…"), self.open_palette, shortcut="Ctrl+K", in_palette=False))
         )
         tip = tr("Addresses for clients on this machine, in containers and elsewhere")
-        add("clients.connect", tr("Connect a client…"), self._show_ways_in, menu="Clients", shortcut="Ctrl+Shift+B", tip=tip)
         add(
-            "view.internal",
-            tr("Show internal topics"),
-            lambda: self.set_show_internal(self.registry["view.internal"].isChecked()),
-            menu="View",
-            checkable=True,
+            Action(
+                "clients.connect",
+                tr("Connect a client…"),
+                self._show_ways_in,
+                menu="Clients",
+                on=[CLIENTS],
+                shortcut="Ctrl+Shift+B",
+                tip=tip,
+            )
         )
-        self.menus.by_title["View"].addSeparator()
-        self.menus.by_title["View"].addMenu(self.layouts.menu)
-        self.menus.by_title["Window"].addActions([dock.toggleViewAction() for dock in self.docks])
+        add(
+            Action(
+                "view.internal",
+                tr("Show internal topics"),
+                lambda: self.set_show_internal(self.registry["view.internal"].isChecked()),
+                menu="View",
+                checkable=True,
+            )
+        )
+        for name, title, keys in (("view.sidebar", SIDEBAR, None), ("view.timeline", TIMELINE, "Ctrl+J")):
+            toggle = self.docks[title].toggleViewAction()
+            shown = add(Action(name, tr(title), partial(self._toggle, title), shortcut=keys, checkable=True))
+            shown.setChecked(toggle.isChecked())
+            toggle.toggled.connect(shown.setChecked)
+
+    def _toggle(self, title: str) -> None:
+        self.docks[title].setVisible(self.docks[title].isHidden())
 
     # --- following the cluster -------------------------------------------------------------------------
 
     def apply(self, changes: ChangeSet) -> None:
         """Show what changed: painted views and events at once, texts and tables a moment later."""
         self.context.frame_changed.emit(changes)
-        self.explorer.apply(changes, self.cluster.now_ms)
+        self.sidebar.apply(changes, self.cluster.now_ms)
         self.timeline.apply(changes)
         self._pending.parts |= changes.parts
-        if not self._slow.isActive() and not self._can_wait_for_tick(changes):
+        if Part.RATES in changes and Part.LAG in changes and changes.groups:
+            # Tables paint the model's present lag, so texts that repeat it must not follow a moment later.
+            self._slow.stop()
+            self._refresh_slowly()
+        elif not self._slow.isActive() and not self._can_wait_for_tick(changes):
             self._slow.start()
 
     def _can_wait_for_tick(self, changes: ChangeSet) -> bool:
@@ -215,7 +235,7 @@ class MainWindow(QMainWindow):
 
     def refresh(self) -> None:
         """Show the present state of everything."""
-        self.explorer.refresh(self.cluster.now_ms)
+        self.sidebar.refresh(self.cluster.now_ms)
         self.top_bar.refresh()
         self._pending.parts |= _SLOW_PARTS
         self._refresh_slowly()
@@ -231,39 +251,26 @@ class MainWindow(QMainWindow):
                 self.top_bar.bootstrap.set_address(self.commands.bootstrap())
                 self.top_bar.set_open(self.gateway.is_open())
             # Both show how long ago a node went down.
-            self.explorer.tick(self.cluster.now_ms)
+            self.sidebar.tick(self.cluster.now_ms)
             self.inspector.refresh(self.cluster.now_ms)
-            self.status.refresh()
+            self.showing.refresh()
+            self.strip.refresh()
             if self._is_closing:
                 self._closing_overlay.refresh()
 
     def _each_second(self) -> None:
-        self.status.show_frames(self._meter.frames_per_second(), self._meter.percentile_ms())
+        self.strip.show_frames(self._meter.frames_per_second(), self._meter.percentile_ms())
         self.traffic.refresh()
         self._refresh_slowly()
-
-    def _selection_changed(self, link: Link | None) -> None:
-        self.inspector.show_detail(None)
 
     def _apply_motion(self) -> None:
         self.setAnimated(not self.context.appearance.reduced_motion)
 
-    # --- for commands ------------------------------------------------------------------
-
-    def widget(self) -> QWidget:
-        """The parent for dialogs."""
-        return self
+    # --- for the program ------------------------------------------------------------------
 
     def show_link(self, link: Link) -> None:
-        """Select a thing, and switch to the view that shows most about it."""
+        """Select a thing, and switch to its page."""
         self.context.show_link(link)
-
-    def show_all_clients(self) -> None:
-        """Switch to the table of all connections."""
-        self.stage.show_view(CLIENTS)
-        for field in self.stage.current_view.findChildren(QLineEdit):
-            if field.isClearButtonEnabled():
-                field.clear()
 
     def explain(self, link: Link) -> None:
         """Show the latest event of a thing in the timeline."""
@@ -272,16 +279,12 @@ class MainWindow(QMainWindow):
         if not self.timeline.reveal(link):
             self.selection.select(link)
 
-    def shown_topic(self) -> str:
-        """The topic of the current view, or an empty string."""
-        return self.context.topic if self.stage.current == TOPIC else ""
-
     def tell_failure(self, result: CommandResult) -> None:
         """Show why a command failed, and what to do."""
         self.context.tell_failure(result)
 
     def tell(self, text: str, *, error: bool = False, action: QAction | None = None) -> None:
-        """Show a message above the stage."""
+        """Show a message at the foot of the stage."""
         self.context.tell(text, error=error, action=action)
 
     def show_context_menu(self, link: Link, position: QPoint) -> None:
@@ -294,6 +297,24 @@ class MainWindow(QMainWindow):
             table.fill_menu(menu.addMenu(tr("Table")), table.indexAt(below.mapFromGlobal(position)))
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         menu.popup(position)
+
+    def _show_more(self, position: QPoint) -> None:
+        page = self.stage.page
+        # A program that has left has no link, and offers what its place does.
+        link = page.subject or self.stage.pages[page.place].subject
+        assert link is not None, "a place is always there"
+        if link.kind is page.kind:
+            self.selection.select(link)
+        self.registry.refresh()
+        menu = self.context_menu(link)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.popup(position - QPoint(menu.sizeHint().width() - self.stage.head.more.width(), 0))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() == Qt.Key.Key_Escape and self.docks[INSPECTOR].isVisible():
+            self.showing.close_inspector()
+        else:
+            super().keyPressEvent(event)
 
     def context_menu(self, link: Link) -> QMenu:
         """The context menu for a thing."""
@@ -322,9 +343,9 @@ class MainWindow(QMainWindow):
         QApplication.alert(self)
 
     def set_show_internal(self, show: bool) -> None:
-        """Show or hide internal topics in the explorer."""
+        """Show or hide internal topics in the sidebar."""
         self.registry["view.internal"].setChecked(show)
-        self.explorer.set_show_internal(show)
+        self.sidebar.set_show_internal(show)
         self.settings.put("internal_topics", show)
 
     def set_theme_choice(self, choice: str) -> None:

@@ -47,7 +47,7 @@ RUNS: Final = 3
 QUIET: Final = {"log_level": 0}
 """Clients say nothing of the connections that they lose when a broker is killed."""
 CLEAN_SHUTDOWN_FILE: Final = ".kafka_cleanshutdown"
-BROKER_2: Final = (592, 296)
+BROKER_2: Final = (780, 352)
 """Where the window shows it on this screen."""
 FIRST_ITEM: Final = (50, 18)
 """Where a context menu has it, seen from the click."""

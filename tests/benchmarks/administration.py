@@ -19,7 +19,8 @@ from kafkalab.engine.client.groups import Committed, set_offsets
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.ui.bridge.preloading import preload_next
-from kafkalab.ui.shell.stage import GROUPS, OVERVIEW, TOPIC
+from kafkalab.ui.shell.stage import CLIENTS, GROUP, TOPIC
+from kafkalab.ui.shell.stage import TOPICS as TOPIC_LIST
 from kafkalab.ui.shell.stage_view import StageView
 from tests.support.administration import CONFIG, client_of
 from tests.support.live_window import LiveWindow, open_window
@@ -49,9 +50,16 @@ def measure(live: LiveWindow) -> None:
     live.wait(lambda: len(context.cluster.topics) > TOPICS and len(context.cluster.groups) == GROUP_COUNT)
     for _ in range(10):
         preload_next()
-    for view, tab in ((TOPIC, ""), (TOPIC, "settings"), (TOPIC, "replicas"), (GROUPS, ""), (GROUPS, "offsets"), (GROUPS, "rebalances")):
-        wall_ms, processor_ms = timed(partial(context.show_view, view, tab), context.stage.grab)
-        page = context.page(view, tab or OVERVIEW)
+    for view, tab in (
+        (TOPIC_LIST, "all"),
+        (TOPIC, "settings"),
+        (TOPIC, "replicas"),
+        (CLIENTS, "groups"),
+        (GROUP, "offsets"),
+        (GROUP, "rebalances"),
+    ):
+        wall_ms, processor_ms = timed(partial(context.show_page, view, tab), context.stage.grab)
+        page = context.content(view, tab)
         assert isinstance(page, StageView)
         refresh_ms = median(timed(page.refresh)[1] for _ in range(21))
         print(f"{view + ' ' + tab:20} opens in {wall_ms:4.0f} ms ({processor_ms:.0f} ms of processor), refreshes in {refresh_ms:.1f} ms")

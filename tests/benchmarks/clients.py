@@ -18,7 +18,7 @@ from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.ui.shell.stage import CLIENTS, OVERVIEW
+from kafkalab.ui.shell.stage import CLIENTS
 from tests.support.live_window import open_window
 from tests.support.raw_client import RawClient
 
@@ -72,16 +72,15 @@ def measure_view(lab: Lab) -> None:
             # Every second program is refused: there is no partition 1.
             stack.enter_context(KafkaClient(lab.bootstrap_servers, f"program-{number}")).send(1, ApiKey.PRODUCE, produce(number % 2))
         live.wait(lambda: sum(one.kind == "producer" for one in live.context.cluster.clients.values()) >= PROGRAMS)
-        for tab in ("errors", "connections"):
+        for tab in ("all", "errors", "connections"):
             before_s = time.thread_time()
-            live.context.show_view(CLIENTS, tab)
+            live.context.show_page(CLIENTS, tab)
             app.processEvents()
             print(f"Clients with the tab {tab} opens in {(time.thread_time() - before_s) * 1000:.0f} ms")
 
             def refresh(tab: str = tab) -> None:
                 live.context.cluster.now_ms += 1
-                for key in (OVERVIEW, tab):
-                    live.context.page(CLIENTS, key).refresh()
+                live.context.content(CLIENTS, tab).refresh()
 
             print(f"  and refreshes in {timeit.timeit(refresh, timer=time.thread_time, number=20) * 50:.1f} ms")
 

@@ -22,7 +22,7 @@ from kafkalab import Lab
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records.view import RecordsView
 from kafkalab.ui.shell.records_focus import show_records
-from kafkalab.ui.shell.stage import RECORDS
+from kafkalab.ui.shell.stage import TOPIC
 from tests.support.live_window import LiveWindow, open_window
 from tests.support.sample_records import produce
 
@@ -132,8 +132,8 @@ def main() -> None:
             produce(lab, topic, sample(count, size_bytes), {"compression.type": codec})
         with open_window(lab, Path(folder)) as live, load(lab):
             live.wait(lambda: TOPICS.keys() <= live.context.cluster.topics.keys())
-            live.context.show_view(RECORDS)
-            view = live.context.page(RECORDS)
+            live.context.show_page(TOPIC, "records")
+            view = live.context.content(TOPIC, "records")
             live.wait(lambda: is_filled(view))
             reader = psutil.Process(RecordReader.of(live.context).process.pid)
             for topic in reversed(TOPICS):

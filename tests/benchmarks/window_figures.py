@@ -141,10 +141,10 @@ def crowd(bootstrap: str) -> None:
 def visit_views(window: MainWindow) -> Steps:
     """Open each tab for the first time and watch it."""
     print(f"{'':28}{'opens, ms':>10}{'processor':>10}{'frames/s':>10}{'longest, ms':>13}{'of a core, %':>14}")
-    tabs = [(key, tab) for key, view in window.stage.views.items() for tab in view.pages if tab != "overview"]
+    tabs = [(key, tab) for key, of_page in window.stage.tabs.items() for tab in of_page]
     for key, tab in [*tabs[1:], tabs[0]]:
         began, used = time.perf_counter(), time.thread_time()
-        window.stage.show_view(key, tab)
+        window.stage.show_page(key, tab)
         window.stage.repaint()
         opened = f"{(time.perf_counter() - began) * 1000:10.0f}{(time.thread_time() - used) * 1000:10.0f}"
         beats, used = [time.perf_counter()], time.thread_time()

@@ -81,7 +81,7 @@ class Frames:
         self.undisturbed_ms: list[float] = []
         self.work_ms: list[float] = []
         self._stolen_s = 0.0
-        self._view = program.window.context.page("Cluster", "main")
+        self._view = program.window.context.content("Cluster", "main")
         self._due = 0.0
         self._waiting_since = 0.0
         self._watching = False
@@ -229,7 +229,7 @@ class Probe(QObject):
         own_s = window_s + cluster_s
         others_s = busy_s() - self._machine_before - own_s - self._load_s - self._round_s
         window = self._program.window
-        assert window.context.page("Cluster", "main").isVisible()
+        assert window.context.content("Cluster", "main").isVisible()
         self.result |= {
             "frame_p99_ms": percentile(self._frames.took_ms),
             "frame_p50_ms": percentile(self._frames.took_ms, 0.5),

@@ -5,12 +5,12 @@ from typing import cast
 from kafkalab.ui.features.failover.failover_view import FailoverView
 from kafkalab.ui.features.map.cluster_view import ClusterView
 from kafkalab.ui.main_window import MainWindow
-from kafkalab.ui.shell.stage import CLUSTER, FAILOVER
+from kafkalab.ui.shell.stage import CLUSTER
 
 
 def map_of(window: MainWindow) -> ClusterView:
-    return cast("ClusterView", window.context.page(CLUSTER, "main"))
+    return cast("ClusterView", window.context.content(CLUSTER, "main"))
 
 
 def failover_of(window: MainWindow) -> FailoverView:
-    return cast("FailoverView", window.context.page(FAILOVER, "main"))
+    return cast("FailoverView", window.context.content(CLUSTER, "failover"))

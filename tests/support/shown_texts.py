@@ -24,18 +24,18 @@ def tour(live: LiveWindow, links: Iterable[Link]) -> Iterator[tuple[str, QWidget
         yield f"link-{link.kind.value}", live.window
         live.context.registry.refresh()
         for one in list(live.context.registry):
-            if one.name not in opened and one.action.isEnabled() and one.action.text().endswith("…"):
-                opened.add(one.name)
-                one.action.trigger()
+            if one.id not in opened and live.context.registry[one.id].isEnabled() and live.context.registry[one.id].text().endswith("…"):
+                opened.add(one.id)
+                live.context.registry[one.id].trigger()
                 for dialog in live.window.findChildren(QDialog):
                     if dialog.isVisible():
                         if not isinstance(dialog, QFileDialog):
-                            yield f"dialog-{one.name}", dialog
+                            yield f"dialog-{one.id}", dialog
                         dialog.reject()
-    for view in live.window.stage.views.values():
-        for tab in view.pages:
-            live.context.show_view(view.key, tab)
-            yield f"view-{view.key}-{tab}", live.window
+    for page, tabs in live.window.stage.tabs.items():
+        for tab in tabs:
+            live.context.show_page(page, tab)
+            yield f"view-{page}-{tab}", live.window
 
 
 def _parts(root: QWidget) -> list[QWidget | QAction]:

@@ -213,29 +213,31 @@ class ClusterCommands(ClientCommands):
 
     # --- nodes ---------------------------------------------------------------------------------------
 
-    @command("Kill {node_id}", tip="Ends it like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.")
+    @command("Kill {node_id}", tip="Ends it like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.", menu=FAULTS)
     def kill(self, node_id: NodeId) -> None:
         """End a node as SIGKILL does: nothing is flushed, no other node is told, sockets are reset."""
         self._supervisor.end(node_id, lambda runner: runner.kill(), BY_YOU)
 
-    @command("Stop {node_id}", tip="Controlled shutdown: leadership moves to other brokers first.")
+    @command("Stop {node_id}", tip="Controlled shutdown: leadership moves to other brokers first.", menu=FAULTS)
     def stop(self, node_id: NodeId, timeout: float = STOP_TIMEOUT_S) -> None:
         """Kafka's controlled shutdown: a broker first hands over its partitions. A paused node is resumed for that."""
         self._supervisor.stop(node_id, timeout)
 
-    @command("Restart {node_id}", tip="Starts it with the same address and files, after a controlled shutdown if it is running.")
+    @command(
+        "Restart {node_id}", tip="Starts it with the same address and files, after a controlled shutdown if it is running.", menu=FAULTS
+    )
     def restart(self, node_id: NodeId) -> None:
         """Start a node again on its old address and files. If it runs, it gets a controlled shutdown first."""
         if not self._supervisor.is_down(node_id):
             self.stop(node_id)
         self._supervisor.start(node_id)
 
-    @command("Pause {node_id}", tip="Stops it from answering. Its sockets stay open.")
+    @command("Pause {node_id}", tip="Stops it from answering. Its sockets stay open.", menu=FAULTS)
     def pause(self, node_id: NodeId) -> None:
         """Stop a node from responding, with its sockets open."""
         self._supervisor.pause(node_id)
 
-    @command("Resume {node_id}", tip="Lets a paused node answer again.")
+    @command("Resume {node_id}", tip="Lets a paused node answer again.", menu=FAULTS)
     def resume(self, node_id: NodeId) -> None:
         """Let a paused node continue."""
         self._supervisor.resume(node_id)

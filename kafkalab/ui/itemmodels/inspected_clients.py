@@ -61,7 +61,7 @@ def inspect_group(group: Group, now_ms: float) -> Inspection:
         )
         for member in group.members
     ]
-    shown.actions = [("group.show", tr("Groups"))]
+    shown.actions = [("group.show", tr("Open"))]
     return shown
 
 
@@ -116,7 +116,7 @@ def inspect_client(model: ClusterModel, client: Client) -> Inspection:
         for one in own[:ROWS_LISTED_MAX]
     ]
     show_metrics(shown, own)
-    shown.actions = [("clients.show", tr("Clients"))]
+    shown.actions = [("clients.show", tr("Open"))]
     return shown
 
 
@@ -156,5 +156,5 @@ def inspect_connection(model: ClusterModel, connection: Connection) -> Inspectio
     shown.more_title = tr("APIs used") if level.apis else ""
     shown.more = [Fact(f"{name} v{version}", format_count(count)) for name, version, count in level.apis[:_APIS_LISTED_MAX]]
     show_metrics(shown, [connection])
-    shown.actions = [("clients.show", tr("Clients"))]
+    shown.actions = [("clients.show", tr("Open"))]
     return shown

@@ -50,7 +50,7 @@ def inspect_transaction(model: ClusterModel, transaction: Transaction, now_ms: f
         shown.more.append(Fact(str(tp), waits or tr("nothing waits"), tone, Link.of_partition(*tp), prose=True))
     if len(listed) > ROWS_LISTED_MAX:
         shown.more.append(Fact(tr("and {count} more").format(count=format_count(len(listed) - ROWS_LISTED_MAX)), "", Tone.MUTED))
-    shown.actions = [("transactions.show", tr("Transactions"))]
+    shown.actions = [("transactions.show", tr("Open"))]
     return shown
 
 

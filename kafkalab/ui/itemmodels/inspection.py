@@ -52,7 +52,7 @@ def inspect(model: ClusterModel, link: Link | None, now_ms: float) -> Inspection
             return inspect_quorum(model)
         case LinkKind.LINK:
             return inspect_link(model, link)
-        case LinkKind.CLUSTER | LinkKind.FAILOVER:
+        case LinkKind.CLUSTER | LinkKind.FAILOVER | LinkKind.PLACE:
             return _cluster(model)
 
 
@@ -82,7 +82,7 @@ def _cluster(model: ClusterModel) -> Inspection:
         Fact(tr("clients"), UNKNOWN if model.attachment else model.client_words),
         Fact(
             tr("controller"),
-            tr("{id} ♛ epoch {epoch}").format(id=model.quorum.leader_id, epoch=model.quorum.epoch)
+            tr("{id} · epoch {epoch}").format(id=model.quorum.leader_id, epoch=model.quorum.epoch)
             if model.quorum.leader_id >= 0
             else UNKNOWN
             if model.attachment

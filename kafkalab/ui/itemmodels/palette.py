@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
@@ -28,6 +29,23 @@ class PaletteEntry:
     run: Callable[[], None]
     shortcut: str = ""
     reason: str = ""  # why it is disabled; empty if it is not
+    is_fault: bool = False
+
+
+def _words(text: str) -> list[str]:
+    return re.findall(r"[^\W\d]+", text.casefold())
+
+
+def _shares_a_word(query: str, title: str) -> bool:
+    return not set(_words(query)).isdisjoint(_words(title))
+
+
+def _is_meant(query: str, entry: PaletteEntry) -> bool:
+    """A fault is meant only if its verb was typed: the first word in English, the last in Korean."""
+    if not entry.is_fault:
+        return True
+    words = _words(entry.title)
+    return words[0 if "".join(words).isascii() else -1] in _words(query)
 
 
 class PaletteModel(QAbstractListModel):
@@ -38,6 +56,8 @@ class PaletteModel(QAbstractListModel):
         self._all: Sequence[PaletteEntry] = ()
         self._read: Callable[[str], PaletteEntry | None] = lambda query: None
         self._shown: list[PaletteEntry] = []
+        self.preselected = -1
+        """The row that Return runs at once; -1 if none."""
 
     def set_entries(self, entries: Sequence[PaletteEntry], read: Callable[[str], PaletteEntry | None] = lambda query: None) -> None:
         """Set all entries.
@@ -52,12 +72,14 @@ class PaletteModel(QAbstractListModel):
         """Show what matches, best first; equal matches keep their order. An empty query shows everything."""
         self.beginResetModel()
         if query.strip():
-            scored = [(score(query, entry.title), index) for index, entry in enumerate(self._all)]
-            order = sorted((-fit, index) for fit, index in scored if fit != NO_MATCH)
+            listed = ((index, one) for index, one in enumerate(self._all) if not one.is_fault or _shares_a_word(query, one.title))
+            scored = ((score(query, one.title), index, one) for index, one in listed)
+            order = sorted((not _is_meant(query, one), -fit, index) for fit, index, one in scored if fit != NO_MATCH)
             typed = self._read(query)
-            self._shown = [*([typed] if typed is not None else []), *(self._all[index] for _, index in order[:ROWS_MAX])]
+            self._shown = [*([typed] if typed is not None else []), *(self._all[index] for *_, index in order[:ROWS_MAX])]
         else:
             self._shown = list(self._all[:ROWS_MAX])
+        self.preselected = 0 if self._shown and _is_meant(query, self._shown[0]) else -1
         self.endResetModel()
 
     def entry(self, row: int) -> PaletteEntry | None:

@@ -1,4 +1,4 @@
-"""The explorer's tree: controllers, brokers, topics with their partitions, groups, clients.
+"""The sidebar's tree: the cluster with its nodes, topics with their partitions, clients and groups.
 
 The tree is updated by comparing the rows that it should have with those that it has: rows that stay keep their index, so selection
 and expansion survive every change.
@@ -13,26 +13,20 @@ from typing import Any, Final
 from PySide6.QtCore import QAbstractItemModel, QModelIndex, QObject, Qt
 
 from kafkalab.ui.itemmodels.roles import NO_PARENT, ColourRole, GlyphRole, Index, LinkRole, NameRole, RemarkRole, ToneRole
-from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.elections import raft_state
-from kafkalab.ui.model.entities import Node, Partition, Topic
+from kafkalab.ui.model.entities import Group, Node, Partition, Topic
 from kafkalab.ui.model.faults import describe_offset
+from kafkalab.ui.model.groups import has_offsets
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.progress import logs_words
-from kafkalab.ui.model.states import NODE_SIGNS, Sign, Tone
+from kafkalab.ui.model.states import NODE_SIGNS, NodeState, Sign, Tone
 from kafkalab.ui.theme.formats import format_ago, format_count
 
-CONTROLLERS, BROKERS, TOPICS, GROUPS, CLIENTS = range(5)
+NODES, TOPICS, CLIENTS = range(3)
 _NAMED: Final = frozenset({LinkKind.TOPIC, LinkKind.GROUP, LinkKind.CLIENT})
-SECTIONS: Final = (
-    translatable("Controllers"),
-    translatable("Brokers"),
-    translatable("Topics"),
-    translatable("Groups"),
-    translatable("Clients"),
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +39,7 @@ class _Face:
     tone: Tone = Tone.TEXT
     colour: int | None = None
     tip: str = ""
-    remark: str = ""  # the end of the text, after a name
+    remark: str = ""  # at the right end of the row
 
 
 @dataclass(slots=True, eq=False)
@@ -56,18 +50,21 @@ class _Item:
     children: list[_Item] = field(default_factory=list)
 
 
-class ExplorerModel(QAbstractItemModel):
-    """The cluster as a tree."""
+class SidebarModel(QAbstractItemModel):
+    """The cluster as a tree.
 
-    def __init__(self, cluster: ClusterModel, parent: QObject | None = None) -> None:
+    :param places: the top rows with their titles: cluster, topics, clients, and any others.
+    """
+
+    def __init__(self, cluster: ClusterModel, places: Sequence[tuple[Link, str]], parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._cluster = cluster
         self._show_internal = False
         self._filter = ""
         self._no_leader = cluster.no_leader
         self._root = _Item(_Face(Link.cluster(), ""), None, 0)
-        self._root.children = [_Item(_Face(Link.cluster(), tr(title)), self._root, row) for row, title in enumerate(SECTIONS)]
-        self._by_link: dict[Link, _Item] = {}
+        self._root.children = [_Item(_Face(link, title), self._root, row) for row, (link, title) in enumerate(places)]
+        self._by_link = {item.face.key: item for item in self._root.children}
 
     # --- updating -----------------------------------------------------------------------------
 
@@ -80,7 +77,6 @@ class ExplorerModel(QAbstractItemModel):
         """Show only topics, partitions, groups and clients whose names contain this, and all nodes."""
         self._filter = text.strip().lower()
         self._sync_topics()
-        self._sync_groups()
         self._sync_clients()
 
     @property
@@ -96,7 +92,6 @@ class ExplorerModel(QAbstractItemModel):
         """Update everything."""
         self._sync_nodes(now_ms)
         self._sync_topics()
-        self._sync_groups()
         self._sync_clients()
 
     def apply(self, changes: ChangeSet, now_ms: float) -> None:
@@ -107,13 +102,14 @@ class ExplorerModel(QAbstractItemModel):
             self._sync_topics()
         elif Part.PARTITIONS in changes:
             self._touch_partitions(changes)
-        if Part.GROUPS in changes:
-            self._sync_groups()
-        if Part.CLIENTS in changes:
+        if changes.touches(Part.GROUPS, Part.CLIENTS):
             self._sync_clients()
 
     def tick(self, now_ms: float) -> None:
-        """Update the times since nodes went down."""
+        """Update lags, and the times since nodes went down."""
+        for group in self._cluster.groups.values():
+            if (item := self._by_link.get(group.link)) is not None:
+                self._set_face(item, _group_face(group))
         if any(node.is_down for node in self._cluster.nodes.values()):
             self._sync_nodes(now_ms)
 
@@ -131,9 +127,8 @@ class ExplorerModel(QAbstractItemModel):
         return self.index(section, 0)
 
     def _sync_nodes(self, now_ms: float) -> None:
-        nodes = [node for _, node in sorted(self._cluster.nodes.items())]
-        self._sync(self._root.children[CONTROLLERS], [self._controller_face(node, now_ms) for node in nodes if node.is_controller])
-        self._sync(self._root.children[BROKERS], [self._broker_face(node, now_ms) for node in nodes if node.is_broker])
+        nodes = sorted(self._cluster.nodes.values(), key=lambda node: (not node.is_broker, node.node_id))
+        self._sync(self._root.children[NODES], [self._with_faults(self._node_face(node, now_ms), node) for node in nodes])
 
     def _sync_topics(self) -> None:
         self._no_leader = self._cluster.no_leader
@@ -160,52 +155,43 @@ class ExplorerModel(QAbstractItemModel):
             if item is not None and topic is not None and number in topic.partitions:
                 self._set_face(item, _partition_face(topic.partitions[number], self._no_leader))
 
-    def _sync_groups(self) -> None:
-        faces = []
-        for _, group in sorted(self._cluster.groups.items()):
-            if not self._matches(group.group_id):
-                continue
-            members = len(group.members)
-            sign = group.sign
-            tone = Tone.TEXT if sign.tone is Tone.OK else sign.tone
-            remark = f" {sign.word} · {format_count(members)}"
-            faces.append(_Face(group.link, group.group_id + remark, tone=tone, tip=tr_message(group.cause), remark=remark))
-        self._sync(self._root.children[GROUPS], faces)
-
     def _sync_clients(self) -> None:
-        faces = []
-        for _, client in sorted(self._cluster.clients.items(), key=lambda entry: (entry[1].kind == "group", entry[1].title)):
-            if not any(map(self._matches, (client.title, *client.client_ids))):
-                continue
-            tone = Tone.TEXT if client.connections else Tone.MUTED
-            members = "".join(client.title.rpartition(" (")[1:]) if client.kind == "group" else ""
-            faces.append(_Face(Link.client(client.key), client.title, tone=tone, tip=client.subtitle, remark=members))
+        """A group's row stands for its members too."""
+        clients = [one for one in self._cluster.clients.values() if any(map(self._matches, (one.title, *one.client_ids)))]
+        faces = [
+            _Face(one.link, one.title, "▸", Tone.TEXT if one.connections else Tone.MUTED, tip=one.subtitle)
+            for one in sorted(clients, key=lambda one: one.title)
+            if one.kind != "group"
+        ]
+        by_member = {one.group_id for one in clients if one.kind == "group"}
+        faces += [_group_face(group) for name, group in sorted(self._cluster.groups.items()) if name in by_member or self._matches(name)]
         self._sync(self._root.children[CLIENTS], faces)
 
-    def _controller_face(self, node: Node, now_ms: float) -> _Face:
-        member = self._cluster.quorum.members.get(node.node_id)
-        if node.is_down or member is None:
-            return self._broker_face(node, now_ms)
-        crown = " ♛" if self._cluster.quorum.leader_id == node.node_id else ""
-        return self._with_faults(
-            _Face(node.link, f"{node.node_id} {raft_state(member.state)}{crown}", "⬡", _node_tone(node), tip=tr_message(node.cause)), node
-        )
-
-    def _broker_face(self, node: Node, now_ms: float) -> _Face:
-        return self._with_faults(_broker_face(node, now_ms), node)
+    def _node_face(self, node: Node, now_ms: float) -> _Face:
+        sign, quorum = NODE_SIGNS[node.state], self._cluster.quorum
+        words, tip = sign.word, node.obstacle or tr_message(node.cause) or node.address
+        if node.state is NodeState.IN_SERVICE:
+            words = tr("active") if quorum.leader_id == node.node_id else ""
+            tip = raft_state(member.state) if (member := quorum.members.get(node.node_id)) is not None and node.is_controller else tip
+        elif node.is_down and node.since_ms > 0:
+            words = tr("{state} {ago}").format(state=words, ago=format_ago(now_ms - node.since_ms))
+        if node.logs is not None and node.logs.total:
+            words += f" {100 * node.logs.done // node.logs.total} %"
+            tip = logs_words(node.logs)
+        return _Face(node.link, node.name, tone=Tone.TEXT if sign.tone is Tone.OK else sign.tone, tip=tip, remark=words)
 
     def _with_faults(self, face: _Face, node: Node) -> _Face:
         """Add faults of links and clock to the state, which may not show them."""
         if node.clock_offset_s and not node.is_down:
             tip = tr("its clock is {offset}").format(offset=describe_offset(node.clock_offset_s))
-            face = replace(face, text=f"{face.text} · " + tr("clock"), tone=Tone.WARN if face.tone is Tone.TEXT else face.tone, tip=tip)
+            face = replace(face, remark=_joined(face.remark, tr("clock")), tone=Tone.WARN if face.tone is Tone.TEXT else face.tone, tip=tip)
         cuts = sum(link.is_cut for link in self._cluster.faults.of(node.node_id))
         if not cuts or node.is_down:
             return face
         # If one node is isolated, each of the others has a cut link too: only the isolated one is coloured.
         isolated = 2 * cuts > len(self._cluster.nodes) - 1
         tone = Tone.WARN if face.tone is Tone.TEXT and isolated else face.tone
-        return replace(face, text=f"{face.text} · " + trn("{n} cut", "{n} cuts", cuts), tone=tone)
+        return replace(face, remark=_joined(face.remark, trn("{n} cut", "{n} cuts", cuts)), tone=tone)
 
     def _sync(self, parent: _Item, faces: Sequence[_Face]) -> None:
         """Make the children of ``parent`` be ``faces``, touching as few rows as possible."""
@@ -232,7 +218,6 @@ class ExplorerModel(QAbstractItemModel):
         parent.children.insert(row, item)
         for later in range(row + 1, len(parent.children)):
             parent.children[later].row = later
-        # A node that is both controller and broker is selected among the brokers, because these are inserted last.
         self._by_link[face.key] = item
         self.endInsertRows()
 
@@ -292,11 +277,11 @@ class ExplorerModel(QAbstractItemModel):
             return face.text
         if role == Qt.ItemDataRole.ToolTipRole:
             # The row may be elided.
-            return "\n".join(dict.fromkeys(filter(None, (face.text, face.tip))))
+            return "\n".join(filter(None, (" · ".join(filter(None, (face.text, face.remark))), face.tip)))
         if role == Qt.ItemDataRole.AccessibleTextRole:
-            return face.text if item.parent is not self._root else f"{face.text}, {len(item.children)}"
+            return ", ".join(filter(None, (face.text, str(len(item.children)) if item.parent is self._root else face.remark)))
         if role == LinkRole:
-            return None if item.parent is self._root else face.key
+            return face.key
         if role == ToneRole:
             return face.tone
         if role == NameRole:
@@ -310,21 +295,15 @@ class ExplorerModel(QAbstractItemModel):
         return None
 
 
-def _node_tone(node: Node) -> Tone:
-    tone = NODE_SIGNS[node.state].tone
-    return Tone.TEXT if tone is Tone.OK else tone
+def _joined(*parts: str) -> str:
+    return " · ".join(filter(None, parts))
 
 
-def _broker_face(node: Node, now_ms: float) -> _Face:
-    sign = NODE_SIGNS[node.state]
-    words = f"{node.node_id} {sign.word}"
-    if node.is_down and node.since_ms > 0:
-        words = tr("{state} {ago}").format(state=words, ago=format_ago(now_ms - node.since_ms))
-    tip = tr_message(node.cause) or node.address
-    if node.logs is not None and node.logs.total:
-        words += f" {100 * node.logs.done // node.logs.total} %"
-        tip = logs_words(node.logs)
-    return _Face(node.link, words, sign.glyph, _node_tone(node), tip=tip)
+def _group_face(group: Group) -> _Face:
+    is_settled = group.sign.tone not in (Tone.WARN, Tone.ERROR) and has_offsets(group)
+    remark = tr("lag {lag}").format(lag=format_count(group.lag)) if is_settled else group.sign.word
+    tip = _joined(group.sign.word, trn("{n} member", "{n} members", len(group.members)), tr_message(group.cause))
+    return _Face(group.link, group.group_id, "◂", Tone.TEXT if group.members else Tone.MUTED, tip=tip, remark=remark)
 
 
 def _topic_face(topic: Topic) -> _Face:
@@ -332,12 +311,15 @@ def _topic_face(topic: Topic) -> _Face:
 
 
 def _partition_face(partition: Partition, no_leader: Sign) -> _Face:
-    leader = partition.serving_leader
-    elr = f" elr {' '.join(map(str, partition.elr))}" if partition.elr else ""
-    moves = " ".join(f"{sign}{one}" for sign, ids in (("+", partition.adding), ("−", partition.removing)) for one in ids)
-    more = elr + (f" {moves}" if moves else "")
+    name, leader = str(partition.topic_partition), partition.serving_leader
+    lists = (
+        (tr("in sync {brokers}"), partition.isr),
+        (tr("eligible to lead {brokers}"), partition.elr),
+        (tr("adding {brokers}"), partition.adding),
+        (tr("removing {brokers}"), partition.removing),
+        (tr("acks=all waits for {brokers}: in the ISR, but not answering"), partition.silent),
+    )
+    tip = _joined(*(text.format(brokers=", ".join(map(str, sorted(ids)))) for text, ids in lists if ids))
     if leader < 0:
-        return _Face(partition.link, f"{partition.partition} {no_leader.glyph} {no_leader.word}{more}", tone=no_leader.tone)
-    silent = ", ".join(map(str, partition.silent))
-    tip = tr("acks=all waits for {brokers}: in the ISR, but not answering").format(brokers=silent) if silent else ""
-    return _Face(partition.link, f"{partition.partition} ★{leader} isr {partition.isr_words}{more}", tip=tip)
+        return _Face(partition.link, name, tone=no_leader.tone, tip=tip, remark=no_leader.word)
+    return _Face(partition.link, name, tip=tip, remark=tr("leader {id}").format(id=leader))

@@ -29,10 +29,12 @@ class LinkKind(StrEnum):
     CONNECTION = "connection"
     FAILOVER = "failover"
     LINK = "link"
+    PLACE = "place"
 
 
 _NAMES: Final = {
     LinkKind.PARTITION: "{name}-{partition}",
+    LinkKind.PLACE: "{name}",
     LinkKind.CLUSTER: translatable("cluster"),
     LinkKind.QUORUM: translatable("quorum"),
     LinkKind.FAILOVER: translatable("failover"),
@@ -61,6 +63,11 @@ class Link:
     def cluster(cls) -> Link:
         """The cluster as a whole."""
         return cls(LinkKind.CLUSTER)
+
+    @classmethod
+    def place(cls, key: str) -> Link:
+        """A page that lists things, such as all topics."""
+        return cls(LinkKind.PLACE, name=key)
 
     @classmethod
     def node(cls, node_id: int) -> Link:
@@ -128,4 +135,5 @@ class Link:
         if self.kind is LinkKind.LINK:
             other = Link.node(self.other_id) if self.other_id >= 0 else tr("clients")
             return tr("link between {one} and {other}").format(one=Link.node(self.node_id), other=other)
-        return tr(_NAMES[self.kind]).format(name=self.name, partition=self.partition, id=self.node_id, connection=self.connection_id)
+        name = self.name.partition(":")[2] if self.kind is LinkKind.CLIENT else self.name
+        return tr(_NAMES[self.kind]).format(name=name, partition=self.partition, id=self.node_id, connection=self.connection_id)

@@ -1,14 +1,13 @@
-"""What a feature gets from the window, and how it adds views, actions, menu entries and drop handlers to it."""
+"""What a feature gets from the window, and how it adds pages, tabs, actions and drop handlers to it."""
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from PySide6.QtCore import QObject, QPoint, Signal
+from PySide6.QtCore import QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMainWindow, QWidget
 
@@ -20,10 +19,11 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.shell.appearance import Appearance
 from kafkalab.ui.shell.inspector import InspectorPanel
+from kafkalab.ui.shell.page_head import Diagnosis
 from kafkalab.ui.shell.questions import Questions
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.shortcuts import Shortcuts
-from kafkalab.ui.shell.stage import OVERVIEW, Build, Page, Stage, View, view_of
+from kafkalab.ui.shell.stage import Build, Page, Stage, Tab
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.shell.top_bar import TopBar
 from kafkalab.ui.theme.tokens import Theme
@@ -58,6 +58,7 @@ class WindowContext(QObject):
     menu_requested = Signal(object, QPoint)  # Link, position on the screen
     link_shown = Signal(object)  # Link
     help_requested = Signal(str)
+    explanation_requested = Signal(object)  # Link, whose latest event the timeline is to show
 
     def __init__(self, window: QMainWindow, cluster: ClusterModel, gateway: CommandGateway, settings: WindowSettings) -> None:
         super().__init__(window)
@@ -71,7 +72,7 @@ class WindowContext(QObject):
         self.saved.setParent(self)
         self.questions = Questions()
         self.appearance = Appearance(window, settings)
-        self.selection = Selection(self)
+        self.selection = Selection(self, lambda: self.stage.current)
         self.registry = ActionRegistry(window)
         self.shortcuts = Shortcuts(self.registry, self.saved)
         self.jobs = Jobs(self)
@@ -81,7 +82,8 @@ class WindowContext(QObject):
         self.inspector = InspectorPanel(cluster, self.selection, self.registry)
         self.services: dict[str, object] = {}
         """What features offer to each other, by name."""
-        self.menu_entries: defaultdict[LinkKind, list[str]] = defaultdict(list)
+        self.diagnoses: dict[LinkKind, Callable[[Link], Diagnosis | None]] = {}
+        """What is wrong with a thing, by its kind. The sidebar marks the things that have a diagnosis."""
         self.drop_handlers: list[DropHandler] = []
         self._tab_of: dict[LinkKind, tuple[str, str]] = {}
         self._why_no_page: Callable[[str, str], str] = lambda view, tab: ""
@@ -109,32 +111,28 @@ class WindowContext(QObject):
 
     # --- adding to the window ------------------------------------------------------------------
 
-    def add_view(self, key: str, title: str, build: Build | None = None, *, order: int, help_page: str = "") -> None:
-        """Add a view to the stage. Without ``build`` it consists of the tabs that are added to it."""
-        self.stage.add(View(key, title, order, help_page))
-        if build is not None:
-            self.add_tab(key, "main", title, build, order=0)
+    def add_page(self, page: Page) -> None:
+        """Add a page, to which tabs can be added before and after. The sidebar lists it if it is a place."""
+        self.stage.add_page(page)
+        if page.kind is not LinkKind.PLACE:
+            self._tab_of[page.kind] = page.key, ""
 
     def add_tab(
-        self, view: str, key: str, title: str, build: Build, *, order: int, help_page: str = "", shows: Iterable[LinkKind] = ()
-    ) -> Page:
-        """Add a tab to a view, or replace the one with this key. :meth:`show_link` opens it for the kinds in ``shows``."""
+        self, page: str, key: str, title: str, build: Build, *, order: int, help_page: str = "", shows: Iterable[LinkKind] = ()
+    ) -> Tab:
+        """Add a tab to a page. :meth:`show_link` opens it for the kinds in ``shows``."""
 
         def build_content() -> QWidget:
             content = self.adopt(build())
             for number, table in enumerate(content.findChildren(RowTable)):
-                table.keep_columns(self.settings, f"{view}.{key}.{number}")
+                table.keep_columns(self.settings, f"{page}.{key}.{number}")
             return content
 
-        page = Page(key, build_content, order, help_page)
-        page.why_not = lambda: self._why_no_page(view, key)
-        self.stage.views[view].add(page, title)
-        self._tab_of.update(dict.fromkeys(shows, (view, key)))
-        return page
-
-    def set_overview(self, view: str, build: Build, *, help_page: str = "") -> None:
-        """Put a widget above the tabs of a view, such as the table of all topics."""
-        self.add_tab(view, OVERVIEW, "", build, order=0, help_page=help_page)
+        tab = Tab(key, title, build_content, order, help_page)
+        tab.why_not = lambda: self._why_no_page(page, key)
+        self.stage.add_tab(page, tab)
+        self._tab_of.update(dict.fromkeys(shows, (page, key)))
+        return tab
 
     def adopt(self, widget: QWidget) -> QWidget:
         """Keep a widget up to date: its ``set_theme`` is called if it has one, and a view or picture follows the model."""
@@ -160,11 +158,6 @@ class WindowContext(QObject):
         picture.context_requested.connect(self.menu_requested)
         picture.action_requested.connect(self.notice_chosen)
 
-    def add_menu_entries(self, kinds: Iterable[LinkKind], *actions: str) -> None:
-        """Add actions, by name, to the context menu of these kinds of things."""
-        for kind in kinds:
-            self.menu_entries[kind] += actions
-
     def add_inspector_button(self, kinds: Iterable[LinkKind], action: str, text: str = "") -> None:
         """Give the inspector a button for an action while one of these kinds of things is selected."""
         for kind in kinds:
@@ -175,31 +168,45 @@ class WindowContext(QObject):
         self.drop_handlers.append(DropHandler(text, accepts, take))
 
     def restrict(self, *, pages: Callable[[str, str], str], actions: Callable[[str], str]) -> None:
-        """Make pages (by view and tab) and actions (by name) unavailable. Each function returns the reason, or an empty string."""
+        """Make tabs (by page and key) and actions (by id) unavailable. Each function returns the reason, or an empty string."""
         self._why_no_page = pages
         self.registry.restriction = actions
         self.registry.refresh()
-        for page in self.stage.pages():
+        for page in self.stage.all_tabs():
             if page.isVisible():
                 page.show_content()
 
     # --- using the window ----------------------------------------------------------------------
 
-    def page(self, view: str, tab: str = "") -> QWidget:
-        """The content of a tab, by default of the view's current one. It is built now if need be."""
-        shown = self.stage.views[view]
-        return (shown.pages[tab] if tab else shown.current).content()
+    def content(self, page: str, tab: str = "") -> QWidget:
+        """The content of a tab, by default of the page's current one. It is built now if need be."""
+        return (self.stage.tabs[page][tab] if tab else self.stage.tab_of(page)).content()
 
-    def show_view(self, view: str, tab: str = "") -> None:
-        """Switch to a view, and to one of its tabs if that is given."""
-        self.stage.show_view(view, tab)
+    def home_of(self, link: Link) -> tuple[str, str]:
+        """The page that shows most about a thing, and its tab if a particular one does."""
+        if link.kind is LinkKind.PLACE:
+            return link.name, ""
+        return self._tab_of[LinkKind.TOPIC if link.kind in TOPIC_KINDS else link.kind]
+
+    def show_page(self, page: str, tab: str = "") -> None:
+        """Switch to a page, and to one of its tabs if that is given."""
+        self.stage.show_page(page, tab)
+
+    def show_field(self, page: str, tab: str) -> None:
+        """Switch to a tab, and put the cursor into its field."""
+        self.show_page(page, tab)
+        self.content(page, tab).setFocus(Qt.FocusReason.ShortcutFocusReason)
 
     def show_link(self, link: Link) -> None:
-        """Select a thing, and switch to the view that shows most about it."""
-        self.stage.show_view(*self._tab_of.get(link.kind, (view_of(link), "")))
+        """Select a thing, and switch to its page."""
         if link.kind is not LinkKind.FAILOVER:
             self.selection.select(link)
+        self.show_page(*self.home_of(link))
         self.link_shown.emit(link)
+
+    def diagnose(self, link: Link) -> Diagnosis | None:
+        """What is wrong with a thing."""
+        return self.diagnoses[link.kind](link) if link.kind in self.diagnoses and self.cluster.exists(link) else None
 
     def show_context_menu(self, link: Link, position: QPoint) -> None:
         """Select a thing, and open the menu of its actions at a position on the screen."""
@@ -210,7 +217,7 @@ class WindowContext(QObject):
         self.help_requested.emit(page)
 
     def tell(self, text: str, *, error: bool = False, action: QAction | None = None) -> None:
-        """Show a message above the stage."""
+        """Show a message at the foot of the stage."""
         self.stage.banner.say(text, error=error, action=action)
 
     def tell_failure(self, result: CommandResult) -> None:

@@ -11,24 +11,24 @@ from PySide6.QtWidgets import QDockWidget, QMainWindow, QWidget
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.widgets.basic import DockTitle
 
-EXPLORER: Final = translatable("Explorer")
+SIDEBAR: Final = translatable("Sidebar")
 INSPECTOR: Final = translatable("Inspector")
 TIMELINE: Final = translatable("Timeline")
-EXPLORER_WIDTH: Final = 212
+SIDEBAR_WIDTH: Final = 224
 INSPECTOR_WIDTH: Final = 300
-TIMELINE_HEIGHT: Final = 166
-LOW_TIMELINE_HEIGHT: Final = 102
+TIMELINE_HEIGHT: Final = 222
+LOW_TIMELINE_HEIGHT: Final = 174
 TALL_FROM: Final = 820
 """In a lower window, as on a laptop, the timeline leaves more of the height to the stage."""
 _AREAS: Final = {
-    EXPLORER: Qt.DockWidgetArea.LeftDockWidgetArea,
+    SIDEBAR: Qt.DockWidgetArea.LeftDockWidgetArea,
     INSPECTOR: Qt.DockWidgetArea.RightDockWidgetArea,
     TIMELINE: Qt.DockWidgetArea.BottomDockWidgetArea,
 }
 
 
 class Docks:
-    """Explorer on the left, inspector on the right, timeline at the bottom, until the user moves them."""
+    """Sidebar on the left, inspector on the right, timeline at the bottom, until the user moves them."""
 
     def __init__(self, window: QMainWindow) -> None:
         self._window = window
@@ -43,25 +43,26 @@ class Docks:
     def add(self, title: str, panel: QWidget, *extras: QWidget) -> None:
         """Put a panel into a dock of its own, with ``extras`` in the title bar."""
         dock = QDockWidget(tr(title), self._window)
-        dock.setObjectName(f"dock.{title.lower()}")
+        # Saved layouts know the sidebar by its former name.
+        dock.setObjectName("dock.explorer" if title == SIDEBAR else f"dock.{title.lower()}")
         dock.setWidget(panel)
-        dock.setTitleBarWidget(DockTitle(tr(title), *extras))
+        dock.setTitleBarWidget(QWidget() if title == SIDEBAR else DockTitle(tr(title), *extras))
         dock.setAccessibleName(tr(title))
         self._window.addDockWidget(_AREAS[title], dock)
         self._docks[title] = dock
 
     def reset(self, *hidden: str) -> None:
-        """Restore the original places and sizes, and hide the named docks."""
+        """Restore the original places and sizes, with the timeline folded, and hide the named docks."""
         for title, dock in self._docks.items():
             dock.setFloating(False)
             self._window.addDockWidget(_AREAS[title], dock)
-            dock.setVisible(title not in hidden)
+            dock.setVisible(title not in (INSPECTOR, TIMELINE, *hidden))
         self.resize()
 
     def resize(self) -> None:
         """Restore the original sizes."""
-        beside = [self._docks[EXPLORER], self._docks[INSPECTOR]]
-        self._window.resizeDocks(beside, [EXPLORER_WIDTH, INSPECTOR_WIDTH], Qt.Orientation.Horizontal)
+        beside = [self._docks[SIDEBAR], self._docks[INSPECTOR]]
+        self._window.resizeDocks(beside, [SIDEBAR_WIDTH, INSPECTOR_WIDTH], Qt.Orientation.Horizontal)
         self._window.resizeDocks(
             [self._docks[TIMELINE]],
             [TIMELINE_HEIGHT if self._window.height() >= TALL_FROM else LOW_TIMELINE_HEIGHT],
@@ -71,4 +72,5 @@ class Docks:
     def enlarge_timeline(self) -> None:
         """Restore the original places, with two fifths of the height for the timeline."""
         self.reset()
+        self._docks[TIMELINE].show()
         self._window.resizeDocks([self._docks[TIMELINE]], [self._window.height() * 2 // 5], Qt.Orientation.Vertical)

@@ -16,6 +16,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.facts import facts_of
 from kafkalab.ui.theme.plain_text import window_title
+from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.row_table import RowTable
 from kafkalab.ui.widgets.saving import ExportCancelled, ask_path, with_progress, write_failure
 
@@ -27,17 +28,19 @@ class Exports:
         self._context = context
         self._stage = context.stage
         add = context.registry.add
-        add("export.picture", tr("Export view as image…"), self._picture, menu="File", shortcut="Ctrl+E")
-        add("export.table", tr("Export view as table…"), self._table, menu="File", shortcut="Ctrl+Shift+E")
-        add("export.timeline", tr("Export timeline…"), partial(self._ask_for_table, "timeline", timeline), menu="File")
+        add(Action("export.picture", tr("Export view as image…"), self._picture, menu="File", shortcut="Ctrl+E"))
+        add(Action("export.table", tr("Export view as table…"), self._table, menu="File", shortcut="Ctrl+Shift+E"))
+        add(Action("export.timeline", tr("Export timeline…"), partial(self._ask_for_table, "timeline", timeline), menu="File"))
         add(
-            "view.table",
-            tr("Show view as table"),
-            self._show_table,
-            menu="View",
-            shortcut="Ctrl+Shift+T",
-            tip=tr("The facts of a picture as rows, which a screen reader can read"),
-            why_not=lambda: tr("This view is a table already.") if self._own_export() else "",
+            Action(
+                "view.table",
+                tr("Show view as table"),
+                self._show_table,
+                menu="View",
+                shortcut="Ctrl+Shift+T",
+                tip=tr("The facts of a picture as rows, which a screen reader can read"),
+                why_not=lambda: tr("This view is a table already.") if self._own_export() else "",
+            )
         )
 
     def write_to(self, path: Path, write: Callable[[Path], None]) -> None:
@@ -53,13 +56,12 @@ class Exports:
 
     def _own_export(self) -> str:
         """The name of the action by which the current tab exports itself, if its rows are not all in memory."""
-        return getattr(self._stage.current_view.current.built, "export_action", "")
+        return getattr(self._stage.tab.built, "export_action", "")
 
     def _picture(self) -> None:
         from kafkalab.ui.widgets.pictures import PICTURE_FILTERS, write_picture
 
-        view = self._stage.current_view
-        shown = view if len(view.pages) > 1 else view.current.built or view
+        view, shown = self._stage.page, self._stage.tab.built or self._stage.tab
         self._ask_path(f"{view.key}.png", PICTURE_FILTERS, lambda path: write_picture(shown, path, view.title))
 
     def _table(self) -> None:
@@ -69,7 +71,7 @@ class Exports:
             self._ask_for_table(self._stage.current, facts_of(self._context, self._stage.current))
 
     def _show_table(self) -> None:
-        view = self._stage.current_view
+        view = self._stage.page
         dialog = QDialog(self._context.window)
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.setWindowTitle(window_title(view.title))

@@ -7,15 +7,14 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.calls import COMMANDS, PYTHON_PREFIX, Call, Command, Kind, Several, call, link_of, parse_order, party
-from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
+from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.itemmodels.palette import PaletteEntry
 from kafkalab.ui.language import tr, tr_message, translatable
-from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node, Partition
 from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.dialogs.any_command import AnyCommandDialog
 from kafkalab.ui.shell.dialogs.command_dialogs import (
     ALL_OTHERS,
@@ -30,23 +29,15 @@ from kafkalab.ui.shell.dialogs.command_dialogs import (
     LinkFaultDialog,
     ReassignDialog,
 )
-from kafkalab.ui.shell.questions import Order, Questions
-from kafkalab.ui.shell.selection import Selection
-from kafkalab.ui.widgets.actions import ActionRegistry
+from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.shell.stage import TOPICS
+from kafkalab.ui.widgets.actions import Action
 
 MENU: Final = "Faults"
-OFFERED: Final = frozenset(
-    {
-        *("kill", "stop", "restart", "pause", "resume", "power_loss"),
-        *("fill_disk", "break_disk", "heal_disk", "jump_clock"),
-        *("isolate", "cut", "delay", "lose", "slow", "heal"),
-        *("add_partitions", "delete_records", "empty_topic", "move_replicas", "propose_plan", "throttle_moves", "cancel_moves"),
-        *("reset_offsets", "set_offsets", "remove_members", "delete_group"),
-        *("add_broker", "remove_broker", "add_acl", "remove_acl"),
-        *("add_controller", "remove_controller", "create_topic", "delete_topic", "elect_leaders", "reassign"),
-    }
-)
-"""Commands with an action written here. All others get an action that asks for their arguments."""
+_PARTITION_KINDS: Final = (LinkKind.PARTITION, LinkKind.REPLICA)
+_OWN_KINDS: Final = (LinkKind.NODE, LinkKind.QUORUM)
+NODE_KINDS: Final = (*_OWN_KINDS, *_PARTITION_KINDS)
+"""The things that stand for a node: itself, or the one that leads or holds them."""
 SELECT_NODE: Final = translatable("Select a broker, a controller or a link first.")
 SELECT_PARTITION: Final = translatable("Select a partition first.")
 PAIRS_OFFERED_MAX: Final = 8
@@ -69,26 +60,14 @@ def _tip(name: str, code: str) -> str:
 class FaultActions(QObject):
     """Registers the actions and carries them out, after a dialog where arguments are needed."""
 
-    def __init__(
-        self,
-        cluster: ClusterModel,
-        gateway: CommandGateway,
-        selection: Selection,
-        registry: ActionRegistry,
-        window: QWidget,
-        target: Callable[[Link | None], Node | None],
-        questions: Questions,
-    ) -> None:
-        super().__init__(window)
-        self._cluster = cluster
-        self._gateway = gateway
-        self._selection = selection
-        self._window = window
+    def __init__(self, context: WindowContext, target: Callable[[Link | None], Node | None]) -> None:
+        super().__init__(context)
+        self._cluster, self._gateway, self._selection = context.cluster, context.gateway, context.selection
+        self._window, self._registry, self._questions = context.window, context.registry, context.questions
         self._target = target
-        self._questions = questions
         self._waiting: dict[int, CommandDialog] = {}
         self._dialog: CommandDialog | None = None
-        self._register(registry)
+        self._register()
 
     @property
     def dialog(self) -> CommandDialog | None:
@@ -97,18 +76,22 @@ class FaultActions(QObject):
 
     # --- registration --------------------------------------------------------------------------------
 
-    def _register(self, registry: ActionRegistry) -> None:
-        add = registry.add
+    def _register(self) -> None:
+        add = self._registry.add
         for kind, name, text, code, shortcut in _KINDS:
             add(
-                name,
-                self._label(tr(text)),
-                lambda kind=kind: self.ask(kind),  # type: ignore[misc]
-                menu=MENU,
-                shortcut=shortcut,
-                tip=partial(self._link_tip, kind, code),
-                why_not=lambda: "" if self._ends() is not None else tr(SELECT_NODE),
-                label=partial(self._label, tr(text)),
+                Action(
+                    name,
+                    self._label(tr(text)),
+                    partial(self.ask, kind),
+                    menu=MENU,
+                    on=() if kind == ISOLATE else (*_OWN_KINDS, LinkKind.LINK),
+                    commands=[kind],
+                    shortcut=shortcut,
+                    tip=partial(self._link_tip, kind, code),
+                    why_not=lambda: "" if self._ends() is not None else tr(SELECT_NODE),
+                    label=partial(self._label, tr(text)),
+                )
             )
         for name, text, act, example in (
             ("clock.jump", tr("Set the clock of {node}…"), self.ask_for_jump, ("jump_clock", 3600)),
@@ -118,86 +101,125 @@ class FaultActions(QObject):
         ):
             why_not = self._why_no_power_loss if name == "node.power_loss" else self._why_no_node
             tip, label = partial(self._node_tip, *example), partial(self._label, text)
-            add(name, label(), act, menu=MENU, tip=tip, why_not=why_not, label=label)
+            commands = [example[0], "fill_disk"] if name == "disk.break" else [example[0]]
+            add(Action(name, label(), act, menu=MENU, on=_OWN_KINDS, commands=commands, tip=tip, why_not=why_not, label=label))
         add(
-            "link.heal",
-            tr("Heal"),
-            self.heal_selected,
-            menu=MENU,
-            tip=lambda: _tip("heal", self._healing().python),
-            why_not=self._why_no_heal,
-            label=lambda: tr_message(self._healing().text(self._cluster.node_name)) if self._ends() is not None else tr("Heal"),
+            Action(
+                "link.heal",
+                tr("Heal"),
+                self.heal_selected,
+                on=(*NODE_KINDS, LinkKind.LINK),
+                commands=["heal"],
+                menu=MENU,
+                tip=lambda: _tip("heal", self._healing().python),
+                why_not=self._why_no_heal,
+                label=lambda: tr_message(self._healing().text(self._cluster.node_name)) if self._ends() is not None else tr("Heal"),
+            )
         )
         add(
-            "link.heal_all",
-            tr("Heal all links"),
-            lambda: self.do(call("heal")),
-            menu=MENU,
-            shortcut="Ctrl+Shift+H",
-            tip=_tip("heal", "lab.heal()"),
-            why_not=lambda: "" if self._cluster.faults else tr("No link has a fault."),
+            Action(
+                "link.heal_all",
+                tr("Heal all links"),
+                lambda: self.do(call("heal")),
+                menu=MENU,
+                on=[LinkKind.LINK, LinkKind.CLUSTER],
+                shortcut="Ctrl+Shift+H",
+                tip=_tip("heal", "lab.heal()"),
+                why_not=lambda: "" if self._cluster.faults else tr("No link has a fault."),
+            )
         )
         add(
-            "quorum.add",
-            tr("Add controller"),
-            lambda: self.do(call("add_controller")),
-            menu="Cluster",
-            tip=_tip("add_controller", "lab.add_controller()"),
-            why_not=lambda: "" if self._cluster.quorum.leader_id >= 0 else tr("The quorum has no leader."),
+            Action(
+                "quorum.add",
+                tr("Add controller"),
+                lambda: self.do(call("add_controller")),
+                on=(*_OWN_KINDS, LinkKind.CLUSTER),
+                commands=["add_controller"],
+                menu="Cluster",
+                tip=_tip("add_controller", "lab.add_controller()"),
+                why_not=lambda: "" if self._cluster.quorum.leader_id >= 0 else tr("The quorum has no leader."),
+            )
         )
         add(
-            "quorum.remove",
-            tr("Remove controller"),
-            self._remove_selected,
-            menu="Cluster",
-            tip=lambda: _tip("remove_controller", f"lab.remove_controller({self._node_meant(103)})"),
-            why_not=self._why_no_removal,
-            label=lambda: tr("Remove controller") if self._why_no_removal() else self._label(tr("Remove {node}")),
+            Action(
+                "quorum.remove",
+                tr("Remove controller"),
+                self._remove_selected,
+                menu="Node",
+                on=_OWN_KINDS,
+                commands=["remove_controller"],
+                destroys=True,
+                tip=lambda: _tip("remove_controller", f"lab.remove_controller({self._node_meant(103)})"),
+                why_not=self._why_no_removal,
+                label=lambda: tr("Remove controller") if self._why_no_removal() else self._label(tr("Remove {node}")),
+            )
         )
         add(
-            "cluster.elect",
-            tr("Elect preferred leaders"),
-            lambda: self.do(call("elect_leaders")),
-            menu="Cluster",
-            tip=tr("Makes the first replica of each partition its leader, if it is in sync.") + f" {PYTHON_PREFIX}lab.elect_leaders()",
-            why_not=lambda: "" if self._cluster.topics else tr("There are no partitions yet."),
+            Action(
+                "cluster.elect",
+                tr("Elect preferred leaders"),
+                lambda: self.do(call("elect_leaders")),
+                on=[LinkKind.CLUSTER, TOPICS],
+                commands=["elect_leaders"],
+                menu="Cluster",
+                tip=tr("Makes the first replica of each partition its leader, if it is in sync.") + f" {PYTHON_PREFIX}lab.elect_leaders()",
+                why_not=lambda: "" if self._cluster.topics else tr("There are no partitions yet."),
+            )
         )
         for unclean in (False, True):
             add(
-                "partition.elect_unclean" if unclean else "partition.elect",
-                tr("Elect any leader (unclean)") if unclean else tr("Elect preferred leader"),
-                lambda unclean=unclean: self._elect_selected(unclean),  # type: ignore[misc]
-                menu="Topic",
-                tip=lambda unclean=unclean: self._election_tip(unclean),  # type: ignore[misc]
-                why_not=lambda unclean=unclean: self._why_no_election(unclean),  # type: ignore[misc]
-                label=lambda unclean=unclean: self._election_label(unclean),  # type: ignore[misc]
+                Action(
+                    "partition.elect_unclean" if unclean else "partition.elect",
+                    tr("Elect any leader (unclean)") if unclean else tr("Elect preferred leader"),
+                    partial(self._elect_selected, unclean),
+                    menu="Topic",
+                    on=_PARTITION_KINDS,
+                    destroys=unclean,
+                    tip=partial(self._election_tip, unclean),
+                    why_not=partial(self._why_no_election, unclean),
+                    label=partial(self._election_label, unclean),
+                )
             )
         add(
-            "partition.reassign",
-            tr("Move replicas…"),
-            self.ask_for_replicas,
-            menu="Topic",
-            tip=lambda: _tip("reassign", self._move_code()),
-            why_not=lambda: "" if self._partition() is not None else tr(SELECT_PARTITION),
-            label=lambda: tr("Move replicas of {partition}…").format(partition=self._partition_name()),
+            Action(
+                "partition.reassign",
+                tr("Move replicas…"),
+                self.ask_for_replicas,
+                on=_PARTITION_KINDS,
+                commands=["reassign"],
+                menu="Topic",
+                tip=lambda: _tip("reassign", self._move_code()),
+                why_not=lambda: "" if self._partition() is not None else tr(SELECT_PARTITION),
+                label=lambda: tr("Move replicas of {partition}…").format(partition=self._partition_name()),
+            )
         )
         add(
-            "partition.reassign_back",
-            tr("Cancel move"),
-            self._take_back,
-            menu="Topic",
-            tip=tr("Removes the replicas that were being added, and keeps those that were being removed."),
-            why_not=self._why_not_back,
+            Action(
+                "partition.reassign_back",
+                tr("Cancel move"),
+                self._take_back,
+                on=_PARTITION_KINDS,
+                menu="Topic",
+                tip=tr("Removes the replicas that were being added, and keeps those that were being removed."),
+                why_not=self._why_not_back,
+            )
         )
 
+    def add_other_commands(self) -> None:
+        """Give each command that no action carries out an action that asks for its arguments."""
+        offered = {name for action in self._registry for name in action.commands}
         for one in COMMANDS.values():
-            if one.name not in OFFERED:
-                add(
-                    f"command.{one.name}",
-                    f"{tr_message(one.title)}…",
-                    lambda one=one: self.ask_for_arguments(one),  # type: ignore[misc]
-                    menu=one.marks.menu,
-                    tip=_tip(one.name, f"lab.{one.name}(…)"),
+            if one.name not in offered:
+                self._registry.add(
+                    Action(
+                        f"command.{one.name}",
+                        f"{tr_message(one.title)}…",
+                        partial(self.ask_for_arguments, one),
+                        menu=one.marks.menu,
+                        on={"Topic": [LinkKind.TOPIC], "Group": [LinkKind.GROUP]}.get(one.marks.menu, []),
+                        commands=[one.name],
+                        tip=_tip(one.name, f"lab.{one.name}(…)"),
+                    )
                 )
 
     def _node_tip(self, name: str, *more: object) -> str:
@@ -226,7 +248,7 @@ class FaultActions(QObject):
         offered = [one for node_id in nodes for one in self.isolations(node_id) if few or link_of(one).other_id < 0]
         offered += [call("heal", party(link.a), party(link.b)) for link in self._cluster.faults.links]
         name_of = self._cluster.node_name
-        return [PaletteEntry(tr_message(one.text(name_of)), one.python, lambda one=one: self.do(one)) for one in offered]  # type: ignore[misc]
+        return [PaletteEntry(tr_message(one.text(name_of)), one.python, partial(self.do, one), is_fault=True) for one in offered]
 
     def typed_entry(self, text: str) -> PaletteEntry | None:
         """An entry for a complete order such as ``delay 1 2 100``; None if ``text`` is not one."""

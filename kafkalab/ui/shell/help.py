@@ -9,9 +9,8 @@ from PySide6.QtCore import QObject, Qt, QUrl
 from PySide6.QtGui import QDesktopServices
 
 from kafkalab.ui.language import tr
-from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.stage import CLUSTER, view_of
+from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import warning_box
 
 TITLE: Final = "KafkaLab"
@@ -32,44 +31,36 @@ class Help(QObject):
         self._context = context
         self._places = places
         context.help_requested.connect(self.show_manual)
-        self._is_selection_newer = False
-        context.selection.changed.connect(self._selection_changed)
-        context.stage.view_changed.connect(self._view_changed)
         add = context.registry.add
-        add("help.here", tr("Help on the selection"), lambda: self.show_manual(self.page_here()), menu="Help", shortcut="F1")
-        add("help.manual", tr("Manual"), lambda: self.show_manual("index.md"), menu="Help")
+        add(Action("help.here", tr("Help on the selection"), lambda: self.show_manual(self.page_here()), menu="Help", shortcut="F1"))
+        add(Action("help.manual", tr("Manual"), lambda: self.show_manual("index.md"), menu="Help"))
         add(
-            "help.data",
-            tr("Open data folder"),
-            lambda: self._open(places.data_folder),
-            menu="Help",
-            why_not=lambda: "" if places.data_folder else tr("The cluster has no data folder."),
+            Action(
+                "help.data",
+                tr("Open data folder"),
+                lambda: self._open(places.data_folder),
+                menu="Help",
+                why_not=lambda: "" if places.data_folder else tr("The cluster has no data folder."),
+            )
         )
         add(
-            "help.log",
-            tr("Open log file"),
-            lambda: self._open(places.log_file),
-            menu="Help",
-            why_not=lambda: "" if places.log_file else tr("The log goes to the terminal from which KafkaLab was started."),
+            Action(
+                "help.log",
+                tr("Open log file"),
+                lambda: self._open(places.log_file),
+                menu="Help",
+                why_not=lambda: "" if places.log_file else tr("The log goes to the terminal from which KafkaLab was started."),
+            )
         )
-        add("help.about", tr("About KafkaLab"), self._show_about, menu="Help")
+        add(Action("help.about", tr("About KafkaLab"), self._show_about, menu="Help"))
 
     def page_here(self) -> str:
-        """The manual's page on the current tab; on the selected thing if it was chosen in a dock or in the picture of the cluster."""
-        context = self._context
-        view, link, focus = context.stage.current_view, context.selection.link, context.window.focusWidget()
-        is_in_dock = focus is not None and not context.stage.isAncestorOf(focus)
-        if link is not None and link.kind is not LinkKind.CLUSTER and self._is_selection_newer and (is_in_dock or view.key == CLUSTER):
-            if link.kind in (LinkKind.NODE, LinkKind.LINK, LinkKind.QUORUM):
-                return "faults.md"
-            view = context.stage.views[view_of(link)]
-        return view.current.help_page or view.help_page or "window.md"
-
-    def _selection_changed(self) -> None:
-        self._is_selection_newer = True
-
-    def _view_changed(self) -> None:
-        self._is_selection_newer = False
+        """The manual's page on the thing that is selected on the map, or else on the current tab."""
+        context, link = self._context, self._context.selection.link
+        key, tab = context.stage.current, context.stage.tab
+        if link is not None and context.stage.tab.key == "main" and (home := context.home_of(link)[0]) != key:
+            key, tab = home, context.stage.tab_of(home)
+        return tab.help_page or context.stage.pages[key].help_page or "window.md"
 
     def show_manual(self, page: str) -> None:
         """Open the manual beside the window."""

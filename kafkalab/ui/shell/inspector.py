@@ -150,12 +150,17 @@ class _Head(QWidget):
 
 
 class InspectorPanel(QWidget):
-    """Shows the selected thing and follows its changes."""
+    """Shows the selected thing and follows its changes.
+
+    :param is_on_page: leave out title and buttons, which the page's head has.
+    """
 
     action_requested = Signal(object)  # NoticeAction
+    detail_changed = Signal()
 
-    def __init__(self, cluster: ClusterModel, selection: Selection, registry: ActionRegistry, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+    def __init__(self, cluster: ClusterModel, selection: Selection, registry: ActionRegistry, *, is_on_page: bool = False) -> None:
+        super().__init__()
+        self._is_on_page = is_on_page
         self._cluster = cluster
         self._selection = selection
         self._registry = registry
@@ -177,7 +182,8 @@ class InspectorPanel(QWidget):
         column.setContentsMargins(DOCK_PADDING, 2, DOCK_PADDING, DOCK_PADDING)
         column.setSpacing(0)
         column.addWidget(self._head)
-        column.addSpacing(10)
+        self._head.setHidden(is_on_page)
+        column.addSpacing(0 if is_on_page else 10)
         column.addWidget(self._facts)
         column.addWidget(self._writes)
         column.addSpacing(16)
@@ -212,6 +218,11 @@ class InspectorPanel(QWidget):
         """The thing on show."""
         return self._shown
 
+    @property
+    def has_detail(self) -> bool:
+        """Whether a widget is shown instead of the selected thing."""
+        return self._detail is not None
+
     def refresh(self, now_ms: float) -> None:
         """Show the present state of the selected thing."""
         if self._detail is not None:
@@ -220,12 +231,15 @@ class InspectorPanel(QWidget):
         found = inspect(self._cluster, link, now_ms)
         if found is None:
             thing = str(link)[:1].upper() + str(link)[1:]
-            self._empty.set_sentence(tr(NOTHING_SELECTED) if link is None else tr("{thing} no longer exists.").format(thing=thing))
+            has_left = link is not None and link.kind is LinkKind.CLIENT
+            gone = tr("{thing} has left, or has joined a group.") if has_left else tr("{thing} no longer exists.")
+            self._empty.set_sentence(tr(NOTHING_SELECTED) if link is None else gone.format(thing=thing))
             self._show_nothing()
             return
         if found != self._shown:
             self._show(found)
-        self._show_actions([*(self._added_buttons.get(link.kind, ()) if link is not None else ()), *found.actions])
+        if not self._is_on_page:
+            self._show_actions([*(self._added_buttons.get(link.kind, ()) if link is not None else ()), *found.actions])
 
     def _show(self, found: Inspection) -> None:
         self._shown = found
@@ -248,7 +262,9 @@ class InspectorPanel(QWidget):
         """Show a widget, such as one record, instead of the selected thing. None brings that thing back."""
         if self._detail is not None and self._detail is not widget:
             self._detail.hide()
-        self._detail = widget
+        is_change, self._detail = widget is not self._detail, widget
+        if is_change:
+            self.detail_changed.emit()
         if widget is None:
             self.refresh(self._cluster.now_ms)
             return

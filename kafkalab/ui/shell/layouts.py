@@ -6,18 +6,37 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import QByteArray, QObject, Qt
+from PySide6.QtCore import QByteArray, QObject, QSize, Qt
 from PySide6.QtWidgets import QInputDialog, QMenu
 
 from kafkalab.ui.bridge.saved_items import LAYOUTS, encoded_layout
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.docks import EXPLORER, INSPECTOR, TIMELINE, Docks
-from kafkalab.ui.shell.stage import CLUSTER
+from kafkalab.ui.shell.docks import SIDEBAR, TIMELINE, Docks
+from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, NODE, TOPIC
 from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.widgets.actions import Action
 
 WIDTH, HEIGHT = 1440, 900
+FRAME: Final = QSize(16, 48)
+"""The room for the desktop's title bar and borders, which Qt knows only once the window is shown."""
 NAME_LENGTH_MAX: Final = 60
+_OPENS_AS: Final = {
+    # Nodes and clients of the last session may never come back.
+    NODE: (CLUSTER, ""),
+    CLIENT: (CLIENTS, ""),
+    # The views of version 0.1.
+    "Failover": (CLUSTER, "failover"),
+    "access": (CLUSTER, "refusals"),
+    "Records": (TOPIC, "records"),
+    "Programs": (CLIENTS, "programs"),
+    "Transactions": (CLIENTS, "transactions"),
+}
+
+
+def first_size(screen: QSize) -> QSize:
+    """The size of the first window on a screen with this much free room."""
+    return (screen - FRAME).boundedTo(QSize(WIDTH, HEIGHT))
 
 
 class Layouts(QObject):
@@ -38,14 +57,14 @@ class Layouts(QObject):
                 "layout.browse",
                 tr("Layout: browse"),
                 tr("Hides the timeline, so that tables show more rows"),
-                partial(docks.reset, TIMELINE),
+                docks[TIMELINE].hide,
             ),
             ("layout.debug", tr("Layout: debug"), tr("Gives the timeline more room"), docks.enlarge_timeline),
-            ("layout.present", tr("Layout: present"), tr("Shows only the stage"), partial(docks.reset, EXPLORER, INSPECTOR, TIMELINE)),
+            ("layout.present", tr("Layout: present"), tr("Shows only the stage"), partial(docks.reset, SIDEBAR)),
         )
         add = context.registry.add
-        self._presets = [add(name, text, partial(self._change, text, arrange), tip=tip) for name, text, tip, arrange in presets]
-        self._save = add("layout.save", tr("Save layout as…"), self._ask_for_name)
+        self._presets = [add(Action(name, text, partial(self._change, text, arrange), tip=tip)) for name, text, tip, arrange in presets]
+        self._save = add(Action("layout.save", tr("Save layout as…"), self._ask_for_name))
         self._fill_menu()
 
     def restore_last(self) -> None:
@@ -53,16 +72,15 @@ class Layouts(QObject):
         window, settings, stage = self._window, self._settings, self._context.stage
         # Qt moves a window back that would be outside all screens.
         if not window.restoreGeometry(settings.blob("layout/geometry")):
-            room = window.screen().availableSize()
-            window.resize(min(WIDTH, room.width()), min(HEIGHT, room.height()))
+            window.resize(first_size(window.screen().availableSize()))
         if not window.restoreState(settings.blob("layout/docks")):
-            self._docks.resize()
-        for key, view in stage.views.items():
-            view.restoreState(settings.blob(f"layout/split/{key}.{view.count()}"))
-            view.show_tab(settings.text(f"layout/tab/{key}", "", view.pages))
-        stage.show_view(settings.text("layout/view", CLUSTER, stage.views))
-        # The first frame of the window does not wait for the imports of another view.
-        stage.current_view.current.waits_for_paint = stage.current != CLUSTER
+            self._docks.reset()
+        for key, tabs in stage.tabs.items():
+            stage.choose_tab(key, settings.text(f"layout/tab/{key}", "", tabs))
+        last = settings.text("layout/view", CLUSTER, [*stage.pages, *_OPENS_AS])
+        stage.show_page(*_OPENS_AS.get(last, (last, "")))
+        # The first frame of the window does not wait for the imports of another tab.
+        stage.tab.waits_for_paint = stage.tab.built is None
 
     def keep_last(self) -> None:
         """Remember the arrangement for the next start."""
@@ -70,9 +88,8 @@ class Layouts(QObject):
         put("layout/geometry", self._window.saveGeometry())
         put("layout/docks", self._window.saveState())
         put("layout/view", stage.current)
-        for key, view in stage.views.items():
-            put(f"layout/split/{key}.{view.count()}", view.saveState())
-            put(f"layout/tab/{key}", view.current.key)
+        for key in stage.pages:
+            put(f"layout/tab/{key}", stage.tab_of(key).key)
 
     @property
     def names(self) -> list[str]:

@@ -1,83 +1,104 @@
-"""Moving through the window by keyboard: views, tabs, panes, filters and the history of the selection."""
+"""Moving through the window by keyboard: pages, tabs, panes, filters and the history of the selection."""
 
 from __future__ import annotations
 
 from functools import partial
+from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QAbstractItemView, QApplication, QLineEdit, QWidget
 
 from kafkalab.ui.language import tr
-from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.docks import EXPLORER, INSPECTOR, TIMELINE, Docks
-from kafkalab.ui.shell.stage import CLIENTS, GROUPS, OVERVIEW, TOPIC, TRANSACTIONS
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.docks import INSPECTOR, SIDEBAR, TIMELINE, Docks
+from kafkalab.ui.shell.stage import CLIENTS, CLUSTER, TOPIC, TOPICS
+from kafkalab.ui.widgets.actions import Action
+
+_KEYS: Final = (
+    ("go.cluster", CLUSTER, "main"),
+    ("go.topic", TOPICS, "all"),
+    ("go.records", TOPIC, "records"),
+    ("go.groups", CLIENTS, "groups"),
+    ("go.failover", CLUSTER, "failover"),
+    ("go.clients", CLIENTS, "all"),
+    ("go.programs", CLIENTS, "programs"),
+    ("go.transactions", CLIENTS, "transactions"),
+    ("go.access", CLUSTER, "refusals"),
+)
+"""Where Ctrl+1 to Ctrl+9 lead."""
 
 
 class Navigation:
-    """Registers the actions of the Go menu, and *Find*."""
+    """Registers the actions that go somewhere, and *Find*."""
 
-    def __init__(self, context: WindowContext, docks: Docks) -> None:
+    def __init__(self, context: WindowContext, docks: Docks, strip: QWidget) -> None:
+        self._strip = strip
         self._context = context
         self._docks = docks
         selection, keys = context.selection, QKeySequence.StandardKey
-        add = partial(context.registry.add, menu="Go")
+        add = context.registry.add
         add(
-            "go.back",
-            tr("Back"),
-            selection.back,
-            shortcut=keys.Back,
-            why_not=lambda: "" if selection.can_go_back else tr("There is no earlier selection."),
+            Action(
+                "go.back",
+                tr("Back"),
+                selection.back,
+                shortcut=keys.Back,
+                why_not=lambda: "" if selection.can_go_back else tr("There is no earlier selection."),
+            )
         )
         add(
-            "go.forward",
-            tr("Forward"),
-            selection.forward,
-            shortcut=keys.Forward,
-            why_not=lambda: "" if selection.can_go_forward else tr("There is no later selection."),
+            Action(
+                "go.forward",
+                tr("Forward"),
+                selection.forward,
+                shortcut=keys.Forward,
+                why_not=lambda: "" if selection.can_go_forward else tr("There is no later selection."),
+            )
         )
-        add("go.health", tr("Cluster health"), lambda: context.show_link(context.cluster.health.link), shortcut="Ctrl+H")
-        add("go.next_tab", tr("Next tab of the view"), partial(self._step_tab, 1), shortcut="Ctrl+PgDown")
-        add("go.previous_tab", tr("Previous tab of the view"), partial(self._step_tab, -1), shortcut="Ctrl+PgUp")
-        add("go.next_pane", tr("Next pane"), partial(self._step_pane, 1), shortcut="F6")
-        add("go.previous_pane", tr("Previous pane"), partial(self._step_pane, -1), shortcut="Shift+F6")
-        add("edit.find", tr("Find"), self._find, menu="Edit", shortcut=keys.Find, tip=tr("Goes to the filter of the current pane"))
-        for name, text, view in (
-            ("topic.show", tr("Show topic"), TOPIC),
-            ("group.show", tr("Show group"), GROUPS),
-            ("transactions.show", tr("Show transactions"), TRANSACTIONS),
-            ("clients.show", tr("Show clients"), CLIENTS),
+        add(Action("go.health", tr("Cluster health"), lambda: context.show_link(context.cluster.health.link), menu="Go", shortcut="Ctrl+H"))
+        add(Action("go.next_tab", tr("Next tab of the page"), partial(self._step_tab, 1), shortcut="Ctrl+PgDown"))
+        add(Action("go.previous_tab", tr("Previous tab of the page"), partial(self._step_tab, -1), shortcut="Ctrl+PgUp"))
+        add(Action("go.next_pane", tr("Next pane"), partial(self._step_pane, 1), shortcut="F6"))
+        add(Action("go.previous_pane", tr("Previous pane"), partial(self._step_pane, -1), shortcut="Shift+F6"))
+        add(Action("edit.find", tr("Find"), self._find, menu="Edit", shortcut=keys.Find, tip=tr("Goes to the filter of the current pane")))
+        for name, text, on in (
+            ("node.show", tr("Show node"), []),
+            ("topic.show", tr("Show topic"), list(TOPIC_KINDS)),
+            ("group.show", tr("Show group"), [LinkKind.GROUP]),
+            ("transactions.show", tr("Show transactions"), [LinkKind.TRANSACTION]),
+            ("clients.show", tr("Show client"), [LinkKind.CLIENT, LinkKind.CONNECTION]),
         ):
-            context.registry.add(name, text, partial(context.show_view, view), in_palette=False)
+            add(Action(name, text, self._open_selected, on=on, in_palette=False))
+        context.add_inspector_button([LinkKind.NODE], "node.show", tr("Open"))
 
-    def add_view_actions(self) -> None:
-        """Register an action for each view and each tab, once all are on the stage."""
-        add = self._context.registry.add
-        for number, (key, view) in enumerate(self._context.stage.views.items(), 1):
-            add(f"go.{key.lower()}", view.title, partial(self._go, key), menu="Go", shortcut=f"Ctrl+{number % 10}")
-            for tab, page in view.pages.items():
-                if tab != OVERVIEW and view.tabs.count() > 1:
-                    add(
-                        f"go.{key.lower()}.{tab}",
-                        f"{view.title} ▸ {view.tabs.tabText(view.tabs.indexOf(page))}",
-                        partial(self._go, key, tab),
-                    )
+    def add_page_actions(self) -> None:
+        """Register an action for each tab, once all are on the stage."""
+        add, stage = self._context.registry.add, self._context.stage
+        for number, (name, key, tab) in enumerate(_KEYS, 1):
+            title = stage.pages[key].title if tab == next(iter(stage.tabs[key])) else stage.tabs[key][tab].title
+            add(Action(name, title, partial(self._go, key, tab), menu="Go", shortcut=f"Ctrl+{number}", in_palette=False))
+        for key, page in stage.pages.items():
+            for tab, shown in stage.tabs[key].items():
+                title = f"{page.title} ▸ {shown.title}" if len(stage.tabs[key]) > 1 else page.title
+                add(Action(f"go.{key.lower()}.{tab}", title, partial(self._go, key, tab)))
 
-    def _go(self, view: str, tab: str = "") -> None:
-        self._context.show_view(view, tab)
-        _focus_within(self._pages()[-1 if tab else 0])
+    def _open_selected(self) -> None:
+        if (link := self._context.selection.link) is not None:
+            self._context.show_link(link)
+
+    def _go(self, page: str, tab: str) -> None:
+        self._context.show_page(page, tab)
+        _focus_within(self._context.stage.tab)
 
     def _step_tab(self, step: int) -> None:
-        tabs = self._context.stage.current_view.tabs
-        tabs.setCurrentIndex((tabs.currentIndex() + step) % tabs.count())
-
-    def _pages(self) -> list[QWidget]:
-        view = self._context.stage.current_view
-        return [view.pages[OVERVIEW], view.current] if OVERVIEW in view.pages else [view.current]
+        bar = self._context.stage.bar
+        bar.setCurrentIndex((bar.currentIndex() + step) % bar.count())
 
     def _panes(self) -> list[QWidget]:
-        docks, context = self._docks, self._context
-        return [context.top_bar, docks[EXPLORER], context.stage.banner, *self._pages(), docks[INSPECTOR], docks[TIMELINE]]
+        docks, context, stage = self._docks, self._context, self._context.stage
+        return [context.top_bar, docks[SIDEBAR], stage.head, stage.tab, stage.banner, docks[INSPECTOR], docks[TIMELINE], self._strip]
 
     def _has_focus(self, pane: QWidget) -> bool:
         focus = QApplication.focusWidget() or self._context.window.focusWidget()
@@ -91,8 +112,8 @@ class Navigation:
                 return
 
     def _find(self) -> None:
-        # Not the explorer: a topic is chosen there in order to search in it, and typing on its rows filters them anyway.
-        pages, timeline = self._pages()[::-1], self._docks[TIMELINE]
+        # Not the sidebar: a topic is chosen there in order to search in it, and typing on its rows filters them anyway.
+        pages, timeline = [self._context.stage.tab], self._docks[TIMELINE]
         for pane in (*filter(self._has_focus, (*pages, timeline)), *pages, timeline):
             for field in pane.findChildren(QLineEdit):
                 if field.property("find") and field.isVisibleTo(pane):

@@ -137,7 +137,7 @@ class CommandPalette(QFrame):
         self._nothing.setVisible(rows == 0)
         self._list.setVisible(rows > 0)
         self._fit(rows)
-        self._list.setCurrentIndex(self._model.index(0, 0))
+        self._list.setCurrentIndex(self._model.index(self._model.preselected, 0))
 
     def _fit(self, rows: int) -> None:
         """Adapt the height to the number of matches and to the window."""

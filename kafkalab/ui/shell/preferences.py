@@ -14,7 +14,7 @@ from kafkalab.ui.shell.appearance import SCALES
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.style import CHOICES
-from kafkalab.ui.widgets.actions import RegisteredAction
+from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, label, set_role
 
 
@@ -46,13 +46,16 @@ class ShortcutEditor(QWidget):
         super().__init__()
         self._registry = context.registry
         self._shortcuts = context.shortcuts
-        columns: list[Column[RegisteredAction]] = [
+        columns: list[Column[Action]] = [
             Column(tr("Action"), lambda entry: entry.title),
-            Column(tr("Keys", "of the keyboard"), lambda entry: entry.keys, mono=True),
+            Column(tr("Keys", "of the keyboard"), lambda entry: self._registry.keys_of(entry.id), mono=True),
             Column(tr("Menu"), lambda entry: tr(entry.menu)),
         ]
-        self._entries = sorted((one for one in self._registry if one.menu or one.in_palette), key=lambda one: (not one.keys, one.menu))
-        self.list = TablePanel(context, "shortcuts", tr("Keyboard shortcuts"), columns, lambda entry: entry.name, widths=(330, 150, 110))
+        self._entries = sorted(
+            (one for one in self._registry if one.menu or one.in_palette or one.shortcut),
+            key=lambda one: (not self._registry.keys_of(one.id), one.menu),
+        )
+        self.list = TablePanel(context, "shortcuts", tr("Keyboard shortcuts"), columns, lambda entry: entry.id, widths=(330, 150, 110))
         self.list.current_changed.connect(self._show_current)
         self.keys = QKeySequenceEdit()
         self.keys.setMaximumSequenceLength(1)
@@ -85,16 +88,16 @@ class ShortcutEditor(QWidget):
         entry = self.list.current
         for widget in (self.keys, self.remove, self.default):
             widget.setEnabled(entry is not None)
-        self.keys.setKeySequence(QKeySequence() if entry is None else entry.action.shortcut())
+        self.keys.setKeySequence(QKeySequence() if entry is None else self._registry[entry.id].shortcut())
         self._check()
 
     def _check(self) -> None:
         entry, keys = self.list.current, self.keys.keySequence()
-        is_new = entry is not None and keys != entry.action.shortcut()
+        is_new = entry is not None and keys != self._registry[entry.id].shortcut()
         text, role = tr("Select an action, press its new keys in the field, then choose Assign."), "muted"
         if is_new and _is_for_typing(keys):
             text, role = tr("✕ These keys are needed for typing. Add Ctrl or Alt, or use a function key."), "error"
-        elif entry is not None and (other := self._shortcuts.holder(keys, entry.name)) is not None:
+        elif entry is not None and (other := self._shortcuts.holder(keys, entry.id)) is not None:
             text, role = tr("▲ “{action}” has these keys, and will lose them.").format(action=other.title), "warn"
         self.note.setText(text)
         set_role(self.note, role)
@@ -102,14 +105,14 @@ class ShortcutEditor(QWidget):
 
     def _propose_default(self) -> None:
         if (entry := self.list.current) is not None:
-            keys = self._shortcuts.defaults[entry.name]
+            keys = self._shortcuts.defaults[entry.id]
             self.keys.setKeySequence(keys)
-            if self._shortcuts.holder(keys, entry.name) is None:
+            if self._shortcuts.holder(keys, entry.id) is None:
                 self._assign(keys)
 
     def _assign(self, keys: QKeySequence) -> None:
         if (entry := self.list.current) is not None:
-            self._shortcuts.assign(entry.name, keys)
+            self._shortcuts.assign(entry.id, keys)
             self.refresh()
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Protocol, cast
 
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.stage import RECORDS
+from kafkalab.ui.shell.stage import TOPIC
 
 if TYPE_CHECKING:
     from kafkalab.records.formats import FormatChoice
@@ -62,5 +62,5 @@ def show_written(context: WindowContext, topic: str) -> None:
 def show_records(context: WindowContext, topic: str, partition: int | None = None, offset: int | None = None) -> None:
     """Switch to the records of a topic or partition, from an offset on if that is given."""
     context.selection.select(Link.topic(topic) if partition is None else Link.of_partition(topic, partition))
-    context.show_view(RECORDS)
-    cast("RecordsPage", context.page(RECORDS)).go_to(offset)
+    context.show_page(TOPIC, "records")
+    cast("RecordsPage", context.content(TOPIC, "records")).go_to(offset)

@@ -8,6 +8,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.dialogs.traffic import TrafficDialog
+from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.traffic import TrafficControls, TrafficStatus
 
 
@@ -22,7 +23,14 @@ class SampleTraffic(QObject):
         context.inspector.add_extra(self.controls)
         context.selection.changed.connect(self.refresh)
         context.registry.add(
-            "traffic.settings", tr("Sample traffic…"), self._open_dialog, menu="Clients", tip=tr("Sets the rate and acks of the producer")
+            Action(
+                "traffic.settings",
+                tr("Sample traffic…"),
+                self._open_dialog,
+                menu="Clients",
+                on=[LinkKind.CLIENT, LinkKind.GROUP],
+                tip=tr("Sets the rate and acks of the producer"),
+            )
         )
 
     def refresh(self) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Final
 
 from PySide6.QtCore import QObject, Signal
@@ -15,13 +16,16 @@ class Selection(QObject):
     """The selected thing, with *Back* and *Forward* as in a browser."""
 
     changed = Signal(object)
+    returned = Signal(str)
+    """After *Back* or *Forward*: the page on which the thing was selected."""
 
-    def __init__(self, parent: QObject | None = None) -> None:
+    def __init__(self, parent: QObject | None = None, page: Callable[[], str] = str) -> None:
         super().__init__(parent)
+        self._page = page
         self._link: Link | None = None
         self._latest: dict[LinkKind, Link] = {}  # the newest last
-        self._past: list[Link] = []
-        self._future: list[Link] = []
+        self._past: list[tuple[Link, str]] = []
+        self._future: list[tuple[Link, str]] = []
 
     @property
     def link(self) -> Link | None:
@@ -32,29 +36,31 @@ class Selection(QObject):
         """The thing of one of these kinds that was selected last."""
         return next((link for link in reversed(self._latest.values()) if link.kind in kinds), None)
 
-    def select(self, link: Link | None) -> None:
-        """Select something; None selects nothing."""
+    def select(self, link: Link | None, page_left: str = "") -> None:
+        """Select something; None selects nothing. ``page_left`` is the page of the former selection, if that is no longer on show."""
         if link == self._link:
             return
         if self._link is not None:
-            self._past.append(self._link)
+            self._past.append((self._link, page_left or self._page()))
             del self._past[:-HISTORY_MAX]
         self._future.clear()
         self._set(link)
 
     def back(self) -> None:
         """Select what was selected before."""
-        if self._past:
-            if self._link is not None:
-                self._future.append(self._link)
-            self._set(self._past.pop())
+        self._step(self._past, self._future)
 
     def forward(self) -> None:
         """Undo :meth:`back`."""
-        if self._future:
+        self._step(self._future, self._past)
+
+    def _step(self, source: list[tuple[Link, str]], target: list[tuple[Link, str]]) -> None:
+        if source:
             if self._link is not None:
-                self._past.append(self._link)
-            self._set(self._future.pop())
+                target.append((self._link, self._page()))
+            link, page = source.pop()
+            self._set(link)
+            self.returned.emit(page)
 
     @property
     def can_go_back(self) -> bool:

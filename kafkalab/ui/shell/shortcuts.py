@@ -2,11 +2,21 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from PySide6.QtCore import QObject
 from PySide6.QtGui import QKeySequence
 
 from kafkalab.ui.bridge.saved_items import SavedItems
-from kafkalab.ui.widgets.actions import ActionRegistry, RegisteredAction
+from kafkalab.ui.widgets.actions import Action, ActionRegistry
+
+_OLD_IDS: Final = {
+    "go.cluster.refusals": "go.access.refusals",
+    "go.cluster.acls": "go.access.acls",
+    "go.client.summary": "go.clients.summary",
+    "go.client.requests": "go.clients.requests",
+}
+"""The ids under which version 0.1 saved the keys of tabs that have moved since."""
 
 
 class Shortcuts(QObject):
@@ -19,18 +29,19 @@ class Shortcuts(QObject):
         self.defaults: dict[str, QKeySequence] = {}
         registry.added.connect(self._load)
 
-    def holder(self, keys: QKeySequence, besides: str) -> RegisteredAction | None:
+    def holder(self, keys: QKeySequence, besides: str) -> Action | None:
         """Another action that has these keys."""
         if keys.isEmpty():
             return None
-        return next((entry for entry in self._registry if entry.name != besides and entry.action.shortcut() == keys), None)
+        return next((entry for entry in self._registry if entry.id != besides and self._registry[entry.id].shortcut() == keys), None)
 
     def assign(self, name: str, keys: QKeySequence) -> None:
         """Give an action these keys, or none. Another action that has them loses them."""
         if (other := self.holder(keys, name)) is not None:
-            self.assign(other.name, QKeySequence())
+            self.assign(other.id, QKeySequence())
         self._registry[name].setShortcut(keys)
-        self._saved.put(f"shortcuts/{name}", None if keys == self.defaults[name] else keys.toString())
+        chosen = None if keys == self.defaults[name] else keys.toString()
+        self._saved.change({f"shortcuts/{_OLD_IDS.get(name, name)}": None, f"shortcuts/{name}": chosen})
 
     def reset(self) -> None:
         """Give all actions their original keys."""
@@ -38,10 +49,11 @@ class Shortcuts(QObject):
         for name, keys in self.defaults.items():
             self._registry[name].setShortcut(keys)
 
-    def _load(self, entry: RegisteredAction) -> None:
-        default = self.defaults[entry.name] = entry.action.shortcut()
-        saved = self._saved.text(f"shortcuts/{entry.name}", default.toString())
+    def _load(self, entry: Action) -> None:
+        default = self.defaults[entry.id] = self._registry[entry.id].shortcut()
+        old_key = f"shortcuts/{_OLD_IDS.get(entry.id, entry.id)}"
+        saved = self._saved.text(f"shortcuts/{entry.id}", self._saved.text(old_key, default.toString()))
         keys = QKeySequence(saved)
         if saved and not keys.toString():
             keys = default
-        entry.action.setShortcut(keys if self.holder(keys, entry.name) is None else QKeySequence())
+        self._registry[entry.id].setShortcut(keys if self.holder(keys, entry.id) is None else QKeySequence())

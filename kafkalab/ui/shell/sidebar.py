@@ -1,31 +1,38 @@
-"""The explorer: a tree of nodes, topics, groups and clients."""
+"""The sidebar: the places and their things. It chooses the page."""
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from typing import Final
 
-from PySide6.QtCore import QModelIndex, QPoint, QRect, QRectF, Qt, Signal
-from PySide6.QtGui import QColor, QPainter, QPolygon
-from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QLineEdit, QStyleOptionViewItem, QTreeView, QVBoxLayout, QWidget
+from PySide6.QtCore import QModelIndex, QPoint, QRect, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import QColor, QFont, QPainter, QPolygon
+from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QLineEdit, QStyle, QStyleOptionViewItem, QTreeView, QVBoxLayout, QWidget
 
-from kafkalab.ui.itemmodels.roles import Index, LinkRole
-from kafkalab.ui.itemmodels.sidebar import CLIENTS, TOPICS, ExplorerModel
+from kafkalab.ui.itemmodels.roles import ColourRole, GlyphRole, Index, LinkRole, RemarkRole, ToneRole
+from kafkalab.ui.itemmodels.sidebar import TOPICS, SidebarModel
 from kafkalab.ui.language import tr
-from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.changes import ChangeSet
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.shell.selection import Selection
-from kafkalab.ui.theme.tokens import DARK, RADIUS_FIELD, Theme
-from kafkalab.ui.widgets.delegates import EDGE, RowDelegate
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.page_head import MARKS, Diagnosis
+from kafkalab.ui.theme.eliding import fit_name, fit_sentence
+from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.theme.painter import TextDelegate
+from kafkalab.ui.theme.tokens import DARK, RADIUS_FIELD, Theme, topic_colour
+from kafkalab.ui.widgets.delegates import EDGE, GLYPH_WIDTH, SQUARE
 from kafkalab.ui.widgets.filter_field import FilterField, type_into
 
-ROW_HEIGHT: Final = 23
-INDENT: Final = 16
+ROW_HEIGHT: Final = 25
+INDENT: Final = 14
 WIDTH_MIN: Final = 150
 EXPANDED_MAX: Final = 50
 ARROW: Final = 3
 SHIFT: Final = 6
-"""Pixels added to Qt's indentation, to align the rows with the dock's title."""
+"""Pixels added to Qt's indentation."""
+_LEFT: Final = int(Qt.AlignmentFlag.AlignVCenter)
+_RIGHT: Final = _LEFT | int(Qt.AlignmentFlag.AlignRight)
 
 
 class _Tree(QTreeView):
@@ -69,23 +76,59 @@ class _Tree(QTreeView):
         painter.restore()
 
 
-class ExplorerPanel(QWidget):
-    """The tree and its filter. Selecting a row selects its thing in the whole window."""
+class _Rows(TextDelegate):
+    """Draws a row: square or glyph and name at the left, remark and the mark of a diagnosis at the right."""
+
+    def __init__(self, tree: _Tree) -> None:
+        super().__init__(tree)
+        self._tree = tree
+        self.marks: dict[Link, Tone] = {}
+
+    def sizeHint(self, option: QStyleOptionViewItem, index: Index) -> QSize:
+        return QSize(WIDTH_MIN, ROW_HEIGHT)
+
+    def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
+        theme, tone, mark = self._tree.theme, index.data(ToneRole), self.marks.get(index.data(LinkRole))
+        area, font = option.rect.adjusted(SHIFT + 2, 0, -12, 0), QFont(ui_font())
+        font.setWeight(QFont.Weight.Normal if index.parent().isValid() else QFont.Weight.DemiBold)
+        painter.save()
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        painter.setFont(font)
+        if (topic := index.data(ColourRole)) is not None:
+            painter.fillRect(area.left(), area.center().y() - SQUARE // 2 + 1, SQUARE, SQUARE, QColor(topic_colour(topic, theme)))
+        painter.setPen(QColor(theme.muted))
+        painter.drawText(area, _LEFT, index.data(GlyphRole))
+        area.adjust(GLYPH_WIDTH if topic is not None or index.data(GlyphRole) else 0, 0, 0, 0)
+        metrics, state = painter.fontMetrics(), mark or tone
+        room = max(area.width() * 2 // 5, area.width() - metrics.horizontalAdvance(index.data()) - 8)
+        remark = fit_sentence(f"{MARKS.get(state, '') if mark else ''} {index.data(RemarkRole)}".strip(), metrics, room)
+        painter.setPen(QColor(theme.tone(state) if state in MARKS else theme.muted))
+        painter.drawText(area, _RIGHT, remark)
+        painter.setPen(QColor(theme.muted if tone in (Tone.MUTED, Tone.OFF) else theme.text))
+        painter.drawText(area, _LEFT, fit_name(index.data(), metrics, area.width() - metrics.horizontalAdvance(remark) - 6))
+        if QStyle.StateFlag.State_HasFocus | QStyle.StateFlag.State_KeyboardFocusChange in option.state:
+            painter.setPen(QColor(theme.accent))
+            painter.drawRoundedRect(QRectF(option.rect).adjusted(SHIFT - 1.5, 0.5, -EDGE - 0.5, -0.5), RADIUS_FIELD, RADIUS_FIELD)
+        painter.restore()
+
+
+class Sidebar(QWidget):
+    """The tree and its filter."""
 
     context_requested = Signal(object, QPoint)
-    activated = Signal(object)
+    chosen = Signal(object)  # Link
 
-    def __init__(self, cluster: ClusterModel, selection: Selection, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self._selection = selection
+    def __init__(self, cluster: ClusterModel, places: Sequence[tuple[Link, str]], diagnose: Callable[[Link], Diagnosis | None]) -> None:
+        super().__init__()
+        self._diagnose = diagnose
         self._following = False
-        self._topics_seen = False
-        self._model = ExplorerModel(cluster, self)
+        self._shown: tuple[Link | None, ...] = ()
+        self._model = SidebarModel(cluster, places, self)
         self._tree = _Tree()
         # Before the tree connects its own slots.
         self._model.rowsAboutToBeRemoved.connect(self._leave_rows)
         self._tree.setModel(self._model)
-        self._delegate = RowDelegate(self._tree, padding=2 + SHIFT, height=ROW_HEIGHT, bands=False)
+        self._delegate = _Rows(self._tree)
         self._tree.setItemDelegate(self._delegate)
         self._tree.setHeaderHidden(True)
         self._tree.setUniformRowHeights(True)
@@ -95,15 +138,15 @@ class ExplorerPanel(QWidget):
         self._tree.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
         self._tree.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self._tree.setExpandsOnDoubleClick(False)
-        self._tree.setAccessibleName(tr("Explorer"))
+        self._tree.setAccessibleName(tr("Sidebar"))
         self._tree.customContextMenuRequested.connect(self._ask_for_menu)
         self._tree.selectionModel().currentChanged.connect(self._current_changed)
-        self._tree.activated.connect(self._activate)
-        self._tree.clicked.connect(self._clicked)
+        self._tree.activated.connect(self._current_changed)
+        self._tree.clicked.connect(self._current_changed)
+        self._tree.verticalScrollBar().valueChanged.connect(lambda _: self._mark_visible_rows())
         self._tree.setProperty("role", "panel")
-        for section in range(CLIENTS + 1):
+        for section in range(len(places)):
             self._tree.setExpanded(self._model.section_index(section), True)
-        self._tree.setRowHidden(CLIENTS, QModelIndex(), cluster.attachment is not None)
         self.setMinimumWidth(WIDTH_MIN)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
@@ -112,15 +155,14 @@ class ExplorerPanel(QWidget):
         self._tree.typed.connect(lambda text: type_into(self._filter, text))
         self._filter.textChanged.connect(self._narrow)
         place = QHBoxLayout()
-        place.setContentsMargins(6, 0, 6, 2)
+        place.setContentsMargins(6, 8, 6, 4)
         place.addWidget(self._filter)
         column.setSpacing(0)
         column.addLayout(place)
         column.addWidget(self._tree)
-        selection.changed.connect(self._follow)
 
     @property
-    def model(self) -> ExplorerModel:
+    def model(self) -> SidebarModel:
         """The tree's rows."""
         return self._model
 
@@ -131,24 +173,39 @@ class ExplorerPanel(QWidget):
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
-        self._delegate.set_theme(theme)
         self._tree.theme = theme
         self._tree.viewport().update()
 
     def refresh(self, now_ms: float) -> None:
         """Refresh everything."""
         self._model.refresh(now_ms)
-        self._expand_first_topic()
 
     def apply(self, changes: ChangeSet, now_ms: float) -> None:
         """Refresh what changed."""
         self._model.apply(changes, now_ms)
-        if Part.TOPICS in changes:
-            self._expand_first_topic()
 
     def tick(self, now_ms: float) -> None:
-        """Update texts that say how long ago something happened."""
+        """Update texts that say how long ago something happened, and the marks."""
         self._model.tick(now_ms)
+        self._mark_visible_rows()
+
+    def show_first_of(self, *links: Link | None) -> None:
+        """Highlight the first of these things that has a row in sight. A folded topic stays folded."""
+        self._shown = links
+        indexes = (index for index in map(self._model.index_of, links) if index.isValid())
+        in_sight = (index for index in indexes if not index.parent().isValid() or self._tree.isExpanded(index.parent()))
+        self._follow(next(in_sight, QModelIndex()))
+
+    def _mark_visible_rows(self) -> None:
+        marks, index = {}, self._tree.indexAt(QPoint(WIDTH_MIN // 2, 0))
+        for _ in range(self._tree.height() // ROW_HEIGHT + 1):
+            link = index.data(LinkRole)
+            if link is not None and (found := self._diagnose(link)) is not None and found.tone in MARKS:
+                marks[link] = found.tone
+            index = self._tree.indexBelow(index)
+        if marks != self._delegate.marks:
+            self._delegate.marks = marks
+            self._tree.viewport().update()
 
     def set_show_internal(self, show: bool) -> None:
         """Show or hide internal topics."""
@@ -166,14 +223,7 @@ class ExplorerPanel(QWidget):
             section = self._model.section_index(TOPICS)
             for row in range(min(self._model.rowCount(section), EXPANDED_MAX)):
                 self._tree.setExpanded(self._model.index(row, 0, section), True)
-        self._follow(self._selection.link)
-
-    def _expand_first_topic(self) -> None:
-        # Once, to show that topics can be unfolded. Later the user decides.
-        first = self._model.index(0, 0, self._model.section_index(TOPICS))
-        if not self._topics_seen and first.isValid():
-            self._topics_seen = True
-            self._tree.setExpanded(first, True)
+        self.show_first_of(*self._shown)
 
     def _leave_rows(self, parent: QModelIndex, first: int, last: int) -> None:
         """Qt would make a neighbour of a removed row current, and the next action would work on that."""
@@ -181,15 +231,14 @@ class ExplorerPanel(QWidget):
         while index.isValid() and index.parent() != parent:
             index = index.parent()
         if first <= index.row() <= last:
-            self._follow(None)
+            self._follow(QModelIndex())
 
     def _current_changed(self, current: QModelIndex) -> None:
         link = current.data(LinkRole)
         if isinstance(link, Link) and not self._following:
-            self._selection.select(link)
+            self.chosen.emit(link)
 
-    def _follow(self, link: Link | None) -> None:
-        index = self._model.index_of(link)
+    def _follow(self, index: QModelIndex) -> None:
         if index == self._tree.currentIndex():
             return
         self._following = True
@@ -200,16 +249,6 @@ class ExplorerPanel(QWidget):
             self._tree.clearSelection()
             self._tree.setCurrentIndex(QModelIndex())
         self._following = False
-
-    def _activate(self, index: QModelIndex) -> None:
-        link = index.data(LinkRole)
-        if isinstance(link, Link):
-            self.activated.emit(link)
-
-    def _clicked(self, index: QModelIndex) -> None:
-        # A section heading cannot be selected; a click folds or unfolds it.
-        if not isinstance(index.data(LinkRole), Link):
-            self._tree.setExpanded(index, not self._tree.isExpanded(index))
 
     def _ask_for_menu(self, position: QPoint) -> None:
         link = self._tree.indexAt(position).data(LinkRole)

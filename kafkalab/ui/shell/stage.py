@@ -1,66 +1,86 @@
-"""The stage in the middle of the window: views as tabs, tabs within each view, and messages above them.
+"""The stage in the middle of the window: the page of one place or thing, with its head, its tabs, and messages at its foot.
 
 The content of a tab is built when it is first shown, so that the start does not wait for its imports.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import KW_ONLY, dataclass
 from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt, QTimer, Signal
 from PySide6.QtGui import QPaintEvent, QShowEvent
-from PySide6.QtWidgets import QFrame, QScrollArea, QSizePolicy, QSplitter, QTabWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QScrollArea, QTabBar, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.widgets.basic import Banner, EmptyState
+from kafkalab.ui.shell.page_head import DiagnosisBox, Heading, PageHead
+from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.widgets.basic import Banner, EmptyState, hairline
 
-# The keys of the views. Settings files contain them, so they are never translated or renamed.
+# The keys of the pages. Settings files contain them, so they are never translated or renamed.
 CLUSTER: Final = "Cluster"
+NODE: Final = "Node"
+TOPICS: Final = "Topics"
 TOPIC: Final = "Topic"
-RECORDS: Final = "Records"
-GROUPS: Final = "Groups"
-FAILOVER: Final = "Failover"
 CLIENTS: Final = "Clients"
-PROGRAMS: Final = "Programs"
-TRANSACTIONS: Final = "Transactions"
-VIEWS: Final = (CLUSTER, TOPIC, GROUPS, FAILOVER, CLIENTS, TRANSACTIONS)
-"""The views that need no feature."""
-OVERVIEW: Final = "overview"
-"""The key of the page above the tabs of a view."""
+CLIENT: Final = "Client"
+GROUP: Final = "Groups"
 WIDTH_MIN, HEIGHT_MIN = 424, 200
-
-_VIEW_OF: Final = {
-    LinkKind.TOPIC: TOPIC,
-    LinkKind.PARTITION: TOPIC,
-    LinkKind.REPLICA: TOPIC,
-    LinkKind.GROUP: GROUPS,
-    LinkKind.TRANSACTION: TRANSACTIONS,
-    LinkKind.CLIENT: CLIENTS,
-    LinkKind.CONNECTION: CLIENTS,
-    LinkKind.FAILOVER: FAILOVER,
-}
 
 Build = Callable[[], QWidget]
 
 
-def view_of(link: Link) -> str:
-    """The view that shows most about a thing."""
-    return _VIEW_OF.get(link.kind, CLUSTER)
+@dataclass(frozen=True, slots=True)
+class Page:
+    """The page of a place of the sidebar, or that of a kind of things."""
+
+    key: str
+    title: str
+    heading: Callable[[], Heading]
+    _: KW_ONLY
+    order: int
+    kind: LinkKind = LinkKind.PLACE
+    place: str = ""
+    """For the page of a thing: the key of the page that lists such things."""
+    thing: Callable[[], Link | None] | None = None
+    """The thing on show; None for a place."""
+    parts: Collection[LinkKind] = ()
+    """What else can be selected on the page of a thing. Any other selection leads to its own page."""
+    buttons: Sequence[str] = ()
+    """The ids of at most two plain buttons."""
+    primary: str = ""
+    corner: QWidget | None = None
+    """Stands at the end of the row of tabs."""
+    help_page: str = ""
+
+    @property
+    def subject(self) -> Link | None:
+        """The thing or place on show."""
+        return Link.place(self.key) if self.thing is None else self.thing()
 
 
-class Page(QWidget):
+class Tab(QWidget):
     """Holds the content of one tab, or the reason why it is not available."""
 
-    def __init__(self, key: str, build: Build, order: int = 0, help_page: str = "") -> None:
+    def __init__(self, key: str, title: str, build: Build, order: int = 0, help_page: str = "") -> None:
         super().__init__()
         self.key = key
+        self.title = title
         self.order = order
         self.help_page = help_page
         self.why_not: Callable[[], str] = str
         self.facts: Callable[[], QAbstractItemModel] | None = None
         """The content as a table, if it is painted."""
+        self.is_about: LinkKind | None = None
+        """The kind of thing whose facts the tab shows, so that the inspector need not."""
+        self.has_own_notice = False
+        """Whether the content says itself what is wrong."""
+        self.takes_focus = False
+        """Whether a click on the tab puts the cursor into its field."""
         self.built: QWidget | None = None
         self.waits_for_paint = False
         """Whether the content is only built after the next frame."""
@@ -99,117 +119,131 @@ class Page(QWidget):
             QTimer.singleShot(0, self, self.show_content)
 
 
-def _tab_widget(name: str) -> QTabWidget:
-    tabs = QTabWidget()
-    tabs.setDocumentMode(True)
-    tabs.tabBar().setDrawBase(False)
-    tabs.tabBar().setExpanding(False)
-    tabs.setAccessibleName(name)
-    tabs.tabBar().setAccessibleName(name)
-    return tabs
-
-
-class View(QSplitter):
-    """One view of the stage: its tabs, below an overview if it has one. A single tab has no tab bar."""
-
-    def __init__(self, key: str, title: str, order: int, help_page: str) -> None:
-        super().__init__(Qt.Orientation.Vertical)
-        self.key = key
-        self.title = title
-        self.order = order
-        self.help_page = help_page
-        self.pages: dict[str, Page] = {}
-        self.tabs = _tab_widget(title)
-        self.tabs.setTabBarAutoHide(True)
-        self.tabs.tabBar().setProperty("role", "inner")
-        self.setObjectName(f"view.{key.lower()}")
-        self.setHandleWidth(1)
-        self.setChildrenCollapsible(False)
-        self.addWidget(self.tabs)
-
-    @property
-    def current(self) -> Page:
-        """The page of the current tab."""
-        page = self.tabs.currentWidget()
-        assert isinstance(page, Page), f"the view {self.key} has no tab"
-        return page
-
-    def show_tab(self, key: str) -> None:
-        """Switch to a tab, if ``key`` names one."""
-        if key and key != OVERVIEW:
-            self.tabs.setCurrentWidget(self.pages[key])
-
-    def add(self, page: Page, title: str) -> None:
-        """Add a tab or the overview. It replaces a page of the same key."""
-        with QSignalBlocker(self.tabs):
-            if (replaced := self.pages.pop(page.key, None)) is not None:
-                replaced.setParent(None)
-            if page.key == OVERVIEW:
-                self.insertWidget(0, page)
-                self.setSizes([1_000, 2_000])
-            else:
-                self.tabs.insertTab(sum(one.key != OVERVIEW and one.order <= page.order for one in self.pages.values()), page, title)
-                self.tabs.setCurrentIndex(0)
-        self.pages[page.key] = page
-
-
 class Stage(QWidget):
-    """The views and the message banner."""
+    """Shows one tab of one page."""
 
-    view_changed = Signal(str)
-    """Another view is shown, or another tab of the view."""
+    page_changed = Signal()
+    tab_changed = Signal()
+    """Also when the page changes."""
 
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.views: dict[str, View] = {}
-        """In the order of their tabs."""
+    def __init__(self) -> None:
+        super().__init__()
+        self.pages: dict[str, Page] = {}
+        self.tabs: defaultdict[str, dict[str, Tab]] = defaultdict(dict)
+        """By the keys of page and tab, in the order on show. A feature may add a tab before another one adds the page."""
+        self.current = CLUSTER
+        self._chosen: dict[str, str] = {}
+        self._shown: Tab | None = None
+        self.head = PageHead()
+        self.diagnosis = DiagnosisBox()
         self.banner = Banner()
-        self.tabs = _tab_widget(tr("Views"))
-        self.tabs.currentChanged.connect(self._changed)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addWidget(self.banner)
-        # In a small window, or at a large scale, a view scrolls rather than pushes the docks off the screen.
+        self.bar = QTabBar()
+        self.bar.setDrawBase(False)
+        self.bar.setExpanding(False)
+        self.bar.setProperty("role", "page")
+        self.bar.setAccessibleName(tr("Tabs"))
+        self.bar.currentChanged.connect(lambda index: self.show_page(self.current, self.bar.tabData(index)))
+        self.bar.tabBarClicked.connect(self._clicked)
+        self._tab_row = QHBoxLayout()
+        self._tab_row.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
+        self._tab_row.addWidget(self.bar, 1)
+        self.body = QWidget()
+        self._contents = QVBoxLayout(self.body)
+        self._contents.setContentsMargins(0, 0, 0, 0)
+        # In a small window, or at a large scale, a tab scrolls rather than pushes the docks off the screen.
         scroll = QScrollArea()
-        scroll.setWidget(self.tabs)
+        scroll.setWidget(self.body)
         scroll.setWidgetResizable(True)
         scroll.setFrameShape(QFrame.Shape.NoFrame)
         scroll.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         scroll.setMinimumSize(WIDTH_MIN, HEIGHT_MIN)
+        for widget in (self, self.body):
+            widget.setProperty("role", "stage")
+            widget.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(0)
+        # What comes and goes stands below the tabs, which thus keep their place.
+        column.addWidget(self.head)
+        column.addLayout(self._tab_row)
+        column.addWidget(hairline())
+        column.addWidget(self.diagnosis)
         column.addWidget(scroll, 1)
+        column.addWidget(self.banner)
 
-    def add(self, view: View) -> None:
-        """Add a view at the place that its order gives."""
-        assert view.key not in self.views, f"the view {view.key} exists already"
-        self.views = {one.key: one for one in sorted([*self.views.values(), view], key=lambda one: one.order)}
-        with QSignalBlocker(self.tabs):
-            self.tabs.insertTab(list(self.views).index(view.key), view, view.title)
-        view.tabs.currentChanged.connect(self._changed)
+    def add_page(self, page: Page) -> None:
+        """Add a page at the place that its order gives."""
+        assert page.key not in self.pages, f"the page {page.key} exists already"
+        self.pages = {one.key: one for one in sorted([*self.pages.values(), page], key=lambda one: one.order)}
+        if page.corner is not None:
+            self._tab_row.addWidget(page.corner)
+            page.corner.hide()
+
+    def add_tab(self, page: str, tab: Tab) -> None:
+        """Add a tab at the place that its order gives."""
+        assert tab.key not in self.tabs[page], f"the page {page} has a tab {tab.key} already"
+        self.tabs[page] = {one.key: one for one in sorted([*self.tabs[page].values(), tab], key=lambda one: one.order)}
+        tab.hide()
+        self._contents.addWidget(tab)
 
     @property
-    def current(self) -> str:
-        """The key of the current view."""
-        return list(self.views)[self.tabs.currentIndex()]
+    def page(self) -> Page:
+        """The current page."""
+        return self.pages[self.current]
 
     @property
-    def current_view(self) -> View:
-        """The current view."""
-        return self.views[self.current]
+    def tab(self) -> Tab:
+        """The current tab."""
+        return self.tab_of(self.current)
 
-    def pages(self) -> Iterator[Page]:
-        """The pages of all views."""
-        for view in self.views.values():
-            yield from view.pages.values()
+    def tab_of(self, page: str) -> Tab:
+        """The tab of a page that was chosen last, or else its first."""
+        tabs = self.tabs[page]
+        return tabs[self._chosen.get(page) or next(iter(tabs))]
 
-    def show_view(self, key: str, tab: str = "") -> None:
-        """Switch to a view, and to one of its tabs if that is given."""
-        self.views[key].show_tab(tab)
-        self.tabs.setCurrentWidget(self.views[key])
+    def all_tabs(self) -> Iterator[Tab]:
+        """The tabs of all pages."""
+        for tabs in self.tabs.values():
+            yield from tabs.values()
 
-    def _changed(self) -> None:
-        # Only the current view decides how much room is needed.
-        for view in self.views.values():
-            policy = QSizePolicy.Policy.Expanding if view is self.current_view else QSizePolicy.Policy.Ignored
-            view.setSizePolicy(policy, policy)
-        self.view_changed.emit(self.current)
+    def choose_tab(self, page: str, tab: str) -> None:
+        """Set the tab with which a page opens; an empty key changes nothing."""
+        if tab:
+            self._chosen[page] = self.tabs[page][tab].key
+
+    def show_page(self, key: str, tab: str = "") -> None:
+        """Switch to a page, and to one of its tabs if that is given."""
+        self.choose_tab(key, tab)
+        before, is_other_page, self.current = self._shown, key != self.current or self._shown is None, key
+        shown = self._shown = self.tab
+        if shown is before:
+            return
+        tabs = self.tabs[key]
+        with QSignalBlocker(self.bar):
+            if is_other_page or self.bar.count() != len(tabs):
+                while self.bar.count():
+                    self.bar.removeTab(0)
+                for one in tabs.values():
+                    self.bar.setTabData(self.bar.addTab(caption(one.title)), one.key)
+            self.bar.setCurrentIndex(list(tabs).index(shown.key))
+        self.bar.setVisible(len(tabs) > 1)
+        for page in self.pages.values():
+            if page.corner is not None:
+                page.corner.setVisible(page.key == key)
+        if before is not None:
+            # Qt would hand the focus to the next widget, in which a row might become selected.
+            if (focus := self.window().focusWidget()) is not None and before.isAncestorOf(focus):
+                self.setFocus()
+            before.hide()
+        if is_other_page:
+            self.page_changed.emit()
+        if self.isVisible():
+            # Before the tab is shown, so that it is laid out once.
+            shown.show_content()
+        shown.show()
+        self.tab_changed.emit()
+
+    def _clicked(self, index: int) -> None:
+        if (tab := self.tabs[self.current].get(self.bar.tabData(index))) is not None and tab.takes_focus:
+            self.show_page(self.current, tab.key)
+            tab.content().setFocus(Qt.FocusReason.ShortcutFocusReason)

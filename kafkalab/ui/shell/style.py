@@ -21,6 +21,7 @@ def build_panel_sheet(theme: Theme) -> str:
     """The rules, in the colours of a theme. They extend the application's style sheet."""
     t = theme
     mono = f'font-family: "{MONO_FAMILY}", "{SYMBOLS_FAMILY}"'
+    warn_tint, error_tint = ("#33290f", "#3a1d21") if t.is_dark else ("#fdf4e0", "#fdebec")
     rules = [
         f'QLabel[role="{tone}"] {{ color: {t.tone(tone)}; }} QLabel[role="mono-{tone}"] {{ color: {t.tone(tone)}; {mono}; }}'
         for tone in _TONES
@@ -52,7 +53,7 @@ QWidget[role="status"] {{ background: {t.raised}; }}
 QWidget[role="fact"]:focus, QLabel[role="value"]:focus {{ background: {t.selection}; }}
 QFrame[role="hairline"] {{ background: {t.line}; border: none; }}
 QFrame[role="banner"], QFrame[role="banner-error"] {{ background: {t.raised}; border: none;
-    border-bottom: 1px solid {t.line}; border-left: 3px solid {t.accent}; }}
+    border-top: 1px solid {t.line}; border-left: 3px solid {t.accent}; }}
 QFrame[role="banner-error"] {{ border-left: 3px solid {t.error}; }}
 QFrame[role="palette"], QFrame[role="card"] {{ background: {t.panel}; border: 1px solid {t.line}; border-radius: {tokens.RADIUS_CARD}px; }}
 QPushButton[role="link"] {{ background: transparent; border: none; color: {t.accent}; padding: 0; min-height: 18px; }}
@@ -64,7 +65,14 @@ QPushButton[role="quiet"]:hover {{ color: {t.text}; }}
 QPushButton[role="quiet"]:checked {{ color: {t.accent}; }}
 QPushButton[role="quiet"]:focus {{ border: none; padding: 0 4px; text-decoration: underline; }}
 QLineEdit[role="invalid"] {{ border-color: {t.error}; }}
-QTabBar[role="inner"]::tab {{ padding: 5px 14px 4px 14px; }}
+QTabBar[role="page"] {{ background: transparent; }}
+QTabBar[role="page"]::tab {{ padding: 7px 5px 6px 5px; margin-right: 12px; }}
+QLabel[role="page-title"] {{ font-size: {tokens.FONT_PAGE_PX}px; font-weight: 600; }}
+QPushButton[role="primary"]:enabled {{ background: {t.accent}; border-color: {t.accent}; color: {t.panel}; }}
+QPushButton[role="primary"]:focus {{ border-color: {t.text}; }}
+QFrame[role="diagnosis-warn"] {{ background: {warn_tint}; border-radius: {tokens.RADIUS_CARD}px; }}
+QFrame[role="diagnosis-error"] {{ background: {error_tint}; border-radius: {tokens.RADIUS_CARD}px; }}
+QFrame[role="diagnosis-muted"] {{ background: {t.panel}; border: 1px solid {t.line}; border-radius: {tokens.RADIUS_CARD}px; }}
 QLineEdit[role="quiet"] {{ background: transparent; border: 1px solid transparent; color: {t.text}; min-height: 20px; padding: 0 6px; }}
 QLineEdit[role="quiet"]:hover {{ border-color: {t.line}; }}
 QLineEdit[role="quiet"]:focus {{ border-color: {t.accent}; background: {t.raised}; }}

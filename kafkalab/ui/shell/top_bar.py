@@ -1,36 +1,30 @@
-"""The top bar: health, bootstrap address, traffic and the active controller."""
+"""The top bar: health, bootstrap address, and the way to the palette."""
 
 from __future__ import annotations
 
 from typing import Final
 
 from PySide6.QtCore import QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QAction, QColor, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QPaintEvent, QPen, QResizeEvent
-from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QSizePolicy, QWidget
+from PySide6.QtGui import QAction, QColor, QKeySequence, QPainter, QPaintEvent, QPen, QResizeEvent
+from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QPushButton, QSizePolicy, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.connecting import OPEN_TIP
-from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import HEALTH_SIGNS
 from kafkalab.ui.theme.fonts import symbol_font, ui_font
-from kafkalab.ui.theme.formats import UNKNOWN, format_byte_rate
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible, visible_lines
 from kafkalab.ui.theme.tokens import DARK, FIELD_HEIGHT, Theme
-from kafkalab.ui.widgets.basic import PRESS_KEYS, ElidedLabel, Label, LinkLabel, announce, label
+from kafkalab.ui.widgets.basic import LinkLabel, announce, label
 from kafkalab.ui.widgets.copy_box import CopyBox
-from kafkalab.ui.widgets.sparkline import Sparkline
 
 HEIGHT: Final = 46
 PILL_PADDING: Final = 14
 ADDRESS_WIDTH: Final = 300
-RATE_WIDTH: Final = 78
-OPEN_FROM: Final = 1_360
-CURVES_FROM: Final = 1_160
-CONTROLLER_FROM: Final = 940
-RATES_FROM: Final = 720
+SEARCH_WIDTH: Final = 320
+WIDE_FROM: Final = 1_240
 
 
 class HealthPill(QAbstractButton):
@@ -109,52 +103,6 @@ class BootstrapBox(CopyBox):
         return self.words()
 
 
-class _Rate(QWidget):
-    """The traffic in one direction: its rate, and a curve of the last fifteen seconds."""
-
-    def __init__(self, name: str, tip: str) -> None:
-        super().__init__()
-        self._name = name
-        self._tip = tip
-        self._value = ElidedLabel("0 B/s", "mono")
-        self._value.setFixedWidth(RATE_WIDTH)
-        self._value.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Preferred)
-        self.curve = Sparkline()
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(4)
-        row.addWidget(label(name, "muted"))
-        row.addWidget(self._value)
-        row.addSpacing(4)
-        row.addWidget(self.curve)
-        self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Preferred)
-
-    def show_rate(self, rate: float, history: list[float]) -> None:
-        text = format_byte_rate(rate)
-        if text != self._value.text():
-            self._value.set_text(text)
-            self.setAccessibleName(f"{self._name} {text}")
-            self.setToolTip(visible_lines(f"{self._tip}: {text}"))
-        self.curve.set_values(history)
-
-
-class _ControllerLabel(Label):
-    """The active controller; can be clicked."""
-
-    clicked = Signal()
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        if event.key() in PRESS_KEYS:
-            self.clicked.emit()
-        else:
-            super().keyPressEvent(event)
-
-    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        if event.button() is Qt.MouseButton.LeftButton:
-            self.clicked.emit()
-        super().mouseReleaseEvent(event)
-
-
 class TopBar(QWidget):
     """The widgets of the bar, from left to right."""
 
@@ -171,24 +119,20 @@ class TopBar(QWidget):
         self.pill = HealthPill()
         self.pill.clicked.connect(lambda *_: self.link_clicked.emit(self._cluster.health.link))
         self.bootstrap = BootstrapBox()
-        self._connect = LinkLabel(tr("Connect…"))
+        self._connect = LinkLabel(tr("Connect a client"))
         self._connect.setToolTip(tr("Addresses for clients on this machine, in containers and elsewhere"))
-        self._connect.setAccessibleName(tr("Connect a client"))
         self._connect.clicked.connect(lambda *_: self.connect_requested.emit())
         self._open = label(tr("▲ open to other machines"), "warn")
         self._open.setToolTip(tr(OPEN_TIP))
         self._open.hide()
         self._is_open = False
-        self._added: list[QWidget] = []
-        self._in = _Rate(tr("in", "traffic"), tr("Record bytes from producers"))
-        self._out = _Rate(tr("out", "traffic"), tr("Record bytes to consumers"))
-        self._controller = _ControllerLabel("")
-        self._controller.setProperty("role", "value")
-        self._controller.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-        self._controller.setCursor(Qt.CursorShape.PointingHandCursor)
-        self._controller.clicked.connect(lambda: self.link_clicked.emit(Link.quorum()))
-        self._keys = LinkLabel("")
-        self._keys.setProperty("role", "hint")
+        self._keys = QPushButton()
+        self._keys.setProperty("role", "search")
+        self._hint, self._shortcut = label(tr("Find a thing or a command"), "muted"), label("", "muted")
+        inside = QHBoxLayout(self._keys)
+        inside.setContentsMargins(10, 0, 10, 0)
+        inside.addWidget(self._hint, 1)
+        inside.addWidget(self._shortcut)
         self._keys.setToolTip(tr("Run a command, or go to a thing, by part of its name"))
         self._keys.setAccessibleName(tr("Command palette"))
         self._keys.clicked.connect(lambda *_: self.palette_requested.emit())
@@ -199,60 +143,45 @@ class TopBar(QWidget):
         row.addWidget(self.bootstrap)
         row.addWidget(self._connect)
         row.addWidget(self._open)
-        row.addSpacing(4)
-        row.addWidget(self._in)
-        row.addSpacing(10)
-        row.addWidget(self._out)
-        row.addSpacing(16)
-        self._controller_name = label(tr("controller"), "muted")
-        row.addWidget(self._controller_name)
-        row.addWidget(self._controller)
         row.addStretch(1)
         row.addWidget(self._keys)
         self.refresh()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Hide what does not fit: first the warning and the curves, then the controller, then the rates."""
+        """In a narrow window the field for the palette shrinks to its keys, and the warning goes."""
         super().resizeEvent(event)
-        width = self.width() - sum(widget.sizeHint().width() for widget in self._added)
-        is_own = self._cluster.attachment is None
-        for rate in (self._in, self._out):
-            rate.curve.setVisible(width >= CURVES_FROM)
-            rate.setVisible(is_own and width >= RATES_FROM)
-        self._connect.setVisible(is_own and width >= RATES_FROM)
-        self._open.setVisible(self._is_open and self.width() >= OPEN_FROM)
-        for shown in (self._controller, self._controller_name):
-            shown.setVisible(width >= CONTROLLER_FROM)
+        is_wide = self.width() >= WIDE_FROM
+        self._hint.setVisible(is_wide)
+        self._keys.setFixedWidth(SEARCH_WIDTH if is_wide else SEARCH_WIDTH // 4)
+        self._connect.setVisible(self._cluster.attachment is None)
+        self.set_open(self._is_open)
 
     def follow_palette(self, action: QAction) -> None:
         """Show the keys that open the command palette."""
 
         def show_keys() -> None:
-            self._keys.setText(action.shortcut().toString(QKeySequence.SequenceFormat.NativeText) or action.text())
+            self._shortcut.setText(action.shortcut().toString(QKeySequence.SequenceFormat.NativeText))
 
         action.changed.connect(show_keys)
         show_keys()
 
     def add_widget(self, widget: QWidget) -> None:
         """Put a widget at the left end."""
-        self._added.append(widget)
         self._row.insertWidget(0, widget)
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
         self.pill.set_theme(theme)
         self.bootstrap.set_theme(theme)
-        self._in.curve.set_theme(theme)
-        self._out.curve.set_theme(theme)
 
     def set_open(self, is_open: bool) -> None:
         """Show whether other machines can connect."""
         self._is_open = is_open
-        self._open.setVisible(is_open and self.width() >= OPEN_FROM)
+        self._open.setVisible(is_open and self.width() >= WIDE_FROM)
 
     def apply(self, changes: ChangeSet) -> None:
         """Refresh if something on show has changed."""
-        if changes.touches(Part.HEALTH, Part.RATES, Part.QUORUM, Part.NODES):
+        if changes.touches(Part.HEALTH, Part.NODES):
             self.refresh()
 
     def refresh(self) -> None:
@@ -260,17 +189,3 @@ class TopBar(QWidget):
         cluster = self._cluster
         sign = HEALTH_SIGNS[cluster.health.level]
         self.pill.say(sign.glyph, sign.tone.value, cluster.health.text)
-        self._in.show_rate(cluster.produce_rate, list(cluster.produce_history.values))
-        self._out.show_rate(cluster.fetch_rate, list(cluster.fetch_history.values))
-        leader = cluster.quorum.leader_id
-        text = (
-            tr("{id} ♛ epoch {epoch}").format(id=leader, epoch=cluster.quorum.epoch)
-            if leader >= 0
-            else UNKNOWN
-            if cluster.attachment
-            else tr("none")
-        )
-        if text != self._controller.text():
-            self._controller.setText(text)
-            self._controller.setToolTip(visible_lines(tr("Active controller: {controller}").format(controller=text)))
-            self._controller.setAccessibleName(self._controller.toolTip())

@@ -1,4 +1,4 @@
-"""The actions of the menus Edit, View and Window: undo, copy, preferences, theme."""
+"""The actions of the menus Edit and View: undo, copy, preferences, theme."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.style import CHOICES
+from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.row_table import RowTable
 
 
@@ -18,18 +19,20 @@ def add_window_actions(context: WindowContext) -> None:
     """Register the actions."""
     add, window, keys = context.registry.add, context.window, QKeySequence.StandardKey
     # Windows has no standard keys for Quit and Preferences.
-    add("app.quit", tr("Quit"), window.close, menu="File", shortcut="Ctrl+Q")
-    add("edit.preferences", tr("Preferences…"), partial(_show_preferences, context), menu="Edit", shortcut="Ctrl+,")
-    add("help.keys", tr("Keyboard shortcuts"), partial(_show_preferences, context, shortcuts=True), menu="Help")
+    add(Action("app.quit", tr("Quit"), window.close, menu="File", shortcut="Ctrl+Q"))
+    add(Action("edit.preferences", tr("Preferences…"), partial(_show_preferences, context), menu="Edit", shortcut="Ctrl+,"))
+    add(Action("help.keys", tr("Keyboard shortcuts"), partial(_show_preferences, context, shortcuts=True), menu="Help"))
     tip = tr("Copies the selected row, or the facts about the selected thing")
-    add("edit.copy", tr("Copy"), partial(_copy, context), menu="Edit", shortcut=keys.Copy, tip=tip, in_palette=False)
+    add(Action("edit.copy", tr("Copy"), partial(_copy, context), menu="Edit", shortcut=keys.Copy, tip=tip, in_palette=False))
     add(
-        "window.full",
-        tr("Full screen"),
-        lambda: window.setWindowState(window.windowState() ^ Qt.WindowState.WindowFullScreen),
-        menu="Window",
-        shortcut=keys.FullScreen,
-        checkable=True,
+        Action(
+            "window.full",
+            tr("Full screen"),
+            lambda: window.setWindowState(window.windowState() ^ Qt.WindowState.WindowFullScreen),
+            menu="View",
+            shortcut=keys.FullScreen,
+            checkable=True,
+        )
     )
     _add_undo_actions(context)
     _add_appearance_actions(context)
@@ -42,34 +45,53 @@ def _add_undo_actions(context: WindowContext) -> None:
         return tr("The previous step is still in progress.") if stack.is_replaying else "" if change else nothing
 
     context.registry.add(
-        "edit.undo",
-        tr("Undo"),
-        stack.undo,
-        menu="Edit",
-        shortcut=keys.Undo,
-        label=lambda: tr("Undo: {change}").format(change=stack.undo_text) if stack.undo_text else tr("Undo"),
-        why_not=lambda: why_not(stack.undo_text, tr("There is nothing to undo.")),
+        Action(
+            "edit.undo",
+            tr("Undo"),
+            stack.undo,
+            menu="Edit",
+            shortcut=keys.Undo,
+            label=lambda: tr("Undo: {change}").format(change=stack.undo_text) if stack.undo_text else tr("Undo"),
+            why_not=lambda: why_not(stack.undo_text, tr("There is nothing to undo.")),
+        )
     )
     context.registry.add(
-        "edit.redo",
-        tr("Redo"),
-        stack.redo,
-        menu="Edit",
-        shortcut=keys.Redo,
-        label=lambda: tr("Redo: {change}").format(change=stack.redo_text) if stack.redo_text else tr("Redo"),
-        why_not=lambda: why_not(stack.redo_text, tr("There is nothing to redo.")),
+        Action(
+            "edit.redo",
+            tr("Redo"),
+            stack.redo,
+            menu="Edit",
+            shortcut=keys.Redo,
+            label=lambda: tr("Redo: {change}").format(change=stack.redo_text) if stack.redo_text else tr("Redo"),
+            why_not=lambda: why_not(stack.redo_text, tr("There is nothing to redo.")),
+        )
     )
     stack.changed.connect(context.registry.refresh)
 
 
 def _add_appearance_actions(context: WindowContext) -> None:
-    appearance, add = context.appearance, partial(context.registry.add, checkable=True)
+    appearance, add = context.appearance, context.registry.add
     tip = tr("Shows arrowheads instead of moving dots; changes are instant")
     motion = add(
-        "view.motion", tr("Reduce motion"), lambda: appearance.set_reduced_motion(not appearance.reduced_motion), menu="View", tip=tip
+        Action(
+            "view.motion",
+            tr("Reduce motion"),
+            lambda: appearance.set_reduced_motion(not appearance.reduced_motion),
+            menu="View",
+            tip=tip,
+            checkable=True,
+        )
     )
     themes = {
-        choice: add(f"theme.{choice}", tr("Theme: {name}").format(name=tr(name)), partial(appearance.choose_theme, choice), menu="View")
+        choice: add(
+            Action(
+                f"theme.{choice}",
+                tr("Theme: {name}").format(name=tr(name)),
+                partial(appearance.choose_theme, choice),
+                menu="Theme",
+                checkable=True,
+            )
+        )
         for choice, name in CHOICES.items()
     }
 

@@ -130,9 +130,8 @@ QScrollBar::handle {{ background: {t.line}; border-radius: 3px; min-height: 24px
 QScrollBar::handle:hover {{ background: {t.off}; }}
 QScrollBar::add-line, QScrollBar::sub-line {{ width: 0; height: 0; }}
 QScrollBar::add-page, QScrollBar::sub-page {{ background: transparent; }}
-QStatusBar {{ background: {t.raised}; color: {t.muted}; }}
+QStatusBar {{ background: {t.panel}; border-top: 1px solid {t.line}; }}
 QStatusBar::item {{ border: none; }}
-QStatusBar QLabel {{ color: {t.muted}; }}
 QSplitter::handle {{ background: {t.line}; width: 1px; height: 1px; }}
 QCheckBox, QRadioButton {{ spacing: 8px; }}
 QCheckBox:focus, QRadioButton:focus {{ color: {t.accent}; }}

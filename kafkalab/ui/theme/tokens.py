@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-# From the Okabe-Ito palette, which is safe for all common forms of colour blindness.
-TOPIC_COLOURS: Final = ("#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#F0E442")
-BROKER_COLOURS: Final = ("#56B4E9", "#E69F00", "#CC79A7", "#009E73", "#F0E442")
+# No red, orange or yellow: those hues mean a state. A name always stands beside the colour.
+TOPIC_COLOURS: Final = ("#0072B2", "#009E73", "#CC79A7", "#56B4E9", "#7A5CC7", "#7FD1C7", "#5F7488")
+BROKER_COLOURS: Final = ("#56B4E9", "#B9A3F0", "#4CC3A5", "#D993BA", "#A9B8C6")
 DARK_INK: Final = "#101318"
 LIGHT_INK: Final = "#ffffff"
 
@@ -27,6 +27,7 @@ FONT_UI_PX: Final = 12
 FONT_SECONDARY_PX: Final = 11
 FONT_NAME_PX: Final = 14
 FONT_TITLE_PX: Final = 16
+FONT_PAGE_PX: Final = 19
 FONT_CAPITALS_PX: Final = 10
 
 

@@ -5,109 +5,98 @@ An action that cannot run now is greyed out, and its tooltip gives the reason.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterator
+from dataclasses import KW_ONLY, dataclass
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from kafkalab.ui.theme.plain_text import caption, visible_lines, without_mnemonic
 
-Shortcut = str | QKeySequence.StandardKey
 
+@dataclass(frozen=True, slots=True)
+class Action:
+    """Something that the user can do. Menus, a page's ⋯, context menus, the palette and the editor of shortcuts follow from it."""
 
-@dataclass(slots=True)
-class RegisteredAction:
-    """An action, and how menus and the palette show it."""
-
-    name: str
-    action: QAction
-    menu: str
-    tip: str | Callable[[], str]
-    why_not: Callable[[], str] | None
-    label: Callable[[], str] | None
-    in_palette: bool
-    title: str  # the text that does not depend on the selection
-
-    @property
-    def keys(self) -> str:
-        """The shortcut as this system writes it."""
-        return self.action.shortcut().toString(QKeySequence.SequenceFormat.NativeText)
+    id: str
+    """Saved shortcuts name it, so it is never changed."""
+    title: str
+    run: Callable[[], object]
+    _: KW_ONLY
+    menu: str = ""
+    """One of the menu bar, or else the section of context menus: Records, Topic, Group or Clients."""
+    on: Collection[str] = ()
+    """The kinds of things, and the keys of the places, whose context menu and ⋯ offer it."""
+    shortcut: str | QKeySequence.StandardKey | None = None
+    tip: str | Callable[[], str] = ""
+    why_not: Callable[[], str] = str
+    """The reason why it cannot run now; empty if it can."""
+    label: Callable[[], str] | None = None
+    """A text that replaces the title, such as one with the name of the selected node."""
+    commands: Collection[str] = ()
+    """The commands of the cluster that it carries out. Each other command gets an action that asks for its arguments."""
+    destroys: bool = False
+    checkable: bool = False
+    in_palette: bool = True
 
 
 class ActionRegistry(QObject):
-    """Every action of the window by its name, such as ``node.kill``."""
+    """Keeps a ``QAction`` for each action, by its id."""
 
     refreshed = Signal()
-    added = Signal(object)  # RegisteredAction
+    added = Signal(object)  # Action
 
     def __init__(self, owner: QWidget) -> None:
         super().__init__(owner)
         self._owner = owner
-        self._actions: dict[str, RegisteredAction] = {}
+        self._actions: dict[str, tuple[Action, QAction]] = {}
         self.restriction: Callable[[str], str] = lambda name: ""
-        """Why the cluster does not allow the action of this name at all; empty if it does."""
+        """Why the cluster does not allow the action of this id at all; empty if it does."""
 
-    def add(
-        self,
-        name: str,
-        text: str,
-        run: Callable[[], object],
-        *,
-        menu: str = "",
-        shortcut: Shortcut | None = None,
-        tip: str | Callable[[], str] = "",
-        why_not: Callable[[], str] | None = None,
-        label: Callable[[], str] | None = None,
-        checkable: bool = False,
-        in_palette: bool = True,
-    ) -> QAction:
-        """Register an action.
-
-        ``why_not`` returns the reason why the action cannot run now, or an empty string when it can. ``label``, and
-        ``tip`` where it is a function, return a text that depends on the state, such as the name of the selected node.
-        """
-        assert name not in self._actions, f"the action {name} exists already"
-        action = QAction(caption(text), self._owner)
-        action.setObjectName(name)
-        action.setCheckable(checkable)
+    def add(self, action: Action) -> QAction:
+        """Register an action."""
+        assert action.id not in self._actions, f"the action {action.id} exists already"
+        shown = QAction(caption(action.title), self._owner)
+        shown.setObjectName(action.id)
+        shown.setCheckable(action.checkable)
         # Otherwise macOS moves actions called "Settings" or "About" into the application menu.
-        action.setMenuRole(QAction.MenuRole.NoRole)
-        if shortcut is not None:
-            action.setShortcut(QKeySequence(shortcut))
-            action.setShortcutContext(Qt.ShortcutContext.WindowShortcut)
-        action.setToolTip(visible_lines(tip if isinstance(tip, str) else tip()))
-        action.triggered.connect(lambda *_: run())
-        self._owner.addAction(action)
-        self._actions[name] = RegisteredAction(name, action, menu, tip, why_not, label, in_palette, text)
-        self.added.emit(self._actions[name])
-        return action
+        shown.setMenuRole(QAction.MenuRole.NoRole)
+        if action.shortcut is not None:
+            shown.setShortcut(QKeySequence(action.shortcut))
+        shown.setToolTip(visible_lines(_tip_of(action)))
+        shown.triggered.connect(lambda *_: action.run())
+        self._owner.addAction(shown)
+        self._actions[action.id] = action, shown
+        self.added.emit(action)
+        return shown
 
     def __getitem__(self, name: str) -> QAction:
-        return self._actions[name].action
+        return self._actions[name][1]
 
     def __contains__(self, name: str) -> bool:
         return name in self._actions
 
-    def __iter__(self) -> Iterator[RegisteredAction]:
-        return iter(self._actions.values())
+    def __iter__(self) -> Iterator[Action]:
+        return (action for action, _ in self._actions.values())
 
-    def in_menu(self, menu: str) -> list[QAction]:
-        """The actions of one menu of the menu bar, in order of registration."""
-        return [entry.action for entry in self._actions.values() if entry.menu == menu]
+    def keys_of(self, name: str) -> str:
+        """An action's present shortcut, as this system writes it."""
+        return self[name].shortcut().toString(QKeySequence.SequenceFormat.NativeText)
 
     def refresh(self) -> None:
         """Update the text, tooltip and enabled state of every action."""
-        for entry in self._actions.values():
-            if entry.label is not None:
-                text = caption(entry.label())
-                if text != entry.action.text():
-                    entry.action.setText(text)
-            reason = self.restriction(entry.name) or (entry.why_not() if entry.why_not is not None else "")
-            entry.action.setEnabled(not reason)
-            entry.action.setToolTip(visible_lines(reason or (entry.tip if isinstance(entry.tip, str) else entry.tip())))
+        for action, shown in self._actions.values():
+            if action.label is not None:
+                shown.setText(caption(action.label()))
+            reason = self.restriction(action.id) or action.why_not()
+            shown.setEnabled(not reason)
+            shown.setToolTip(visible_lines(reason or _tip_of(action)))
         self.refreshed.emit()
+
+
+def _tip_of(action: Action) -> str:
+    return action.tip if isinstance(action.tip, str) else action.tip()
 
 
 class ActionButton(QPushButton):

@@ -57,6 +57,7 @@ class PaintedView(QWidget):
         self.reduce_motion = False
         self._hover: HitRegion | None = None
         self._focus: HitRegion | None = None
+        self._pressed: HitRegion | None = None
         self._picture: QPixmap | None = None
         self.setMouseTracking(True)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
@@ -187,7 +188,7 @@ class PaintedView(QWidget):
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Select the thing, or run the action, under the pointer."""
-        region = self.regions.at(event.position())
+        region = self._pressed = self.regions.at(event.position())
         if region is None or event.button() not in (Qt.MouseButton.LeftButton, Qt.MouseButton.RightButton):
             super().mousePressEvent(event)
             return
@@ -196,11 +197,13 @@ class PaintedView(QWidget):
             if event.button() is Qt.MouseButton.LeftButton:
                 self._act(region.action)
             return
-        self._choose(region)
+        # The context menu selects. Windows opens it only on release, when the inspector would have moved the picture.
+        if event.button() is Qt.MouseButton.LeftButton:
+            self._choose(region)
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
-        """Open the thing under the pointer."""
-        region = self.regions.at(event.position())
+        """Open the thing of the first click, which may have moved since to make room for the inspector."""
+        region, self._pressed = self._pressed or self.regions.at(event.position()), None
         if region is not None and region.action is None:
             self.activated.emit(region.link)
 

@@ -18,7 +18,8 @@ from kafkalab import Lab
 from kafkalab.ui.features.clients.snippet_dialog import SnippetDialog
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.shell.stage import CLIENTS, OVERVIEW
+from kafkalab.ui.shell.stage import CLIENT, CLIENTS
+from tests.support.clicks import click_in_sidebar
 from tests.support.live_window import LiveWindow, live
 from tests.support.waiting import wait_for
 
@@ -68,27 +69,31 @@ def cells(table: QTableView, column: int) -> list[str]:
 
 
 def click_program(live: LiveWindow, name: str) -> QTableView:
-    """Two clicks: the tab of the view, and the row."""
-    bar = live.context.stage.tabs.tabBar()
-    QTest.mouseClick(bar, Qt.MouseButton.LeftButton, pos=bar.tabRect(list(live.context.stage.views).index(CLIENTS)).center())
-    table = live.context.page(CLIENTS, OVERVIEW).panel.table
+    """In the sidebar on Clients, and twice on the row."""
+    click_in_sidebar(live.window, Link.place(CLIENTS))
+    table = live.context.content(CLIENTS, "all").panel.table
     live.wait(lambda: name in cells(table, 0))
     index = table.model().index(cells(table, 0).index(name), 0)
     QTest.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=table.visualRect(index).center())
+    QTest.mouseDClick(table.viewport(), Qt.MouseButton.LeftButton, pos=table.visualRect(index).center())
+    assert live.context.stage.current == CLIENT
     return table
 
 
-def tab(live: LiveWindow, key: str) -> Any:
-    live.context.show_view(CLIENTS, key)
-    return live.context.page(CLIENTS, key)
+def tab(live: LiveWindow, key: str, page: str = CLIENT) -> Any:
+    live.context.show_page(page, key)
+    return live.context.content(page, key)
 
 
 def test_two_clicks_say_why_a_program_that_has_gone_got_an_error(live: LiveWindow) -> None:
     with connect(live.lab, "checkout", retries=0) as producer:
         wait_for(lambda: send(producer, "strict") == "NOT_ENOUGH_REPLICAS", "the refusal")
-    table = click_program(live, "checkout")
-    page = live.context.page(CLIENTS)
+    table, stage = click_program(live, "checkout"), live.context.stage
+    live.wait(lambda: stage.head.facts.whole_text().startswith("left") and stage.diagnosis.shown)
+    assert stage.diagnosis.shown.headline == "NOT_ENOUGH_REPLICAS: 1 in sync, min.insync.replicas is 2"
+    tab(live, "all", CLIENTS)
     live.wait(lambda: table.currentIndex().siblingAtColumn(1).data().startswith("○ left"))
+    page = tab(live, "errors")
     live.wait(lambda: page.reason.text() == "NOT_ENOUGH_REPLICAS: 1 in sync, min.insync.replicas is 2")
     assert page.reason.isVisible()
     assert page.origin.whole_text().startswith("broker 1 → checkout · Produce")
@@ -121,7 +126,7 @@ def test_new_requests_are_at_the_top_also_under_the_pointer(live: LiveWindow, sh
 
 
 def test_the_table_of_connections_follows_the_selection_and_the_cluster(live: LiveWindow, shop: Producer) -> None:
-    page = tab(live, "connections")
+    page = tab(live, "connections", CLIENTS)
     table = page.panel.table
     QAbstractItemModelTester(table.model(), QAbstractItemModelTester.FailureReportingMode.Warning)
     assert "shop" in cells(table, 0) and not any(name.startswith(("broker", "kafkalab")) for name in cells(table, 0))

@@ -13,7 +13,7 @@ from kafkalab import Lab
 from kafkalab.ui.bridge.programs import ProgramState
 from kafkalab.ui.features.programs.dialog import ProgramDialog
 from kafkalab.ui.model.attachment import Attachment
-from kafkalab.ui.shell.stage import PROGRAMS
+from kafkalab.ui.shell.stage import CLIENTS
 from tests.support.live_window import LiveWindow, live, open_window
 
 __all__ = ["live"]
@@ -27,7 +27,7 @@ def window_lab() -> Iterator[Lab]:
 
 
 def states(live: LiveWindow) -> list[str]:
-    rows = live.context.page(PROGRAMS).panel.model
+    rows = live.context.content(CLIENTS, "programs").panel.model
     return [rows.index(row, 1).data() for row in range(rows.rowCount())]
 
 
@@ -45,7 +45,7 @@ def test_a_producer_is_added_crashed_changed_and_removed(live: LiveWindow) -> No
     dialog.fields["linger.ms"].setText("100 000")
     assert dialog.problem.text() == "The topic will be created with 3 partitions."
     dialog.start_button.click()
-    view, programs = live.context.page(PROGRAMS), live.context.services["programs"]
+    view, programs = live.context.content(CLIENTS, "programs"), live.context.services["programs"]
     live.wait(lambda: states(live) == ["▲ buffer full"] and "Records in the buffer: 10," in view.gauges.accessibleDescription())
     live.trigger("programs.crash")
     live.wait(lambda: "10 records were in the buffer" in view.note.text())
@@ -68,7 +68,7 @@ def test_the_idle_consumer_takes_over_and_no_process_outlives_the_window(qapp: Q
         programs = shown.context.services["programs"]
         shown.wait(lambda: sorted(states(shown)) == ["▲ idle", *["● running"] * 4])
         processes = [psutil.Process(one.pid) for one in programs.all]
-        shown.context.page(PROGRAMS).panel.table.selectRow(states(shown).index("● running"))
+        shown.context.content(CLIENTS, "programs").panel.table.selectRow(states(shown).index("● running"))
         shown.trigger("programs.stop")
         shown.wait(lambda: sorted(states(shown)) == ["○ stopped", *["● running"] * 4])
     assert not any(process.is_running() for process in processes)
@@ -77,7 +77,7 @@ def test_the_idle_consumer_takes_over_and_no_process_outlives_the_window(qapp: Q
 def test_no_program_is_added_to_a_read_only_cluster(live: LiveWindow) -> None:
     live.context.cluster.attachment = Attachment(live.lab.bootstrap_servers, is_read_only=True)
     live.context.registry.refresh()
-    assert [one.name for one in live.context.registry if one.name.startswith("programs.") and one.action.isEnabled()] == []
+    assert [one.id for one in live.context.registry if one.id.startswith("programs.") and live.context.registry[one.id].isEnabled()] == []
 
 
 def test_no_program_starts_while_the_window_closes(live: LiveWindow) -> None:

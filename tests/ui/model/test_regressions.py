@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from PySide6.QtCore import Qt
+
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.ui.features.groups.members_tab import group_line
+from kafkalab.ui.features.groups.heading import group_line
 from kafkalab.ui.itemmodels.inspection import inspect
-from kafkalab.ui.itemmodels.sidebar import CLIENTS, GROUPS, ExplorerModel
+from kafkalab.ui.itemmodels.sidebar import CLIENTS, SidebarModel
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
@@ -255,18 +257,19 @@ def test_a_rebalance_is_measured_from_its_own_beginning() -> None:
 def test_a_member_that_left_is_no_longer_counted() -> None:
     model = ClusterModel()
     cluster = samples.running(model, members=4)
-    explorer = ExplorerModel(model)
-    explorer.refresh(model.now_ms)
+    sidebar = SidebarModel(model, [(Link.place(key), key) for key in ("Cluster", "Topics", "Clients")])
+    sidebar.refresh(model.now_ms)
 
     def rows(section: int) -> list[str]:
-        top = explorer.section_index(section)
-        return [str(explorer.index(row, 0, top).data()) for row in range(explorer.rowCount(top))]
+        top = sidebar.section_index(section)
+        return [str(sidebar.index(row, 0, top).data(Qt.ItemDataRole.ToolTipRole)) for row in range(sidebar.rowCount(top))]
 
-    assert rows(CLIENTS) == ["order-producer", "billing (4 members)"]
+    assert len(rows(CLIENTS)) == 2 and "stable · 4 members" in rows(CLIENTS)[1]
     cluster.leave("billing-4")
     cluster.run(model, 2_500)
-    explorer.apply(ChangeSet({Part.CLIENTS, Part.GROUPS}), model.now_ms)
-    assert rows(CLIENTS) == ["order-producer", "billing (3 members)"] and rows(GROUPS) == ["billing stable · 3"]
+    sidebar.apply(ChangeSet({Part.CLIENTS, Part.GROUPS}), model.now_ms)
+    assert len(rows(CLIENTS)) == 2 and "stable · 3 members" in rows(CLIENTS)[1]
+    assert model.clients["g:billing"].title == "billing (3 members)"
     assert model.client_count == 4
 
 

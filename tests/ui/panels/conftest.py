@@ -10,7 +10,7 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.shell.selection import Selection
-from kafkalab.ui.widgets.actions import ActionRegistry
+from kafkalab.ui.widgets.actions import Action, ActionRegistry
 from tests.support import telemetry_samples as samples
 
 
@@ -45,10 +45,10 @@ def registry(qtbot: QtBot) -> Iterator[ActionRegistry]:
     qtbot.addWidget(owner)
     made = ActionRegistry(owner)
     for name in ("node.kill", "node.stop", "node.pause", "node.restart", "topic.create", "topic.delete", "topic.show"):
-        made.add(name, name, lambda: None)
+        made.add(Action(name, name, lambda: None))
     for name in ("link.isolate", "link.heal", "link.heal_all", "link.cut", "partition.elect", "partition.reassign"):
-        made.add(name, name, lambda: None)
+        made.add(Action(name, name, lambda: None))
     for name in ("group.show", "clients.show", "transactions.show", "traffic.start", "traffic.toggle"):
-        made.add(name, name, lambda: None)
+        made.add(Action(name, name, lambda: None))
     yield made
     owner.close()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
+from kafkalab.ui.widgets.actions import Action, ActionButton, ActionRegistry
 
 
 def test_a_disabled_action_says_why(qtbot: QtBot) -> None:
@@ -15,13 +15,15 @@ def test_a_disabled_action_says_why(qtbot: QtBot) -> None:
     reasons = ["broker 2 is killed already"]
     done: list[str] = []
     action = registry.add(
-        "node.kill",
-        "Kill",
-        lambda: done.append("kill"),
-        menu="Cluster",
-        tip="No goodbye.",
-        why_not=lambda: reasons[0],
-        label=lambda: "Kill broker 2",
+        Action(
+            "node.kill",
+            "Kill",
+            lambda: done.append("kill"),
+            menu="Cluster",
+            tip="No goodbye.",
+            why_not=lambda: reasons[0],
+            label=lambda: "Kill broker 2",
+        )
     )
     button = ActionButton(action)
     qtbot.addWidget(button)
@@ -37,4 +39,4 @@ def test_a_disabled_action_says_why(qtbot: QtBot) -> None:
     assert button.toolTip() == "No goodbye."
     button.click()
     assert done == ["kill"]
-    assert registry.in_menu("Cluster") == [action]
+    assert [registry[one.id] for one in registry if one.menu == "Cluster"] == [action]

@@ -17,7 +17,8 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupMemberLevel
-from kafkalab.ui.features.groups.members_tab import GroupsView, group_line, rebalances
+from kafkalab.ui.features.groups.heading import group_line
+from kafkalab.ui.features.groups.members_tab import GroupsView, rebalances
 from kafkalab.ui.features.topics.log_tab import TopicView
 from kafkalab.ui.features.topics.replica_bars import FIGURES_HEIGHT, _row_height, round_up, tail_span
 from kafkalab.ui.features.transactions.view import TransactionsView

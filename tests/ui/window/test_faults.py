@@ -15,6 +15,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.bridge.calls import COMMANDS
 from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.itemmodels.roles import RemarkRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.faults import CLIENTS
@@ -23,7 +24,6 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.dialogs.any_command import AnyCommandDialog
 from kafkalab.ui.shell.dialogs.command_dialogs import DiskDialog, LinkFaultDialog
-from kafkalab.ui.shell.fault_actions import OFFERED
 from tests.support import telemetry_samples as samples
 from tests.ui.window.fakes import NotingHost, NotingTraffic
 
@@ -137,7 +137,7 @@ def test_heal_is_enabled_only_for_faulty_links(
     _done(qtbot, window, window.registry["link.heal_all"].trigger)
     _done(qtbot, window, lambda: window.commands.take_notice_action(NoticeAction("Heal all links", "heal", Link.cluster())))
     assert host.asked == [("heal", 2, 3), ("heal", 2, None), ("heal", None, None), ("heal", None, None)]
-    assert window.explorer.model.index_of(Link.node(2)).data() == "2 in service · 2 cuts"
+    assert window.sidebar.model.index_of(Link.node(2)).data(RemarkRole) == "2 cuts"
 
 
 def test_a_link_has_facts_of_its_own(window: MainWindow, cluster: samples.SampleCluster, model: ClusterModel) -> None:
@@ -153,7 +153,7 @@ def test_a_link_has_facts_of_its_own(window: MainWindow, cluster: samples.Sample
         ("broker 2 → broker 1", "50 ms late"),
     ]
     menu = window.context_menu(Link.between(1, 2))
-    assert [action.objectName() for action in menu.actions() if action.objectName()][:2] == ["link.heal", "link.heal_all"]
+    assert [action.objectName() for action in menu.actions() if action.objectName()][-2:] == ["link.heal", "link.heal_all"]
 
 
 def test_a_node_is_isolated_from_all_of_a_kind_at_once(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
@@ -234,21 +234,32 @@ def test_controllers_are_added_and_removed(
 
 
 def test_every_command_of_the_cluster_has_an_action(window: MainWindow) -> None:
-    others = COMMANDS.keys() - OFFERED
-    assert COMMANDS.keys() >= OFFERED and "alter_topic" in others
+    offered = {name for action in window.registry if not action.id.startswith("command.") for name in action.commands}
+    others = COMMANDS.keys() - offered
+    assert all(window.registry[f"command.{name}"] in _menus_for(window, name) for name in others)
+    assert COMMANDS.keys() >= offered and "alter_topic" in others
     assert all(f"command.{name}" in window.registry for name in others)
 
 
 @pytest.mark.parametrize(
     ("name", "action"),
     [
-        *((name, f"command.{name}") for name in sorted(COMMANDS.keys() - OFFERED)),
+        ("alter_topic", "command.alter_topic"),
         *{"create_topic": "topic.create", "delete_topic": "topic.delete", "reassign": "partition.reassign"}.items(),
         *{"elect_leaders": "cluster.elect", "add_acl": "access.add", "power_loss": "node.power_loss"}.items(),
     ],
 )
 def test_a_command_is_in_the_menu_that_the_manual_names(window: MainWindow, name: str, action: str) -> None:
-    assert window.registry[action] in window.menus.by_title[COMMANDS[name].marks.menu].actions()
+    assert name in next(one for one in window.registry if one.id == action).commands
+    assert window.registry[action] in _menus_for(window, name)
+
+
+def _menus_for(window: MainWindow, command: str) -> list[QAction]:
+    """The entries of the menu bar's menu that a command names, or else of the context menus of the things."""
+    links = {"Topic": [Link.place("Topics"), Link.topic("orders"), Link.of_partition("orders", 0)], "Group": [Link.group("billing")]}
+    title = COMMANDS[command].marks.menu
+    menus = [window.context_menu(link) for link in links[title]] if title in links else [window.menus.by_title[title]]
+    return [action for menu in menus for action in menu.actions()]
 
 
 def test_settings_of_the_selected_topic_are_changed(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:

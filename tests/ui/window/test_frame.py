@@ -18,9 +18,9 @@ from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.appearance import use_saved_scale
 from kafkalab.ui.shell.dialogs.manual import ManualDialog
-from kafkalab.ui.shell.docks import EXPLORER, INSPECTOR, TIMELINE
+from kafkalab.ui.shell.docks import INSPECTOR, SIDEBAR, TIMELINE
 from kafkalab.ui.shell.preferences import PreferencesDialog
-from kafkalab.ui.shell.stage import FAILOVER, GROUPS, TOPIC
+from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC
 from kafkalab.ui.theme.tokens import CONTRAST_DARK
 from kafkalab.ui.widgets.basic import EmptyState
 from tests.support.pictures import map_of
@@ -38,10 +38,10 @@ def _preferences(window: MainWindow, action: str) -> PreferencesDialog:
 
 def test_a_tab_is_built_when_it_is_shown_unless_it_is_withheld(window: MainWindow) -> None:
     context = window.context
-    assert [page.built for page in window.stage.pages() if page.built] == [map_of(window)]
-    page = context.add_tab(FAILOVER, "more", "More", QLabel, order=1)
+    assert [page.built for page in window.stage.all_tabs() if page.built] == [map_of(window)]
+    page = context.add_tab(CLUSTER, "more", "More", QLabel, order=1)
     context.restrict(pages=lambda view, tab: "Not here." if tab == "more" else "", actions=lambda name: "Not now.")
-    context.show_view(FAILOVER, "more")
+    context.show_page(CLUSTER, "more")
     assert [one.accessibleName() for one in page.findChildren(EmptyState)] == ["Not here."] and not page.built
     assert {entry.reason for entry in window.commands.palette_entries() if entry.title.startswith(("Kill", "Isolate"))} == {"Not now."}
     context.restrict(pages=lambda view, tab: "", actions=lambda name: "")
@@ -85,6 +85,7 @@ def test_shortcuts_are_changed_without_collisions(window: MainWindow, make_windo
 
 
 def test_layouts_are_saved_by_name_and_undone(window: MainWindow, make_window: MakeWindow) -> None:
+    window.registry["view.timeline"].trigger()
     window.registry["layout.browse"].trigger()
     window.layouts.save_as(" 수업 / A ")
     window.registry["edit.undo"].trigger()
@@ -131,7 +132,9 @@ def test_the_keyboard_reaches_each_pane_and_its_filter(qtbot: QtBot, window: Mai
     window.activateWindow()
     qtbot.waitUntil(window.isActiveWindow, timeout=60_000)
     window.top_bar.pill.setFocus()
-    for pane in (window.docks[EXPLORER], window.stage, window.docks[INSPECTOR], window.docks[TIMELINE]):
+    window.registry["view.inspector"].trigger()
+    window.registry["view.timeline"].trigger()
+    for pane in (window.docks[SIDEBAR], window.stage.head, window.stage.tab, window.docks[INSPECTOR], window.docks[TIMELINE]):
         QTest.keyClick(window, Qt.Key.Key_F6)
         assert pane.isAncestorOf(window.focusWidget())
     assert window.selection.link == Link.cluster() and window.timeline.table.frameWidth() == 1
@@ -146,12 +149,12 @@ def test_the_keyboard_reaches_each_pane_and_its_filter(qtbot: QtBot, window: Mai
     window.menus.by_title["File"].close()
 
 
-def test_the_status_bar_cancels_background_work(window: MainWindow) -> None:
+def test_the_strip_cancels_background_work(window: MainWindow) -> None:
     job = window.context.jobs.start(lambda job: job.cancelled.wait(60), text="Exporting")
     window.refresh()
-    assert window.status.texts()[1].startswith("Exporting…")
-    window.status.cancel.click()
-    assert job.cancelled.is_set() and window.status.cancel.isHidden()
+    assert window.strip.status.whole_text().startswith("Exporting…")
+    window.strip.cancel.click()
+    assert job.cancelled.is_set() and window.strip.cancel.isHidden()
 
 
 def test_a_kill_is_undone_by_a_restart_and_a_restart_by_a_kill(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
@@ -163,24 +166,25 @@ def test_a_kill_is_undone_by_a_restart_and_a_restart_by_a_kill(qtbot: QtBot, win
 
 
 def test_in_a_small_window_the_view_scrolls_and_the_docks_stay(qtbot: QtBot, window: MainWindow) -> None:
-    window.stage.show_view(GROUPS, "offsets")
+    window.stage.show_page(GROUP, "offsets")
+    window.registry["view.inspector"].trigger()
     window.resize(window.minimumSize())
-    qtbot.waitUntil(lambda: window.stage.tabs.width() > window.stage.width(), timeout=60_000)
+    qtbot.waitUntil(lambda: window.stage.body.width() > window.stage.width(), timeout=60_000)
     assert window.rect().contains(window.docks[INSPECTOR].geometry())
 
 
 def test_a_view_that_is_built_late_shows_the_topic_that_actions_mean(window: MainWindow) -> None:
     window.selection.select(Link.topic("payments"))
     window.selection.select(Link.node(1))
-    window.stage.show_view(TOPIC, "partitions")
+    window.stage.show_page(TOPIC, "partitions")
     (view,) = window.findChildren(TopicView)
-    assert view.topic_name == window.shown_topic() == "payments"
+    assert view.topic_name == window.context.topic == "payments"
 
 
 def test_the_last_tab_comes_back(qtbot: QtBot, window: MainWindow, make_window: MakeWindow) -> None:
-    window.stage.show_view(TOPIC, "replicas")
+    window.stage.show_page(TOPIC, "replicas")
     window.save_settings()
-    page = make_window().stage.current_view.current
+    page = make_window().stage.tab
     qtbot.waitUntil(lambda: page.built is not None and page.built.isVisible(), timeout=60_000)
     assert page.key == "replicas"
 

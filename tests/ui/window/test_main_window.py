@@ -16,14 +16,16 @@ from pytestqt.qtbot import QtBot
 from kafkalab import __version__
 from kafkalab.engine.telemetry.levels import ConnectionKey
 from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.features.topics.topic_dialogs import CreateTopicDialog
 from kafkalab.ui.itemmodels.export import write_table
 from kafkalab.ui.itemmodels.palette import ReasonRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.dialogs.connect import ConnectDialog
-from kafkalab.ui.shell.stage import CLIENTS, CLUSTER, FAILOVER, GROUPS, TOPIC, VIEWS
+from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, NODE, TOPIC, TOPICS
 from kafkalab.ui.theme.tokens import DARK, LIGHT
 from tests.support import telemetry_samples as samples
 from tests.support.pictures import failover_of, map_of
@@ -32,6 +34,15 @@ from tests.ui.window.fakes import NotingHost, NotingTraffic
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
 MakeWindow = Callable[[], MainWindow]
+VIEWS = (
+    (CLUSTER, "main"),
+    (CLUSTER, "failover"),
+    (TOPICS, "all"),
+    (TOPIC, "partitions"),
+    (GROUP, "members"),
+    (CLIENTS, "all"),
+    (CLIENTS, "transactions"),
+)
 
 
 @pytest.fixture
@@ -94,16 +105,16 @@ def _asked(qtbot: QtBot, gateway: CommandGateway, act: Callable[[], object]) -> 
 def test_all_parts_of_the_window_agree(window: MainWindow, model: ClusterModel) -> None:
     assert window.top_bar.pill.text() == model.health.text == "Degraded · 9 under-replicated"
     assert window.top_bar.bootstrap.address() == "127.0.0.1:9092,127.0.0.1:9093,127.0.0.1:9094"
-    counts, dropped, _ = window.status.texts()
-    assert counts == "3 brokers · 9 partitions · 4 clients"
-    assert dropped == "0 events dropped"
+    assert window.stage.head.facts.whole_text() == "3 brokers · 9 partitions · 4 clients · active controller 102"
+    assert window.strip.status.whole_text() == "" and window.strip.newest.whole_text().startswith(model.timeline[-1].headline)
     assert window.timeline.model.rowCount() == len(model.timeline)
 
 
 def test_all_clients_are_shown_whatever_was_filtered_before(window: MainWindow, model: ClusterModel) -> None:
-    window.stage.show_view(CLIENTS, "connections")
-    window.context.page(CLIENTS).findChild(QLineEdit).setText("nothing has this name")
+    window.stage.show_page(CLIENTS, "all")
+    window.context.content(CLIENTS).findChild(QLineEdit).setText("nothing has this name")
     assert window.facts_of(CLIENTS).rowCount() == 0
+    window.stage.show_page(CLIENTS, "connections")
     window.commands.take_notice_action(NoticeAction("and 36 more clients", "clients", Link.cluster()))
     assert window.stage.current == CLIENTS
     ids = {window.facts_of(CLIENTS).index(row, 0).data() for row in range(window.facts_of(CLIENTS).rowCount())}
@@ -141,7 +152,7 @@ def test_every_view_paints_in_both_themes(window: MainWindow) -> None:
     for theme in ("light", "dark"):
         window.set_theme_choice(theme)
         for name in VIEWS:
-            window.stage.show_view(name)
+            window.stage.show_page(*name)
             QApplication.processEvents()
             assert not window.grab().isNull()
     assert window.theme is DARK
@@ -158,7 +169,7 @@ def test_all_focusable_widgets_have_an_accessible_name(window: MainWindow) -> No
 def test_an_empty_cluster_shows_empty_panels_and_no_errors(qtbot: QtBot, make_window: MakeWindow) -> None:
     window = make_window()
     for name in VIEWS:
-        window.stage.show_view(name)
+        window.stage.show_page(*name)
         QApplication.processEvents()
     assert window.top_bar.pill.text() == "Starting"
     assert not window.registry["node.kill"].isEnabled()
@@ -171,7 +182,7 @@ def test_it_follows_the_cluster(qtbot: QtBot, window: MainWindow, model: Cluster
         cluster.advance(200)
         window.apply(cluster.feed(model))
     qtbot.waitUntil(lambda: window.top_bar.pill.text() == "Healthy")
-    assert window.explorer.model.index_of(Link.node(2)).data() == "2 in service"
+    assert window.sidebar.model.index_of(Link.node(2)).data(Qt.ItemDataRole.AccessibleTextRole) == "broker 2"
 
 
 # --- one selection ----------------------------------------------------------------------------------------
@@ -182,7 +193,7 @@ def test_a_selection_is_the_same_everywhere(window: MainWindow) -> None:
     map_of(window).selected.emit(link)
     assert window.selection.link == link
     assert failover_of(window).selection == link
-    assert window.explorer.tree.currentIndex().data().startswith("1 ★3")
+    assert window.sidebar.tree.currentIndex().data() == "Cluster" and window.inspector.isVisible()
     assert window.inspector.shown is not None and window.inspector.shown.title == "orders-1"
     row = window.timeline.model.row_at(window.timeline.table.currentIndex().row())
     assert row is not None and row.link == link
@@ -193,21 +204,21 @@ def test_a_selection_is_the_same_everywhere(window: MainWindow) -> None:
     [
         (Link.topic("payments"), TOPIC),
         (Link.of_partition("orders", 1), TOPIC),
-        (Link.group("billing"), GROUPS),
-        (Link.client("c:order-producer"), CLIENTS),
-        (Link.node(2), CLUSTER),
-        (Link.failover(), FAILOVER),
+        (Link.group("billing"), GROUP),
+        (Link.client("c:order-producer"), CLIENT),
+        (Link.node(2), NODE),
+        (Link.failover(), CLUSTER),
     ],
 )
 def test_a_link_leads_to_the_view_that_shows_most(window: MainWindow, link: Link, view: str) -> None:
     window.show_link(link)
-    assert window.stage.current == view
+    assert window.stage.current == view and (window.stage.tab.key == "failover") == (link == Link.failover())
 
 
 def test_the_health_pill_leads_to_the_cause(qtbot: QtBot, window: MainWindow) -> None:
-    window.stage.show_view(CLIENTS)
+    window.stage.show_page(CLIENTS)
     qtbot.mouseClick(window.top_bar.pill, Qt.MouseButton.LeftButton)
-    assert window.stage.current == CLUSTER
+    assert window.stage.current == NODE
     assert window.selection.link == Link.node(2)
 
 
@@ -285,8 +296,17 @@ def test_context_menus_offer_the_same_actions(window: MainWindow) -> None:
     menu = window.context_menu(Link.node(1))
     names = [action.objectName() for action in menu.actions() if action.objectName()]
     assert names[:4] == ["node.kill", "node.stop", "node.pause", "node.restart"]
-    assert names[4:10] == ["link.cut", "link.delay", "link.slow", "link.lose", "clock.jump", "link.heal"]
-    assert names[10:] == ["disk.break", "disk.heal", "node.power_loss", "broker.add", "broker.remove", "quorum.add", "quorum.remove"]
+    assert names[4:9] == ["link.cut", "link.delay", "link.slow", "link.lose", "clock.jump"]
+    assert names[9:] == [
+        "disk.break",
+        "disk.heal",
+        "node.power_loss",
+        "link.heal",
+        "quorum.add",
+        "broker.add",
+        "quorum.remove",
+        "broker.remove",
+    ]
     assert menu.actions()[0] is window.registry["node.kill"]
     menu.deleteLater()
 
@@ -313,24 +333,35 @@ def test_shortcuts_are_unique(window: MainWindow) -> None:
 
 def test_a_topic_is_created_through_the_dialog(qtbot: QtBot, window: MainWindow, gateway: CommandGateway, host: NotingHost) -> None:
     window.registry["topic.create"].trigger()
-    dialog = window.commands.create_dialog
+    dialog = window.findChild(CreateTopicDialog)
     assert dialog is not None
-    dialog.set_values(name="fresh", partitions=4, replication_factor=2, configs="retention.ms=nonsense")
-    assert "retention.ms" in dialog.fault()
-    dialog.set_values(name="fresh", partitions=4, replication_factor=2, configs="retention.ms=60000")
-    _asked(qtbot, gateway, dialog.submit)
+    dialog.submit()
+    dialog.name.setText("fresh")
+    dialog.partitions.setValue(4)
+    dialog.replication.setValue(2)
+    for configs in ("nonsense=1", "retention.ms=nonsense"):
+        dialog.configs.setPlainText(configs)
+        assert configs.partition("=")[0] in dialog.fault()
+        dialog.submit()
+    dialog.configs.setPlainText("retention.ms=60000")
+    closed = []
+    dialog.accepted.connect(lambda: closed.append(window.selection.link))
+    _asked(qtbot, gateway, lambda: (dialog.submit(), dialog.submit()))
+    assert not gateway.under_way
     assert host.asked == [("create_topic", "fresh", 4, 2, {"retention.ms": "60000"})]
-    assert not dialog.isVisible()
+    assert closed == [Link.topic("fresh")]
 
 
 def test_a_refused_topic_keeps_its_dialog(qtbot: QtBot, window: MainWindow, gateway: CommandGateway, host: NotingHost) -> None:
     host.refuses = "Creating topic 'fresh': INVALID_REPLICATION_FACTOR (38)"
     window.registry["topic.create"].trigger()
-    dialog = window.commands.create_dialog
+    dialog = window.findChild(CreateTopicDialog)
     assert dialog is not None
-    dialog.set_values(name="fresh", partitions=1, replication_factor=1)
+    dialog.name.setText("fresh")
     _asked(qtbot, gateway, dialog.submit)
     assert dialog.isVisible()
+    _asked(qtbot, gateway, dialog.submit)
+    assert len(host.asked) == 2
     dialog.reject()
 
 
@@ -338,9 +369,12 @@ def test_a_topic_is_deleted_by_its_name(qtbot: QtBot, window: MainWindow, gatewa
     window.selection.select(Link.topic("orders"))
     assert window.registry["topic.delete"].text() == "Delete topic orders…"
     window.registry["topic.delete"].trigger()
-    dialog = window.commands.delete_dialog
+    dialog = window.findChild(ConfirmDialog)
     assert dialog is not None
-    qtbot.keyClicks(dialog.field, "orders")
+    qtbot.keyClicks(dialog.confirmation, "order")
+    dialog.submit()
+    assert not gateway.under_way and not host.asked
+    qtbot.keyClicks(dialog.confirmation, "s")
     _asked(qtbot, gateway, dialog.submit)
     assert host.asked == [("delete_topic", "orders")]
 
@@ -410,8 +444,9 @@ def test_every_view_has_its_facts_as_a_table(
     cluster.begin_transaction("pay", ("orders", 0))
     cluster.run(model, 300)
     window.refresh()
-    for name in VIEWS:
-        path = tmp_path / f"{name}.json"
+    for name, tab in VIEWS:
+        window.stage.choose_tab(name, tab)
+        path = tmp_path / f"{name}-{tab}.json"
         window.exports.write_to(path, lambda path, name=name: write_table(window.facts_of(name), path))  # type: ignore[misc]
         assert json.loads(path.read_text(encoding="utf-8")), name
     window.exports.write_to(tmp_path / "no" / "where.csv", lambda path: write_table(window.timeline.model, path))
@@ -422,19 +457,19 @@ def test_every_view_has_its_facts_as_a_table(
 
 
 def test_layout_and_choices_are_restored(qtbot: QtBot, window: MainWindow, make_window: MakeWindow) -> None:
-    window.stage.show_view(FAILOVER)
+    window.stage.show_page(CLUSTER, "failover")
     window.set_theme_choice("light")
     window.set_show_internal(True)
-    dock = window.findChild(QDockWidget, "dock.inspector")
+    dock = window.findChild(QDockWidget, "dock.explorer")
     assert isinstance(dock, QDockWidget)
     dock.hide()
     window.save_settings()
 
     again = make_window()
-    assert again.stage.current == FAILOVER
+    assert again.stage.tab.key == "failover"
     assert again.theme is LIGHT
     assert again.registry["view.internal"].isChecked()
-    dock = again.findChild(QDockWidget, "dock.inspector")
+    dock = again.findChild(QDockWidget, "dock.explorer")
     assert isinstance(dock, QDockWidget) and dock.isHidden()
     again.registry["view.reset"].trigger()
     assert not dock.isHidden()

@@ -40,7 +40,7 @@ from kafkalab.ui.features.records.saved_filters import SavedFilters
 from kafkalab.ui.features.writing.import_dialog import ImportDialog
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.records_focus import show_records
-from kafkalab.ui.shell.stage import GROUPS, RECORDS
+from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC
 from kafkalab.ui.theme.painter import TextDelegate
 from kafkalab.ui.widgets.painted_view import PaintedView
 from tests.support.live_window import LiveWindow, open_window
@@ -173,9 +173,9 @@ def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
         late.subscribe(["orders"])
         live.wait(lambda: (late.poll(0), late.assignment())[1] and window.timeline.model.rowCount())
         context.selection.select(Link.group(odd("late")))
-        context.show_view(GROUPS, "rebalances")
+        context.show_page(GROUP, "rebalances")
         yield "rebalances", window
-        context.show_view(GROUPS, "members")
+        context.show_page(GROUP, "members")
         yield "members", window
     links = [Link.node(1), Link.group(odd("idle")), Link.group(odd("group")), Link.of_partition("orders", 0), Link.topic("orders")]
     links += [one.link for things in (cluster.clients, cluster.transactions) for one in things.values()]
@@ -184,15 +184,15 @@ def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
         yield "menu", window.context_menu(link)
     yield from tour(live, links)
 
-    context.show_view("access", "acls")
-    live.wait(lambda: context.page("access", "acls").panel.model.rowCount())
+    context.show_page(CLUSTER, "acls")
+    live.wait(lambda: context.content(CLUSTER, "acls").panel.model.rowCount())
     window.commands.faults.typed_entry(f"alter-topic orders 'compression.type={odd('setting')}'").run()
     live.wait(window.stage.banner.text)
     yield "refused setting", window
     window.stage.banner.dismiss()
 
     show_records(context, "orders")
-    view = context.page(RECORDS)
+    view = context.content(TOPIC, "records")
     live.wait(lambda: view.records.rowCount() == 2 and view.records.line(0) and view.records.line(1))
     for row in range(2):
         view.table.selectRow(row)
@@ -242,7 +242,7 @@ def test_names_stay_text_in_every_widget(live: LiveWindow, tmp_path: Path) -> No
 
 def test_copying_gives_the_name_itself(live: LiveWindow) -> None:
     menu: QMenu = live.window.context_menu(Link.group(odd("group")))
-    menu.actions()[-1].trigger()
+    next(one for one in menu.actions() if one.text().startswith("Copy “")).trigger()
     assert QGuiApplication.clipboard().text() == odd("group")
     live.context.tell(odd("message"), error=True)
     next(one for one in live.window.stage.banner.findChildren(QAbstractButton) if one.text() == "Copy details").click()

@@ -43,6 +43,7 @@ def assert_has_old_items(window: MainWindow) -> None:
     attached = FormatStore(None, context.saved, context.jobs, "a.invalid:9092,b.invalid:9092")
     assert attached.choice("pay.v1", "key") == FormatChoice(Kind.AVRO, "key.avsc")
     assert [window.registry[name].shortcut().toString() for name in ("help.about", "go.palette")] == ["Ctrl+K", ""]
+    window.docks[TIMELINE].show()
     assert window.layouts.names == ["수업 / A"] and window.docks[TIMELINE].isVisible()
     window.layouts.switch_to("수업 / A")
     assert window.docks[TIMELINE].isHidden()
@@ -116,6 +117,7 @@ def test_windows_that_save_at_once_lose_nothing(tmp_path: Path, monkeypatch: pyt
 
 def test_a_replaced_layout_returns_by_undo(make_window: MakeWindow) -> None:
     window = make_window()
+    window.docks[TIMELINE].show()
     window.layouts.save_as("mine")
     window.docks[TIMELINE].hide()
     window.layouts.save_as("mine")

@@ -30,7 +30,7 @@ def populate(live: LiveWindow) -> list[Link]:
 def each_dialog(live: LiveWindow, things: list[Link]) -> Iterator[tuple[str, QDialog]]:
     """Open the dialog of each action once, with the first thing selected that enables it."""
     registry = live.context.registry
-    names = [entry.name for entry in registry if entry.title.endswith("…") and entry.name != "go.palette"]
+    names = [entry.id for entry in registry if entry.title.endswith("…") and entry.id != "go.palette"]
     names += ["help.keys", "help.manual", "help.about", "view.table"]
     for link in things:
         live.context.show_link(link)
@@ -52,17 +52,17 @@ def test_every_tab_and_dialog_is_accessible_and_fits_a_laptop(live: LiveWindow) 
         window.show_link(link)
         problems |= obstacles(window.inspector)
         assert window.context_menu(link).sizeHint().height() <= ROOM_HEIGHT
-    for key, view in window.stage.views.items():
-        for tab in view.pages:
-            window.stage.show_view(key, tab)
+    for key, tabs in window.stage.tabs.items():
+        for tab, view in tabs.items():
+            window.stage.show_page(key, tab)
             QApplication.processEvents()
             problems |= obstacles(window)
             if not (manual / window.help.page_here().partition("#")[0]).exists():
                 problems.add(f"{key}/{tab} has no page in the manual")
+            assert window.stage.bar.sizeHint().width() <= window.stage.width()
             needed = view.minimumSizeHint()
             if needed.width() > window.stage.width() or needed.height() > view.height() - (window.height() - ROOM_HEIGHT):
                 problems.add(f"{key}/{tab} needs {needed.toTuple()}")
-    assert window.stage.tabs.tabBar().sizeHint().width() <= window.stage.width()
     opened = set()
     for name, dialog in each_dialog(live, things):
         opened.add(name)

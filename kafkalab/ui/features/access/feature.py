@@ -1,9 +1,9 @@
-"""Adds the Access view, and the actions that add and remove ACLs."""
+"""Adds the tabs Access and Refusals, and the actions that add and remove ACLs."""
 
 from __future__ import annotations
 
-from functools import cache
-from typing import TYPE_CHECKING, Final
+from functools import cache, partial
+from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QWidget
 
@@ -11,15 +11,15 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.shell.changes.actions import add_change
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.shell.stage import CLUSTER
+from kafkalab.ui.widgets.actions import Action
 
 if TYPE_CHECKING:
     from kafkalab.ui.features.access.listing import AclListing
 
-ACCESS: Final = "access"
-
 
 def install(context: WindowContext) -> None:
-    """Nothing is imported or asked of the cluster before the view is shown."""
+    """Nothing is imported or asked of the cluster before a tab is shown."""
 
     @cache
     def listing() -> AclListing:
@@ -52,8 +52,8 @@ def install(context: WindowContext) -> None:
         return "" if context.gateway.bootstrap_servers() else tr("The cluster is not running.")
 
     context.questions.add("remove_acl", ask_about_removal)
-    context.add_view(ACCESS, tr("Access"), order=90, help_page="authorization.md")
-    context.add_tab(ACCESS, "refusals", tr("Refusals"), refusals, order=10)
-    context.add_tab(ACCESS, "acls", tr("ACLs"), acls, order=20)
-    add_change(context, "access.add", tr("Add an ACL…"), "add_acl", add, why_not)
-    add_change(context, "access.remove", tr("Remove an ACL…"), "remove_acl", lambda: context.show_view(ACCESS, "acls"), why_not)
+    context.add_tab(CLUSTER, "acls", tr("Access"), acls, order=40, help_page="authorization.md")
+    context.add_tab(CLUSTER, "refusals", tr("Refusals"), refusals, order=50, help_page="authorization.md")
+    add_change(context, Action("access.add", tr("Add an ACL…"), add, commands=["add_acl"], why_not=why_not))
+    show = partial(context.show_page, CLUSTER, "acls")
+    add_change(context, Action("access.remove", tr("Remove an ACL…"), show, commands=["remove_acl"], why_not=why_not))

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel
 from PySide6.QtWidgets import QCheckBox, QVBoxLayout, QWidget
 
-from kafkalab.ui.features.clients.overview import ProgramsTable
 from kafkalab.ui.features.clients.roster import Roster, RosterPage
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable
@@ -15,7 +13,6 @@ from kafkalab.ui.model.client_entries import ErrorRow, by_urgency
 from kafkalab.ui.model.error_rules import advice_of, error_words, reason_of
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.stage import CLIENTS, OVERVIEW
 from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label
@@ -73,14 +70,6 @@ class ErrorsPage(RosterPage):
             tr("All clients") if chosen is None else chosen.title,
         )
         self._explain()
-
-    def facts_table(self) -> QAbstractItemModel:
-        """What is exported: the errors, or without any the programs, which are then the only table in sight."""
-        programs = self._context.page(CLIENTS, OVERVIEW)
-        assert isinstance(programs, ProgramsTable)
-        self.refresh()
-        programs.refresh()
-        return self.panel.model if self.panel.source.rows else programs.panel.model
 
     def _explain(self) -> None:
         row = self.panel.current or self.panel.row_at(self.panel.model.index(0, 0))

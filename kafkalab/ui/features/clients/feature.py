@@ -1,19 +1,21 @@
-"""Adds the table of programs and its tabs to the Clients view."""
+"""Adds the page of all clients, and that of one."""
 
 from __future__ import annotations
 
-from functools import cache, partial
-from typing import TYPE_CHECKING, Final
+from functools import partial
+from typing import Final
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.ui.language import tr
+from kafkalab.ui.features.clients.heading import client_heading, diagnose
+from kafkalab.ui.features.clients.roster import Roster
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
-from kafkalab.ui.shell.stage import CLIENTS, OVERVIEW
-
-if TYPE_CHECKING:
-    from kafkalab.ui.features.clients.roster import Roster
+from kafkalab.ui.shell.details import add_details
+from kafkalab.ui.shell.page_head import Heading
+from kafkalab.ui.shell.stage import CLIENT, CLIENTS, Page
+from kafkalab.ui.widgets.actions import Action
 
 HELP_PAGE: Final = "clients.md"
 
@@ -21,46 +23,73 @@ HELP_PAGE: Final = "clients.md"
 def install(context: WindowContext) -> None:
     """Add the pages and the action that copies a program."""
 
-    @cache
-    def roster() -> Roster:
-        from kafkalab.ui.features.clients.roster import Roster
+    roster = Roster(context)
 
-        return Roster(context)
+    def table() -> QWidget:
+        from kafkalab.ui.features.clients.overview import ProgramsTable
 
-    def build(key: str) -> QWidget:
-        from kafkalab.ui.features.clients import connections, errors, overview, requests, summary
+        return ProgramsTable(context, roster)
 
-        pages = {
-            OVERVIEW: overview.ProgramsTable,
+    def build(key: str, *, of_all: bool = False) -> QWidget:
+        from kafkalab.ui.features.clients import connections, errors, requests, summary
+
+        tabs = {
             "errors": errors.ErrorsPage,
             "summary": summary.SummaryPage,
             "requests": requests.RequestsPage,
             "connections": connections.ConnectionsPage,
         }
-        return pages[key](context, roster())
+        return tabs[key](context, Roster(context, follows=False) if of_all else roster)
+
+    def heading_of_all() -> Heading:
+        programs = "" if context.cluster.attachment else tr("{count} connected").format(count=context.cluster.client_words)
+        return Heading(tr("Clients"), [programs, trn("{n} group", "{n} groups", len(context.cluster.groups))])
 
     def copy_as_program() -> None:
         from kafkalab.ui.features.clients.snippet_dialog import SnippetDialog, sample_for
 
-        SnippetDialog(context, sample_for(context, roster().chosen)).open()
+        SnippetDialog(context, sample_for(context, roster.chosen)).open()
 
     def show_program(client_id: str) -> None:
-        roster().choose(next((entry for key, entry in roster().entries.items() if key.client_id == client_id), None))
-        context.show_view(CLIENTS, "requests")
+        roster.choose(next((entry for key, entry in roster.entries.items() if key.client_id == client_id), None))
+        context.show_page(CLIENT, "requests")
 
     context.services["clients.show_program"] = show_program
-    context.set_overview(CLIENTS, partial(build, OVERVIEW), help_page=HELP_PAGE)
-    titles = {"errors": tr("Errors"), "summary": tr("Summary"), "requests": tr("Requests"), "connections": tr("Connections")}
-    for place, (key, title) in enumerate(titles.items(), 1):
-        shows = [LinkKind.CONNECTION] if key == "connections" else []
-        context.add_tab(CLIENTS, key, title, partial(build, key), order=10 * place, help_page=HELP_PAGE, shows=shows)
-    context.registry.add(
-        "clients.copy_as",
-        tr("Copy as a program…"),
-        copy_as_program,
-        menu="Clients",
-        tip=tr("A producer or consumer for this cluster in Python, Java, Go, JavaScript or a shell"),
-        why_not=lambda: "" if context.gateway.bootstrap_servers() else tr("The cluster is not running."),
+    context.diagnoses[LinkKind.CLIENT] = partial(diagnose, context.cluster)
+    buttons = ["programs.add_producer", "programs.add_consumer"]
+    context.add_page(Page(CLIENTS, tr("Clients"), heading_of_all, order=30, buttons=buttons, help_page=HELP_PAGE))
+    context.add_tab(CLIENTS, "all", tr("Programs"), table, order=10)
+    context.add_tab(CLIENTS, "errors", tr("Errors"), partial(build, "errors", of_all=True), order=50)
+    context.add_tab(
+        CLIENTS, "connections", tr("Connections"), partial(build, "connections", of_all=True), order=60, shows=[LinkKind.CONNECTION]
     )
-    context.add_menu_entries([*TOPIC_KINDS, LinkKind.CLIENT, LinkKind.GROUP], "clients.copy_as")
+    context.add_page(
+        Page(
+            CLIENT,
+            tr("Client"),
+            lambda: client_heading(context.cluster, roster.chosen),
+            order=35,
+            kind=LinkKind.CLIENT,
+            place=CLIENTS,
+            thing=lambda: None if (chosen := roster.chosen) is None else chosen.link,
+            parts=[LinkKind.CONNECTION],
+            buttons=["clients.copy_as"],
+            help_page=HELP_PAGE,
+        )
+    )
+    titles = {"summary": tr("Summary"), "errors": tr("Errors"), "requests": tr("Requests"), "connections": tr("Connections")}
+    for place, (key, title) in enumerate(titles.items(), 1):
+        context.add_tab(CLIENT, key, title, partial(build, key), order=10 * place)
+    add_details(context, CLIENT)
+    context.registry.add(
+        Action(
+            "clients.copy_as",
+            tr("Copy as a program…"),
+            copy_as_program,
+            menu="Clients",
+            on=[CLIENTS, *TOPIC_KINDS, LinkKind.CLIENT, LinkKind.GROUP],
+            tip=tr("A producer or consumer for this cluster in Python, Java, Go, JavaScript or a shell"),
+            why_not=lambda: "" if context.gateway.bootstrap_servers() else tr("The cluster is not running."),
+        )
+    )
     context.add_inspector_button([LinkKind.CLIENT], "clients.copy_as")

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtWidgets import QPushButton
-
+from kafkalab.ui.features.clients.heading import ERROR_IS_NEW_MS, activity_words
 from kafkalab.ui.features.clients.roster import Roster, RosterPage
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, trn
@@ -13,30 +12,16 @@ from kafkalab.ui.model.client_entries import ClientEntry
 from kafkalab.ui.model.error_rules import error_words
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import CLIENT
 from kafkalab.ui.shell.table_panel import TablePanel
-from kafkalab.ui.theme.formats import format_ago, format_byte_rate, format_count, join_names
-from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.theme.formats import format_ago, format_byte_rate, format_count
 from kafkalab.ui.widgets.basic import EmptyState
 
 WIDTHS: Final = (160, 130, 200, 86, 70, 180)
-ERROR_IS_NEW_MS: Final = 60_000.0
-
-
-def activity_words(entry: ClientEntry) -> str:
-    """What a program writes and reads."""
-    parts = [tr("writes {topics}").format(topics=join_names(entry.writes))] if entry.writes else []
-    read = join_names(sorted({topic for topic, _ in entry.reads}))
-    if read:
-        parts.append(
-            (tr("reads {topics} for {group}") if entry.group_id else tr("reads {topics}")).format(topics=read, group=entry.group_id)
-        )
-    elif entry.assigned is not None:
-        parts.append(tr("has no partition in {group}").format(group=entry.group_id))
-    return " · ".join(parts)
 
 
 class ProgramsTable(RosterPage):
-    """Selecting a row chooses the program for the tabs below."""
+    """A double click opens a program's page."""
 
     def __init__(self, context: WindowContext, roster: Roster) -> None:
         super().__init__(context, roster)
@@ -61,11 +46,9 @@ class ProgramsTable(RosterPage):
         self.panel = TablePanel(context, "clients", tr("Programs"), columns, lambda one: one.key, widths=WIDTHS, sort=0, empty=empty)
         self.panel.table.horizontalHeader().setStretchLastSection(True)
         self.panel.current_changed.connect(self._row_selected)
-        self.all_button = QPushButton(tr("All clients"))
-        self.all_button.setToolTip(tr("Show the errors and connections of all programs"))
-        self.all_button.clicked.connect(lambda: roster.choose(None))
-        self.panel.head.addWidget(self.all_button)
-        self.panel.head.addWidget(ActionButton(context.registry["clients.copy_as"]))
+        self.panel.activated.connect(self._open)
+        # The row of the program that was chosen last is current already.
+        self.panel.table.clicked.connect(lambda index: self._row_selected(self.panel.row_at(index)))
         self._column.addWidget(self.panel)
 
     def refresh(self) -> None:
@@ -90,10 +73,14 @@ class ProgramsTable(RosterPage):
 
     def _show_choice(self) -> None:
         chosen = self._roster.chosen
-        self.all_button.setEnabled(chosen is not None)
         self._is_refreshing = True
         self.panel.select_key(None if chosen is None else chosen.key)
         self._is_refreshing = False
+
+    def _open(self, entry: ClientEntry | None) -> None:
+        if entry is not None:
+            self._roster.choose(entry)
+            self._context.show_page(CLIENT)
 
     def _row_selected(self, entry: ClientEntry | None) -> None:
         if not self._is_refreshing:

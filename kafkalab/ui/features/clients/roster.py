@@ -1,4 +1,4 @@
-"""The programs that the Clients view lists, the chosen one, and the base of the pages that show them."""
+"""The programs that the Clients page lists, the chosen one, and the base of the pages that show them."""
 
 from __future__ import annotations
 
@@ -13,18 +13,21 @@ from kafkalab.ui.shell.stage_view import StageView
 
 
 class Roster(QObject):
-    """The choice is its own, because the window's selection has no link for one member of a group or for a program that has gone."""
+    """The choice is its own, because the window's selection has no link for one member of a group or for a program that has gone.
+
+    :param follows: whether it follows the window's selection. If not, no program is ever chosen.
+    """
 
     choice_changed = Signal()
 
-    def __init__(self, context: WindowContext) -> None:
+    def __init__(self, context: WindowContext, *, follows: bool = True) -> None:
         super().__init__(context)
         self._context = context
         self._entries: dict[EntryKey, ClientEntry] = {}
         self._made_at_ms = -1.0
         self._key: EntryKey | None = None
-        context.selection.changed.connect(self._follow)
-        self._follow(context.selection.link)
+        if follows:
+            context.selection.changed.connect(self._follow)
 
     @property
     def entries(self) -> dict[EntryKey, ClientEntry]:

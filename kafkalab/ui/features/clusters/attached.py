@@ -11,11 +11,11 @@ from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.stage import CLIENTS, FAILOVER
+from kafkalab.ui.shell.stage import CLIENT, CLIENTS
 from kafkalab.ui.theme.formats import format_clock
 
 _NO_PAGE: Final = {
-    FAILOVER: translatable("A client does not learn when and why leaders change. The timeline lists the changes that it sees."),
+    "failover": translatable("A client does not learn when and why leaders change. The timeline lists the changes that it sees."),
     CLIENTS: translatable("Brokers do not tell a client about other clients. The members of consumer groups are under Groups."),
 }
 _NEED_NODES: Final = ("node.", "link.", "disk.", "clock.", "quorum.", "broker.", "cluster.restart_down")
@@ -69,5 +69,6 @@ class AttachedWindow(QObject):
 
 
 def _why_no_page(view: str, tab: str) -> str:
-    reason = _NO_PAGE.get(view)
+    is_about_clients = view == CLIENT or (view == CLIENTS and tab in ("all", "errors", "connections"))
+    reason = _NO_PAGE.get(CLIENTS if is_about_clients else tab)
     return "" if reason is None else f"{tr('Not available for an attached cluster.')}\n{tr(reason)}"

@@ -8,10 +8,11 @@ from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
-    """Add the actions to the menus and the inspector."""
+    """Add the actions."""
     cluster = context.cluster
 
     def selected() -> Node | None:
@@ -46,16 +47,28 @@ def install(context: WindowContext) -> None:
 
     context.questions.add("remove_broker", ask_about_removal)
     context.registry.add(
-        "broker.add",
-        tr("Add broker"),
-        lambda: context.gateway.do(call("add_broker")),
-        menu="Cluster",
-        tip=f"{tr(COMMANDS['add_broker'].marks.tip)} {PYTHON_PREFIX}lab.add_broker()",
-        why_not=why_no_change,
+        Action(
+            "broker.add",
+            tr("Add broker"),
+            lambda: context.gateway.do(call("add_broker")),
+            menu="Cluster",
+            on=[LinkKind.CLUSTER, LinkKind.NODE],
+            commands=["add_broker"],
+            tip=f"{tr(COMMANDS['add_broker'].marks.tip)} {PYTHON_PREFIX}lab.add_broker()",
+            why_not=why_no_change,
+        )
     )
     tip = tr(COMMANDS["remove_broker"].marks.tip)
-    context.registry.add("broker.remove", tr("Remove broker…"), ask_to_remove, menu="Cluster", tip=tip, why_not=why_no_removal)
-    context.add_menu_entries([LinkKind.NODE], "broker.add", "broker.remove")
-    context.add_menu_entries([LinkKind.CLUSTER], "broker.add")
-    if cluster.attachment is None:
-        context.add_inspector_button([LinkKind.CLUSTER], "broker.add")
+    context.registry.add(
+        Action(
+            "broker.remove",
+            tr("Remove broker…"),
+            ask_to_remove,
+            menu="Node",
+            on=[LinkKind.NODE],
+            commands=["remove_broker"],
+            destroys=True,
+            tip=tip,
+            why_not=why_no_removal,
+        )
+    )

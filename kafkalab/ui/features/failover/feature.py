@@ -8,7 +8,7 @@ from kafkalab.ui.itemmodels.facts import band_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.stage import FAILOVER
+from kafkalab.ui.shell.stage import CLUSTER
 
 
 def install(context: WindowContext) -> None:
@@ -21,5 +21,5 @@ def install(context: WindowContext) -> None:
         context.link_shown.connect(lambda link: view.show_trouble() if link.kind is LinkKind.FAILOVER else None)
         return view
 
-    page = context.add_tab(FAILOVER, "main", tr("Failover"), build, order=20, help_page="window.md#failover")
+    page = context.add_tab(CLUSTER, "failover", tr("Failover"), build, order=20, shows=[LinkKind.FAILOVER], help_page="window.md#failover")
     page.facts = lambda: band_table(context.cluster)

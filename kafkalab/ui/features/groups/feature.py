@@ -2,17 +2,24 @@
 
 from __future__ import annotations
 
-from PySide6.QtWidgets import QWidget
+from functools import partial
+from typing import cast
+
+from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from kafkalab.ui.features.groups.chosen import ChosenGroup
+from kafkalab.ui.features.groups.heading import diagnose, group_heading
+from kafkalab.ui.features.groups.record_times import RecordTimes
 from kafkalab.ui.itemmodels.facts import group_table, text_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.links import LinkKind
-from kafkalab.ui.shell.changes.actions import add_change, focus_on_click
+from kafkalab.ui.shell.changes.actions import add_change
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.details import add_details
 from kafkalab.ui.shell.questions import Order
-from kafkalab.ui.shell.stage import GROUPS
+from kafkalab.ui.shell.stage import CLIENTS, GROUP, Page
+from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
@@ -33,8 +40,11 @@ def install(context: WindowContext) -> None:
 
     def offsets() -> QWidget:
         from kafkalab.ui.features.groups.offsets_tab import OffsetsTab
+        from kafkalab.ui.features.groups.position import PositionPicture
 
-        return OffsetsTab(context, chosen)
+        tab = OffsetsTab(context, chosen)
+        cast("QVBoxLayout", tab.layout()).insertWidget(0, context.adopt(PositionPicture(context, chosen)), 2)
+        return tab
 
     def rebalances() -> QWidget:
         from kafkalab.ui.features.groups.rebalances_tab import RebalancesTab
@@ -48,16 +58,33 @@ def install(context: WindowContext) -> None:
 
     for command in ("reset_offsets", "set_offsets", "remove_members", "delete_group"):
         context.questions.add(command, ask)
-    context.set_overview(GROUPS, overview, help_page="groups.md")
-    page = context.add_tab(GROUPS, "members", tr("Members"), members, order=10)
+    RecordTimes(context)
+    context.diagnoses[LinkKind.GROUP] = partial(diagnose, context.cluster)
+    context.add_tab(CLIENTS, "groups", tr("Groups"), overview, order=20, help_page="groups.md")
+    context.add_page(
+        Page(
+            GROUP,
+            tr("Group"),
+            lambda: group_heading(context, chosen()),
+            order=36,
+            kind=LinkKind.GROUP,
+            place=CLIENTS,
+            thing=lambda: None if (group := chosen()) is None else group.link,
+            parts=[LinkKind.PARTITION],
+            buttons=["groups.reset"],
+            help_page="groups.md",
+        )
+    )
+    add_details(context, GROUP)
+    page = context.add_tab(GROUP, "members", tr("Members"), members, order=10)
     page.facts = lambda: text_table((), ()) if (group := chosen()) is None else group_table(group)
-    context.add_tab(GROUPS, "offsets", tr("Offsets"), offsets, order=20, help_page="groups.md#offsets")
-    context.add_tab(GROUPS, "rebalances", tr("Rebalances"), rebalances, order=30, help_page="groups.md#rebalances")
+    context.add_tab(GROUP, "offsets", tr("Position", "of a group"), offsets, order=5, help_page="groups.md#offsets").takes_focus = True
+    context.add_tab(GROUP, "rebalances", tr("Rebalances"), rebalances, order=30, help_page="groups.md#rebalances")
     _GroupActions(context, chosen).register()
 
 
 class _GroupActions:
-    """They act on the selected group, or on the one that the Groups view shows."""
+    """They act on the selected group, or on the one that the page shows."""
 
     def __init__(self, context: WindowContext, chosen: ChosenGroup) -> None:
         self._context = context
@@ -65,23 +92,25 @@ class _GroupActions:
 
     def register(self) -> None:
         context = self._context
-        add_change(
-            context, "groups.reset", tr("Reset offsets…"), "reset_offsets", focus_on_click(context, GROUPS, "offsets"), self._why_no_group
-        )
+        on, reset = [LinkKind.GROUP], partial(context.show_field, GROUP, "offsets")
+        commands = ["reset_offsets", "set_offsets"]
+        add_change(context, Action("groups.reset", tr("Reset offsets…"), reset, on=on, commands=commands, why_not=self._why_no_group))
         tip = tr("Saves the committed offsets as a CSV file, to which the group can be reset later.")
-        context.registry.add("groups.export", tr("Export offsets…"), self._export, menu="Group", tip=tip, why_not=self._why_no_group)
-        add_change(context, "groups.remove_members", tr("Remove members…"), "remove_members", self._remove_members, self._why_no_members)
-        add_change(context, "groups.delete", tr("Delete group…"), "delete_group", self._delete, self._why_no_deletion)
-        names = ("groups.reset", "groups.export", "groups.remove_members", "groups.delete")
-        context.add_menu_entries([LinkKind.GROUP], *names)
-        for name in names:
-            context.add_inspector_button([LinkKind.GROUP], name)
+        context.registry.add(
+            Action("groups.export", tr("Export offsets…"), self._export, menu="Group", on=on, tip=tip, why_not=self._why_no_group)
+        )
+        for name, text, run, command, why_not in (
+            ("groups.remove_members", tr("Remove members…"), self._remove_members, "remove_members", self._why_no_members),
+            ("groups.delete", tr("Delete group…"), self._delete, "delete_group", self._why_no_deletion),
+        ):
+            add_change(context, Action(name, text, run, on=on, commands=[command], why_not=why_not, destroys=True))
+        context.add_inspector_button(on, "groups.reset")
 
     def _group(self) -> Group | None:
         link = self._context.selection.link
         if link is not None and link.kind is LinkKind.GROUP:
             return self._context.cluster.groups.get(link.name)
-        return self._chosen() if self._context.stage.current == GROUPS else None
+        return self._chosen() if self._context.stage.current == GROUP else None
 
     def _why_no_group(self) -> str:
         return "" if self._group() else tr("Select a group first.")

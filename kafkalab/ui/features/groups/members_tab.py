@@ -20,7 +20,7 @@ from PySide6.QtWidgets import (
 
 from kafkalab.ui.features.groups.assignment_matrix import AssignmentMatrix
 from kafkalab.ui.itemmodels.tables import Column, TableModel
-from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group
@@ -30,18 +30,15 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.model.timeline.rows import TimelineRow
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.stage_view import StageView
-from kafkalab.ui.theme.eliding import fit_facts
 from kafkalab.ui.theme.formats import (
-    UNKNOWN,
     format_clock,
     format_count,
-    format_ms,
 )
 from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label, segment_button
 from kafkalab.ui.widgets.row_table import RowTable
-from kafkalab.ui.widgets.state_diagram import StateDiagram, spaced
+from kafkalab.ui.widgets.state_diagram import StateDiagram
 
 if TYPE_CHECKING:
     from kafkalab.ui.features.groups.lag_plot import LagPlot
@@ -73,11 +70,6 @@ class GroupsView(StageView):
         self._lag: LagPlot | None = None
         self._diagrams: dict[str, StateDiagram] = {}
         """By the type of the group."""
-
-        self._facts = ElidedLabel("", "muted", fit_facts)
-        head = QHBoxLayout()
-        head.setContentsMargins(DOCK_PADDING, 5, DOCK_PADDING, 0)
-        head.addWidget(self._facts, 1)
 
         self._diagram_place = QVBoxLayout()
         self._diagram_place.setContentsMargins(0, 0, 0, 0)
@@ -116,9 +108,8 @@ class GroupsView(StageView):
 
         page = QWidget()
         column = QVBoxLayout(page)
-        column.setContentsMargins(0, 0, 0, 8)
+        column.setContentsMargins(0, 8, 0, 8)
         column.setSpacing(2)
-        column.addLayout(head)
         column.addLayout(self._diagram_place)
         members = QVBoxLayout()
         members.setSpacing(2)
@@ -214,7 +205,6 @@ class GroupsView(StageView):
         self._stack.setCurrentWidget(self._empty if group is None else self._page)
         if group is None:
             return
-        self._facts.set_text(f"{group.group_id} · {group_line(group, self._cluster.now_ms)}")
         if self._lag is not None:
             self._show_diagram(group)
         self._matrix.set_group(group, {topic.name: topic.colour for topic in self._cluster.topics.values()})
@@ -290,28 +280,6 @@ def rebalances(timeline: Sequence[TimelineRow], link: Link) -> list[TimelineRow]
             if len(found) == REBALANCES_SHOWN_MAX:
                 break
     return found
-
-
-def group_line(group: Group, now_ms: float) -> str:
-    """A group's facts in one line."""
-    coordinator = tr("coordinator: broker {id}, down") if group.is_orphaned else tr("coordinator: broker {id}")
-    idle = sum(not member.assignment for member in group.members)
-    parts = [
-        spaced(group.standing),
-        trn("{n} member", "{n} members", len(group.members)) + (f" ({idle} {group.unassigned_word})" if idle else ""),
-        group.epoch_words,
-        tr("consumer protocol, {assignor}").format(assignor=group.protocol)
-        if group.is_consumer_type
-        else " ".join(filter(None, (group.protocol_type, group.protocol))) or UNKNOWN,
-        coordinator.format(id=group.coordinator_id) if group.coordinator_id >= 0 else "",
-    ]
-    if group.is_rebalancing and not group.is_orphaned:
-        parts.append(tr("rebalancing for {span}").format(span=format_ms(now_ms - group.rebalance_began_ms)))
-    elif group.last_rebalance_ms >= 0:
-        parts.append(tr("last rebalance took {span}").format(span=format_ms(group.last_rebalance_ms)))
-    if group.cause:
-        parts.append(tr_message(group.cause))
-    return " · ".join(filter(None, parts))
 
 
 def _heading(text: str) -> QWidget:

@@ -1,17 +1,57 @@
-"""Adds the map of the cluster."""
+"""Adds the cluster's page, with the map and the facts of the quorum."""
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from kafkalab.ui.features.map.cluster_view import ClusterView
+from kafkalab.ui.features.map.rates import Rates
 from kafkalab.ui.itemmodels.facts import text_table
-from kafkalab.ui.language import tr
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.states import HEALTH_SIGNS, Tone
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.stage import CLUSTER
+from kafkalab.ui.shell.details import DetailsTab, add_details
+from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.shell.stage import CLUSTER, Page
 
 
 def install(context: WindowContext) -> None:
     """The map is the first thing that a user sees, so it is built at once."""
-    view = ClusterView(context.cluster)
-    page = context.add_tab(CLUSTER, "main", tr("Map"), lambda: view, order=10, help_page="window.md#cluster")
-    page.facts = lambda: text_table(*view.facts())
-    page.content()
+    cluster = context.cluster
+
+    def heading() -> Heading:
+        clients = tr("1 client") if cluster.client_words == "1" else tr("{count} clients").format(count=cluster.client_words)
+        facts = (
+            trn("{n} broker", "{n} brokers", len(cluster.brokers)),
+            trn("{n} partition", "{n} partitions", cluster.partition_count),
+            "" if cluster.attachment else clients,
+            tr("active controller {id}").format(id=cluster.quorum.leader_id) if cluster.quorum.leader_id >= 0 else "",
+        )
+        return Heading(tr("Cluster"), facts, context.diagnose(Link.cluster()))
+
+    def diagnose(_: Link) -> Diagnosis | None:
+        found, is_grave = Diagnosis.of_notice(cluster.notice), HEALTH_SIGNS[cluster.health.level].tone is Tone.ERROR
+        return replace(found, tone=Tone.ERROR) if found is not None and is_grave else found
+
+    context.diagnoses[LinkKind.CLUSTER] = diagnose
+    context.add_page(
+        Page(
+            CLUSTER,
+            tr("Cluster"),
+            heading,
+            order=10,
+            kind=LinkKind.CLUSTER,
+            thing=Link.cluster,
+            buttons=["traffic.toggle", "topic.create"],
+            corner=None if cluster.attachment else context.adopt(Rates(cluster)),
+            help_page="window.md#cluster",
+        )
+    )
+    view = ClusterView(cluster)
+    tab = context.add_tab(CLUSTER, "main", tr("Map"), lambda: view, order=10, shows=[LinkKind.LINK])
+    tab.facts, tab.has_own_notice = lambda: text_table(*view.facts()), True
+    tab.content()
+    tab = context.add_tab(CLUSTER, "metadata", tr("Metadata"), lambda: DetailsTab(context, Link.quorum), order=30, shows=[LinkKind.QUORUM])
+    tab.is_about = LinkKind.QUORUM
+    add_details(context, CLUSTER)

@@ -21,7 +21,7 @@ from PySide6.QtWidgets import (
 from kafkalab.ui.bridge.programs import PARTITIONS, SECTIONS, SETTINGS, Program, Programs, ProgramSpec, Setting
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.stage import PROGRAMS
+from kafkalab.ui.shell.stage import CLIENTS
 from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.basic import Chooser, completer, hairline, label, set_role
 
@@ -151,5 +151,5 @@ class ProgramDialog(QDialog):
             self._programs.add([self._spec()])
         else:
             self._programs.change(self._program, self._spec())
-        self._context.show_view(PROGRAMS)
+        self._context.show_page(CLIENTS, "programs")
         self.accept()

@@ -1,4 +1,4 @@
-"""Adds the Programs view and its actions."""
+"""Adds the tab of KafkaLab's own programs, and its actions."""
 
 from __future__ import annotations
 
@@ -12,7 +12,8 @@ from PySide6.QtWidgets import QWidget
 from kafkalab.ui.bridge.programs import PRESETS, Kind, Preset, Program, Programs, ProgramSpec, ProgramState
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
-from kafkalab.ui.shell.stage import PROGRAMS
+from kafkalab.ui.shell.stage import CLIENTS
+from kafkalab.ui.widgets.actions import Action
 
 _ACTIVE: Final = (ProgramState.STARTING, ProgramState.RUNNING)
 
@@ -29,11 +30,10 @@ def install(context: WindowContext) -> None:
 
         return ProgramsView(context, programs)
 
-    context.add_view(PROGRAMS, tr("Programs"), build, order=70, help_page="programs.md")
+    context.add_tab(CLIENTS, "programs", tr("Own programs"), build, order=40, help_page="programs.md")
     actions = _Actions(context, programs)
     actions.register_adding()
     actions.register_of_selected()
-    context.add_menu_entries(TOPIC_KINDS, "programs.add_producer", "programs.add_consumer")
 
 
 class _Actions:
@@ -42,17 +42,38 @@ class _Actions:
         self._programs = programs
 
     def register_adding(self) -> None:
-        add, why_not = partial(self._context.registry.add, menu="Clients"), partial(self._programs.why_not_start, 1)
-        add("programs.add_producer", tr("Add producer…"), partial(self._add, "producer"), why_not=why_not)
-        add("programs.add_consumer", tr("Add consumer…"), partial(self._add, "consumer"), why_not=why_not)
+        add, why_not = self._context.registry.add, partial(self._programs.why_not_start, 1)
+        add(
+            Action(
+                "programs.add_producer",
+                tr("Add producer…"),
+                partial(self._add, "producer"),
+                menu="Clients",
+                on=[CLIENTS, *TOPIC_KINDS],
+                why_not=why_not,
+            )
+        )
+        add(
+            Action(
+                "programs.add_consumer",
+                tr("Add consumer…"),
+                partial(self._add, "consumer"),
+                menu="Clients",
+                on=[CLIENTS, *TOPIC_KINDS],
+                why_not=why_not,
+            )
+        )
         for key, preset in PRESETS.items():
             text = tr("Example: {title}").format(title=tr(preset.title))
             add(
-                f"programs.preset.{key}",
-                text,
-                partial(self._run_preset, preset),
-                tip=tr(preset.lesson),
-                why_not=partial(self._why_no_preset, preset),
+                Action(
+                    f"programs.preset.{key}",
+                    text,
+                    partial(self._run_preset, preset),
+                    menu="Examples",
+                    tip=tr(preset.lesson),
+                    why_not=partial(self._why_no_preset, preset),
+                )
             )
 
     def register_of_selected(self) -> None:
@@ -67,11 +88,14 @@ class _Actions:
         add("remove", tr("Remove program"), self._remove, lambda _: "")
         add("requests", tr("Show the program's requests"), self._show_requests, lambda _: self._why_not_own())
         self._context.registry.add(
-            "programs.stop_all",
-            tr("Stop all programs"),
-            self._stop_all,
-            menu="Clients",
-            why_not=lambda: "" if any(programs.state_of(one) in _ACTIVE for one in programs.all) else tr("No program is running."),
+            Action(
+                "programs.stop_all",
+                tr("Stop all programs"),
+                self._stop_all,
+                on=[CLIENTS],
+                menu="Clients",
+                why_not=lambda: "" if any(programs.state_of(one) in _ACTIVE for one in programs.all) else tr("No program is running."),
+            )
         )
 
     def _add_for_selected(
@@ -79,12 +103,16 @@ class _Actions:
     ) -> None:
         programs = self._programs
         self._context.registry.add(
-            f"programs.{name}",
-            text,
-            lambda: None if programs.selected is None else run(programs.selected),
-            menu="Clients",
-            tip=tip,
-            why_not=lambda: tr("Select a program in the Programs view.") if programs.selected is None else why_not(programs.selected),
+            Action(
+                f"programs.{name}",
+                text,
+                lambda: None if programs.selected is None else run(programs.selected),
+                menu="Clients",
+                tip=tip,
+                why_not=lambda: (
+                    tr("Select a program under Clients ▸ Own programs.") if programs.selected is None else why_not(programs.selected)
+                ),
+            )
         )
 
     def _why_no_start(self, program: Program) -> str:
@@ -111,7 +139,7 @@ class _Actions:
 
     def _run_preset(self, preset: Preset) -> None:
         self._programs.add(preset.programs)
-        self._context.show_view(PROGRAMS)
+        self._context.show_page(CLIENTS, "programs")
 
     def _duplicate(self, program: Program) -> None:
         stem, _, number = program.spec.name.rpartition("-")

@@ -104,8 +104,7 @@ class ProgramsView(StageView):
         menu.setToolTipsVisible(True)
         menu.addActions([registry[f"programs.preset.{key}"] for key in PRESETS])
         examples.setMenu(menu)
-        for button in (ActionButton(registry["programs.add_producer"]), ActionButton(registry["programs.add_consumer"]), examples):
-            panel.head.addWidget(button)
+        panel.head.addWidget(examples)
         return panel
 
     def _make_inside(self) -> QScrollArea:

@@ -1,4 +1,4 @@
-"""Adds the Records view, the Records tab of a topic, and their actions."""
+"""Adds the Records tab of a topic, and its actions."""
 
 from __future__ import annotations
 
@@ -7,7 +7,8 @@ from PySide6.QtWidgets import QWidget
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.shell.records_focus import pages_of, show_records, visible_page
-from kafkalab.ui.shell.stage import RECORDS, TOPIC
+from kafkalab.ui.shell.stage import TOPIC
+from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
@@ -26,24 +27,27 @@ def install(context: WindowContext) -> None:
         if (page := visible_page(context)) is not None:
             page.reload()
 
-    context.add_view(RECORDS, tr("Records"), build, order=30, help_page="records.md")
     context.add_tab(TOPIC, "records", tr("Records"), build, order=20, help_page="records.md")
     context.registry.add(
-        "records.show",
-        tr("Find records"),
-        show,
-        menu="Records",
-        shortcut="Ctrl+R",
-        tip=tr("Browse and search the records of the topic"),
-        why_not=lambda: "" if context.cluster.topics else tr("There is no topic yet."),
+        Action(
+            "records.show",
+            tr("Find records"),
+            show,
+            menu="Records",
+            on=TOPIC_KINDS,
+            shortcut="Ctrl+R",
+            tip=tr("Browse and search the records of the topic"),
+            why_not=lambda: "" if context.cluster.topics else tr("There is no topic yet."),
+        )
     )
     context.registry.add(
-        "records.reload",
-        tr("Read records again"),
-        reload,
-        menu="Records",
-        shortcut="F5",
-        why_not=lambda: "" if visible_page(context) else tr("Open the Records view first."),
+        Action(
+            "records.reload",
+            tr("Read records again"),
+            reload,
+            menu="Records",
+            shortcut="F5",
+            why_not=lambda: "" if visible_page(context) else tr("Open the records of a topic first."),
+        )
     )
-    context.add_menu_entries(TOPIC_KINDS, "records.show")
     context.add_inspector_button(TOPIC_KINDS, "records.show")

@@ -155,8 +155,7 @@ class QueryBar(QWidget):
         menu.setToolTipsVisible(True)
         menu.addActions([registry["records.import"], registry["records.generate"]])
         more.clicked.connect(lambda: menu.popup(more.mapToGlobal(more.rect().bottomLeft())))
-        titles = {"records.write": tr("Write…"), "records.export": tr("Export…")}
-        return [*(ActionButton(registry[name], text=text) for name, text in titles.items()), more]
+        return [ActionButton(registry["records.export"], text=tr("Export…")), more]
 
     def _field(self, name: str, hint: str) -> QLineEdit:
         field = QLineEdit()

@@ -2,18 +2,24 @@
 
 from __future__ import annotations
 
+from functools import partial
+
+from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.features.topics.heading import all_topics_heading, diagnose, topic_heading
 from kafkalab.ui.itemmodels.facts import replica_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.entities import Partition
-from kafkalab.ui.model.links import LinkKind
-from kafkalab.ui.shell.changes.actions import add_change, focus_on_click
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.changes.actions import add_change
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.details import add_details
 from kafkalab.ui.shell.questions import Order
-from kafkalab.ui.shell.stage import TOPIC
+from kafkalab.ui.shell.stage import TOPIC, TOPICS, Page
+from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
@@ -21,11 +27,7 @@ def install(context: WindowContext) -> None:
     _add_pages(context)
     _TopicActions(context).register()
     _add_questions(context)
-    context.add_menu_entries([LinkKind.TOPIC], "topics.settings", "topics.add_partitions", "topics.plan", "topics.elect")
-    context.add_menu_entries(TOPIC_KINDS, "topics.delete_records", "topics.empty")
     context.add_inspector_button([LinkKind.TOPIC], "topics.settings", tr("Settings"))
-    context.add_inspector_button([LinkKind.TOPIC], "topics.delete_records")
-    context.add_inspector_button([LinkKind.TOPIC], "topics.empty")
 
 
 def _add_questions(context: WindowContext) -> None:
@@ -61,14 +63,38 @@ def _add_pages(context: WindowContext) -> None:
 
         return ReplicasTab(context)
 
-    context.set_overview(TOPIC, overview, help_page="topics.md")
-    context.add_tab(TOPIC, "partitions", tr("Partitions"), log, order=10).facts = lambda: replica_table(context.cluster, context.topic)
-    context.add_tab(TOPIC, "settings", tr("Settings"), settings, order=30, help_page="topics.md#settings")
-    context.add_tab(TOPIC, "replicas", tr("Replicas"), replicas, order=40, help_page="topics.md#replicas")
+    def thing() -> Link | None:
+        return Link.topic(context.topic) if context.topic else None
+
+    context.diagnoses[LinkKind.TOPIC] = partial(diagnose, context.cluster)
+    context.add_page(
+        Page(TOPICS, tr("Topics"), partial(all_topics_heading, context), order=20, primary="topic.create", help_page="topics.md")
+    )
+    context.add_tab(TOPICS, "all", tr("Topics"), overview, order=10)
+    context.add_page(
+        Page(
+            TOPIC,
+            tr("Topic"),
+            partial(topic_heading, context),
+            order=25,
+            kind=LinkKind.TOPIC,
+            place=TOPICS,
+            thing=thing,
+            parts=(*TOPIC_KINDS, LinkKind.QUORUM),
+            primary="records.write",
+            help_page="topics.md",
+        )
+    )
+    context.add_tab(TOPIC, "partitions", tr("Log", "of a topic"), log, order=10).facts = lambda: replica_table(
+        context.cluster, context.topic
+    )
+    context.add_tab(TOPIC, "replicas", tr("Replicas"), replicas, order=30, help_page="topics.md#replicas")
+    context.add_tab(TOPIC, "settings", tr("Settings"), settings, order=40, help_page="topics.md#settings").takes_focus = True
+    add_details(context, TOPIC)
 
 
 class _TopicActions:
-    """They act on the selected topic, or on the one that the Topics view shows."""
+    """They act on the selected topic, or on the one that the page shows."""
 
     def __init__(self, context: WindowContext) -> None:
         self._context = context
@@ -76,20 +102,52 @@ class _TopicActions:
     def register(self) -> None:
         context = self._context
         context.registry.add(
-            "topics.settings",
-            tr("Topic settings"),
-            focus_on_click(context, TOPIC, "settings"),
-            menu="Topic",
-            tip=tr("Shows and changes settings, with the segments that retention deletes next."),
-            why_not=self._why_no_topic,
+            Action(
+                "topic.create",
+                tr("Create topic…"),
+                self._create,
+                menu="Cluster",
+                on=[LinkKind.CLUSTER, TOPICS],
+                commands=["create_topic"],
+                shortcut=QKeySequence.StandardKey.New,
+                why_not=lambda: "" if any(not node.is_down for node in context.cluster.brokers) else tr("No broker is running."),
+            )
         )
         context.registry.add(
-            "topics.elect",
-            tr("Elect the topic's preferred leaders"),
-            lambda: context.gateway.do(call("elect_leaders", context.topic)),
-            menu="Topic",
-            tip=tr("Makes the first replica of each partition of the topic its leader."),
-            why_not=lambda: why_read_only(context.cluster.attachment) or self._why_no_topic() or self._why_no_election(),
+            Action(
+                "topic.delete",
+                tr("Delete topic…"),
+                lambda: self._delete(context.topic),
+                menu="Topic",
+                on=TOPIC_KINDS,
+                commands=["delete_topic"],
+                destroys=True,
+                why_not=self._why_no_deletion,
+                label=lambda: tr("Delete topic…") if self._why_no_topic() else tr("Delete topic {topic}…").format(topic=context.topic),
+            )
+        )
+        context.questions.add("delete_topic", lambda order: self._delete(order.asked.values["name"]))
+        context.registry.add(
+            Action(
+                "topics.settings",
+                tr("Topic settings"),
+                partial(context.show_field, TOPIC, "settings"),
+                menu="Topic",
+                on=[LinkKind.TOPIC],
+                tip=tr("Shows and changes settings, with the segments that retention deletes next."),
+                why_not=self._why_no_topic,
+            )
+        )
+        context.registry.add(
+            Action(
+                "topics.elect",
+                tr("Elect the topic's preferred leaders"),
+                lambda: context.gateway.do(call("elect_leaders", context.topic)),
+                menu="Topic",
+                on=[LinkKind.TOPIC],
+                tip=tr("Makes the first replica of each partition of the topic its leader."),
+                why_not=lambda: why_read_only(context.cluster.attachment) or self._why_no_topic() or self._why_no_election(),
+            )
         )
         for name, text, command, run, why_not in (
             ("add_partitions", tr("Add partitions…"), "add_partitions", self._add_partitions, self._why_not_changeable),
@@ -99,7 +157,10 @@ class _TopicActions:
             ("delete_records", tr("Delete records…"), "delete_records", self._delete_records, self._why_not_changeable),
             ("empty", tr("Empty topic…"), "empty_topic", lambda: self._delete_records(everything=True), self._why_not_changeable),
         ):
-            add_change(context, f"topics.{name}", text, command, run, why_not)
+            destroys = command in ("delete_records", "empty_topic")
+            on = TOPIC_KINDS if destroys else [LinkKind.TOPIC]
+            commands = [command, "move_replicas"] if name == "plan" else [command]
+            add_change(context, Action(f"topics.{name}", text, run, on=on, commands=commands, why_not=why_not, destroys=destroys))
 
     def _why_no_topic(self) -> str:
         link, topics = self._context.selection.link, self._context.cluster.topics
@@ -110,6 +171,21 @@ class _TopicActions:
         if not (reason := self._why_no_topic()) and self._context.cluster.topics[self._context.topic].internal:
             return tr("Coordinators depend on the partitions and records of an internal topic.")
         return reason
+
+    def _why_no_deletion(self) -> str:
+        if not (reason := self._why_no_topic()) and self._context.cluster.topics[self._context.topic].internal:
+            return tr("{topic} is an internal topic.").format(topic=self._context.topic)
+        return reason
+
+    def _create(self) -> None:
+        from kafkalab.ui.features.topics.topic_dialogs import CreateTopicDialog
+
+        CreateTopicDialog(self._context).open()
+
+    def _delete(self, name: str) -> None:
+        from kafkalab.ui.features.topics.topic_dialogs import ask_to_delete
+
+        ask_to_delete(self._context, name)
 
     def _partitions(self) -> list[Partition]:
         return [] if self._why_no_topic() else list(self._context.cluster.topics[self._context.topic].partitions.values())

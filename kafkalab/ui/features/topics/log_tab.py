@@ -10,19 +10,15 @@ from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QScrollArea, QS
 
 from kafkalab.ui.features.topics.replica_bars import ReplicaBars, Scale
 from kafkalab.ui.features.topics.segments import SegmentsPanel
-from kafkalab.ui.itemmodels.inspected_partitions import topic_size
-from kafkalab.ui.language import tr, trn
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Topic
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.stage_view import StageView
-from kafkalab.ui.theme.eliding import fit_facts
-from kafkalab.ui.theme.formats import format_byte_rate, format_offset, format_rate
 from kafkalab.ui.theme.tokens import Theme
-from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
+from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, segment_button
 
 BOTH_FROM: Final = 440
@@ -40,7 +36,6 @@ class TopicView(StageView):
         self._selection = selection
         self._name = self._selected_name = ""
 
-        self._facts = ElidedLabel("", "muted", fit_facts)
         self._tail = segment_button(tr("Tail"), tr("Records behind the leader's log end"))
         self._whole = segment_button(tr("Whole log"), tr("Offsets from the beginning of the log"))
         self._only_segments = segment_button(tr("Segments"))
@@ -51,14 +46,12 @@ class TopicView(StageView):
         scales.addButton(self._whole)
         scales.addButton(self._only_segments)
         head = QHBoxLayout()
-        head.setContentsMargins(DOCK_PADDING, 5, DOCK_PADDING, 4)
+        head.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 4)
         head.setSpacing(8)
-        head.addWidget(self._facts, 1)
         head.addWidget(self._tail)
         head.addWidget(self._whole)
         head.addWidget(self._only_segments)
-        head.addSpacing(8)
-        head.addWidget(ActionButton(registry["topic.delete"], text=tr("Delete…")))
+        head.addStretch(1)
 
         self._bars = ReplicaBars()
         self._bars.selected.connect(selection.select)
@@ -152,8 +145,6 @@ class TopicView(StageView):
         topic = self._cluster.topics.get(self._name)
         self._stack.setCurrentWidget(self._empty if topic is None else self._page)
         self._bars.set_topic(topic)
-        if topic is not None:
-            self._facts.set_text(f"{topic.name} · {topic_line(topic, is_attached=self._cluster.attachment is not None)}")
         self._show_segments(topic)
 
     def _show_segments(self, topic: Topic | None) -> None:
@@ -179,19 +170,3 @@ class TopicView(StageView):
         partition = self._bars.partition_at(position.y())
         if partition is not None:
             self.context_requested.emit(partition.link, self._bars.mapToGlobal(position))
-
-
-def topic_line(topic: Topic, *, is_attached: bool = False) -> str:
-    """A topic's figures in one line. An attached cluster does not tell what compaction has removed."""
-    partitions = topic.sorted_partitions
-    records, is_upper_bound = count_records(topic, may_be_compacted=is_attached)
-    return " · ".join(
-        (
-            trn("{n} partition", "{n} partitions", len(partitions)) + " × " + trn("{n} replica", "{n} replicas", topic.replication_factor),
-            f"min.insync.replicas {format_offset(topic.min_insync_replicas)}",
-            topic_size(topic),
-            format_rate(sum(one.records.rate for one in partitions), tr("records")),
-            format_byte_rate(sum(one.appended.rate for one in partitions)),
-            ("≤ " if is_upper_bound and records > 0 else "") + trn("{n} record", "{n} records", max(0, records)),
-        )
-    )

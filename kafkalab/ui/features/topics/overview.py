@@ -24,7 +24,6 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_bytes
-from kafkalab.ui.widgets.actions import ActionButton
 
 ASK_INTERVAL_S: Final = 20.0
 ROWS_PER_REFRESH_MAX: Final = 250
@@ -36,7 +35,7 @@ Asked = dict[str, tuple[RetentionFacts | None, int]]
 
 
 class TopicsOverview(StageView):
-    """The upper part of the Topics view."""
+    """A double click opens a topic's page."""
 
     PARTS = (Part.TOPICS, Part.RATES)
 
@@ -63,7 +62,7 @@ class TopicsOverview(StageView):
         self.internal.setChecked(context.settings.text(_INTERNAL_KEY, "") == "shown")
         self.internal.toggled.connect(self._show_internal)
         self.panel.head.addWidget(self.internal)
-        self.panel.head.addWidget(ActionButton(context.registry["topic.create"]))
+        self.panel.activated.connect(lambda row: context.show_link(row.topic.link))
         stage_column(self).addWidget(self.panel)
         context.gateway.finished.connect(self._ask_again)
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.stage import TRANSACTIONS
+from kafkalab.ui.shell.stage import CLIENTS
 
 
 def install(context: WindowContext) -> None:
@@ -17,4 +18,6 @@ def install(context: WindowContext) -> None:
 
         return TransactionsView(context.cluster, context.selection)
 
-    context.add_view(TRANSACTIONS, tr("Transactions"), build, order=80, help_page="window.md#transactions")
+    context.add_tab(
+        CLIENTS, "transactions", tr("Transactions"), build, order=30, shows=[LinkKind.TRANSACTION], help_page="window.md#transactions"
+    )

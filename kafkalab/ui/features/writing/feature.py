@@ -10,6 +10,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.shell.records_focus import focus_of
+from kafkalab.ui.widgets.actions import Action
 
 if TYPE_CHECKING:
     from kafkalab.ui.features.writing.dialogs import Dialogs
@@ -31,7 +32,7 @@ def install(context: WindowContext) -> None:
     def why_not_resend() -> str:
         focus = focus_of(context)
         if focus is None or focus.record is None:
-            return tr("Select a record in the Records view first.")
+            return tr("Select a record first.")
         return why_not_write() if focus.record.is_data else tr("Only records that a producer wrote can be sent again.")
 
     def why_not_export() -> str:
@@ -47,11 +48,34 @@ def install(context: WindowContext) -> None:
             dialogs().import_file(path)
 
     add = context.registry.add
-    add("records.write", tr("Write record…"), lambda: dialogs().write(), menu="Records", shortcut="Ctrl+Shift+W", why_not=why_not_write)
-    add("records.resend", tr("Edit and resend…"), lambda: dialogs().resend(), menu="Records", why_not=why_not_resend)
-    add("records.generate", tr("Generate records…"), lambda: dialogs().generate(), menu="Records", why_not=why_not_write)
-    add("records.import", tr("Import records…"), lambda: dialogs().import_file(), menu="Records", shortcut="Ctrl+I", why_not=why_not_write)
-    add("records.export", tr("Export records…"), lambda: dialogs().export(), menu="Records", why_not=why_not_export)
-    context.add_menu_entries(TOPIC_KINDS, "records.write", "records.generate", "records.import", "records.export")
+    add(
+        Action(
+            "records.write",
+            tr("Write record…"),
+            lambda: dialogs().write(),
+            menu="Records",
+            on=TOPIC_KINDS,
+            shortcut="Ctrl+Shift+W",
+            why_not=why_not_write,
+        )
+    )
+    add(Action("records.resend", tr("Edit and resend…"), lambda: dialogs().resend(), menu="Records", why_not=why_not_resend))
+    add(
+        Action(
+            "records.generate", tr("Generate records…"), lambda: dialogs().generate(), menu="Records", on=TOPIC_KINDS, why_not=why_not_write
+        )
+    )
+    add(
+        Action(
+            "records.import",
+            tr("Import records…"),
+            lambda: dialogs().import_file(),
+            menu="Records",
+            on=TOPIC_KINDS,
+            shortcut="Ctrl+I",
+            why_not=why_not_write,
+        )
+    )
+    add(Action("records.export", tr("Export records…"), lambda: dialogs().export(), menu="Records", on=TOPIC_KINDS, why_not=why_not_export))
     context.add_inspector_button(TOPIC_KINDS, "records.write")
     context.add_drop_handler(tr("Import records"), is_importable, take)

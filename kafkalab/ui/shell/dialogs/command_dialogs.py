@@ -110,6 +110,7 @@ class CommandDialog(QDialog):
         explanation = _words("muted")
         explanation.setText(note)
         column.addWidget(explanation)
+        explanation.setVisible(bool(note))
         column.addWidget(self._fault)
         column.addWidget(self._python)
         column.addStretch(1)
@@ -139,6 +140,10 @@ class CommandDialog(QDialog):
         self._fault.setVisible(bool(shown))
         self._python.setText(self.python() or " ")
         self._do.setEnabled(not wrong and not self._sent)
+        if (layout := self.layout()) is not None and self.isVisible():
+            # Qt does not make a dialog higher for a message that wraps.
+            layout.activate()
+            self.resize(self.width(), max(self.height(), layout.totalHeightForWidth(self.width())))
 
     def submit(self) -> None:
         """Submit the command unless there is an error. The dialog stays open until the cluster has answered."""

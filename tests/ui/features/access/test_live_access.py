@@ -20,6 +20,7 @@ from kafkalab.ui.features.access.refusals_page import RefusalsPage
 from kafkalab.ui.features.access.verdicts import verdicts_of
 from kafkalab.ui.features.map.tips import client_tip
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
+from kafkalab.ui.shell.stage import CLUSTER
 from tests.support.live_window import LiveWindow, live
 from tests.support.raw_client import RawClient
 
@@ -59,8 +60,8 @@ def test_a_refusal_is_explained_allowed_and_undone(live: LiveWindow, alice: RawC
 
     live.lab.add_acl("User:*", "All", "Group", "bill", prefixed=True, deny=True)
     assert is_refused()
-    live.context.show_view("access", "refusals")
-    page = live.context.page("access")
+    live.context.show_page(CLUSTER, "refusals")
+    page = live.context.content(CLUSTER)
     assert isinstance(page, RefusalsPage)
     live.wait(lambda: page.panel.current)
     assert page.reason.text() == "User:alice was refused Read on Group billing: DENY · User:* · All · Group bill*"
@@ -80,8 +81,8 @@ def test_a_refusal_is_explained_allowed_and_undone(live: LiveWindow, alice: RawC
 
 
 def test_acls_are_added_and_removed_and_the_card_shows_throttling(live: LiveWindow, alice: RawClient) -> None:
-    live.context.show_view("access", "acls")
-    page = live.context.page("access")
+    live.context.show_page(CLUSTER, "acls")
+    page = live.context.content(CLUSTER)
     assert isinstance(page, AclsPage)
     live.trigger("access.add")
     dialog = open_dialog(live)

@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from kafkalab import Lab
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.shell.stage import GROUPS, OVERVIEW, TOPIC
+from kafkalab.ui.shell.stage import GROUP, TOPIC, TOPICS
 from tests.support.administration import CONFIG, HOUR_MS, hourly_topic, offsets_of
 from tests.support.whole_program import Steps, User, use_program
 
@@ -23,18 +23,21 @@ def test_previews_work_and_changes_need_permission(qtbot: QtBot, tmp_path: Path,
     def script(user: User) -> Steps:
         context = user.session.window.context
         yield lambda: "orders" in context.cluster.topics and "billing" in context.cluster.groups
-        context.show_link(Link.topic("orders"))
-        page: Any = context.page(TOPIC, OVERVIEW)
-        yield lambda: any(row.records == 100 and row.retention and HOUR_MS / 2 <= row.idle_ms < HOUR_MS for row in page.panel.model.rows)
+        context.show_page(TOPICS)
+        context.selection.select(Link.topic("orders"))
+        page: Any = context.content(TOPICS)
+        yield lambda: any(
+            row.records.records == 100 and row.retention and HOUR_MS / 2 <= row.idle_ms < HOUR_MS for row in page.panel.model.rows
+        )
         user.trigger("topics.settings")
-        page = context.page(TOPIC)
+        page = context.content(TOPIC)
         yield lambda: page.field.text() == "7 d"
         page.field.selectAll()
         page.field.insert("6 d")
         assert ("read-only" if is_read_only else "beyond the new limit") in page.note.whole_text()
         assert page.apply_button.isEnabled() != is_read_only == bool(user.why_not("topics.empty"))
-        context.show_view(GROUPS, "offsets")
-        page = context.page(GROUPS)
+        context.show_page(GROUP, "offsets")
+        page = context.content(GROUP)
         page.form.field.setText("2h")
         yield lambda: "20 records are read again" in page.status.whole_text()
         assert page.button.isEnabled() != is_read_only

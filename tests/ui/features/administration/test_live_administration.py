@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QDialog, QTableView, QTabWidget, QWidget
+from PySide6.QtWidgets import QApplication, QDialog, QTableView, QWidget
 
 from kafkalab import Lab
 from kafkalab.engine.common.ids import TopicPartition
@@ -23,8 +23,9 @@ from kafkalab.ui.features.topics.replica_bars import tail_span
 from kafkalab.ui.model.groups import group_words
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
-from kafkalab.ui.shell.stage import GROUPS, OVERVIEW, TOPIC
+from kafkalab.ui.shell.stage import CLIENTS, GROUP, TOPIC, TOPICS
 from tests.support.administration import CONFIG, HOUR_MS, client_of, consumer, hourly_topic, offsets_of, write
+from tests.support.clicks import click_in_sidebar, click_tab
 from tests.support.live_window import LiveWindow, open_window
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
@@ -48,28 +49,23 @@ def live(qapp: QApplication, lab: Lab, tmp_path: Path) -> Iterator[LiveWindow]:
         yield shown
 
 
-def click_tab(page: QWidget) -> None:
-    tabs = next(one for one in page.window().findChildren(QTabWidget) if one.indexOf(page) >= 0)
-    QTest.mouseClick(tabs.tabBar(), LEFT, pos=tabs.tabBar().tabRect(tabs.indexOf(page)).center())
-
-
 def overview(live: LiveWindow, view: str) -> Any:
-    page: Any = live.context.page(view, OVERVIEW)
+    """Go to the table that lists the things of a page, and select the same thing there."""
+    place = (TOPICS, "all") if view == TOPIC else (CLIENTS, "groups")
+    selected = live.context.selection.link
+    live.context.show_page(*place)
+    live.context.selection.select(selected)
+    page: Any = live.context.content(*place)
     return page.panel
 
 
-def three_clicks(live: LiveWindow, view: str, name: str, tab: str) -> Any:
-    """On the view, on a row of its table, and on a tab; returns the tab's content."""
+def two_clicks(live: LiveWindow, view: str, name: str, tab: str) -> Any:
+    """On a row of the sidebar, and on a tab; returns the tab's content."""
     link = Link.topic(name) if view == TOPIC else Link.group(name)
-    click_tab(live.context.stage.views[view])
-    panel = overview(live, view)
-    live.wait(lambda: panel.model.place_of(link) >= 0)
-    QApplication.processEvents()
-    index = panel.model.index(panel.model.place_of(link), 0)
-    panel.table.scrollTo(index)
-    QTest.mouseClick(panel.table.viewport(), LEFT, pos=panel.table.visualRect(index).center())
-    click_tab(live.context.stage.views[view].pages[tab])
-    return live.context.page(view, tab)
+    live.wait(lambda: live.window.sidebar.model.index_of(link).isValid())
+    click_in_sidebar(live.window, link)
+    click_tab(live.window, tab)
+    return live.context.content(view, tab)
 
 
 def type_in(window: QWidget, text: str = "", *, enter: bool = False) -> None:
@@ -96,7 +92,7 @@ def cells(table: QTableView, *columns: int) -> list[tuple[str, ...]]:
 def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
     hourly_topic(live.lab, "clicks")
     live.lab.set_offsets("slow", {"clicks-0": 5})
-    tab = three_clicks(live, TOPIC, "clicks", "settings")
+    tab = two_clicks(live, TOPIC, "clicks", "settings")
     live.wait(lambda: tab.field.text() == "7 d" and len(cells(tab.segments)) == 10)
     type_in(live.window, "34 min")
     live.wait(lambda: "100 records" in tab.note.whole_text())
@@ -112,6 +108,7 @@ def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
     assert not live.context.gateway.under_way
     type_in(confirm, "s", enter=True)
     live.wait(lambda: ("clicks", "2", "1", "60", "3 h") in cells(overview(live, TOPIC).table, 0, 1, 2, 3, 6))
+    live.context.show_page(TOPIC, "settings")
     live.wait(lambda: ("retention.ms", "3 h", "7 d", "this topic") in cells(tab.table, 0, 1, 2, 3))
     settle(live)
     live.context.undo.undo()
@@ -120,7 +117,7 @@ def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
 
 def test_a_wrong_value_is_explained_and_kept(live: LiveWindow) -> None:
     live.lab.create_topic("other", 1, 1)
-    tab = three_clicks(live, TOPIC, "other", "settings")
+    tab = two_clicks(live, TOPIC, "other", "settings")
     live.wait(lambda: tab.field.text() == "7 d")
     type_in(live.window, "soon", enter=True)
     assert "not a duration" in tab.note.whole_text() and not tab.apply_button.isEnabled()
@@ -135,7 +132,7 @@ def test_a_wrong_value_is_explained_and_kept(live: LiveWindow) -> None:
 
 def test_undo_asks_before_it_shortens_retention(live: LiveWindow) -> None:
     live.lab.create_topic("archive", 1, 1)
-    tab = three_clicks(live, TOPIC, "archive", "settings")
+    tab = two_clicks(live, TOPIC, "archive", "settings")
     live.wait(lambda: tab.field.text() == "7 d")
     type_in(live.window, "30 days", enter=True)
     live.wait(lambda: tab.field.text() == "30 d")
@@ -148,8 +145,10 @@ def test_undo_asks_before_it_shortens_retention(live: LiveWindow) -> None:
 
 def test_actions_work_on_the_topic_shown_after_it_was_created_again(live: LiveWindow) -> None:
     live.lab.create_topic("again", 1, 1)
-    tab = three_clicks(live, TOPIC, "again", "partitions")
+    tab = two_clicks(live, TOPIC, "again", "partitions")
     live.lab.delete_topic("again")
+    live.wait(lambda: live.context.stage.current == TOPICS)
+    live.context.show_page(TOPIC)
     live.wait(lambda: tab.topic_name == live.context.topic != "again")
     live.lab.create_topic("again", 1, 1)
     live.wait(lambda: "again" in live.context.cluster.topics and tab.topic_name == live.context.topic)
@@ -163,7 +162,7 @@ def test_a_typed_reset_does_not_pass_to_other_topics_or_groups(live: LiveWindow)
     live.lab.create_topic("brief", 1, 1)
     for group in ("leaving", "staying"):
         live.lab.set_offsets(group, {"orders-0": 5})
-    tab = three_clicks(live, GROUPS, "leaving", "offsets")
+    tab = two_clicks(live, GROUP, "leaving", "offsets")
     live.wait(lambda: tab.form.scope.findText("brief") >= 0 and "staying" in live.context.cluster.groups)
     tab.form.scope.setCurrentText("brief")
     tab.form.kinds["latest"].click()
@@ -178,7 +177,7 @@ def test_a_typed_reset_does_not_pass_to_other_topics_or_groups(live: LiveWindow)
 
 def test_partitions_are_added_and_records_deleted(live: LiveWindow) -> None:
     hourly_topic(live.lab, "carts")
-    three_clicks(live, TOPIC, "carts", "replicas")
+    two_clicks(live, TOPIC, "carts", "replicas")
     table = overview(live, TOPIC).table
     live.wait(lambda: ("carts", "2", "100") in cells(table, 0, 1, 3))
     live.trigger("topics.delete_records")
@@ -210,7 +209,7 @@ def test_partitions_are_added_and_records_deleted(live: LiveWindow) -> None:
 def test_replicas_move_by_dragging_and_by_a_plan(live: LiveWindow) -> None:
     hourly_topic(live.lab, "stock", partitions=1, value_bytes=90_000)
     source = live.lab.describe().leader("stock", 0)
-    tab = three_clicks(live, TOPIC, "stock", "replicas")
+    tab = two_clicks(live, TOPIC, "stock", "replicas")
     live.wait(lambda: cells(tab.grid, 0) == [("stock-0",)] and tab.grid.shown.rows[0].replica_ids)
     partition = tab.grid.shown.rows[0]
     QApplication.processEvents()
@@ -241,7 +240,7 @@ def test_replicas_move_by_dragging_and_by_a_plan(live: LiveWindow) -> None:
 
 def test_reset_a_group_by_two_hours(live: LiveWindow) -> None:
     live.lab.set_offsets("billing", {"orders-0": (50, "note"), "orders-1": 45})
-    tab = three_clicks(live, GROUPS, "billing", "offsets")
+    tab = two_clicks(live, GROUP, "billing", "offsets")
     type_in(live.window, "2h")
     live.wait(lambda: cells(tab.table, 1, 2, 3) == [("50", "→ 30", "−20"), ("45", "→ 30", "−15")])
     assert "--group billing --reset-offsets --all-topics --by-duration PT2H --execute" in tab.tool_line.words()
@@ -259,7 +258,7 @@ def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWi
     (tmp_path / "offsets.csv").write_text("orders,1,7\r\n", "utf-16")
     with closing(consumer(live.lab, "mailer", "orders", "reader")) as reader:
         live.wait(lambda: reader.poll(0) or reader.assignment())
-        tab = three_clicks(live, GROUPS, "mailer", "offsets")
+        tab = two_clicks(live, GROUP, "mailer", "offsets")
         assert "lag" not in group_words(live.context.cluster.groups["mailer"]), "nothing is committed"
         tab.form.kinds["each"].click()
         tab.form.field.setText(str(tmp_path / "offsets.csv"))
@@ -285,7 +284,7 @@ def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWi
 def test_lanes_agree_with_real_consumers(live: LiveWindow, protocol: str, paused: int) -> None:
     with closing(consumer(live.lab, protocol, "orders", "old", protocol)) as old:
         live.wait(lambda: not old.poll(0) and len(old.assignment()) == 2)
-        tab = three_clicks(live, GROUPS, protocol, "rebalances")
+        tab = two_clicks(live, GROUP, protocol, "rebalances")
         with closing(consumer(live.lab, protocol, "orders", "new", protocol)) as new:
             live.wait(lambda: [one.poll(0) or len(one.assignment()) for one in (old, new)] == [1, 1])
             held = {name: (("orders", one.assignment()[0].partition),) for name, one in (("old", old), ("new", new))}
@@ -302,7 +301,7 @@ def test_lanes_agree_with_real_consumers(live: LiveWindow, protocol: str, paused
 @pytest.mark.thorough
 def test_a_dialog_outlives_the_loss_of_a_broker(live: LiveWindow) -> None:
     hourly_topic(live.lab, "emails")
-    three_clicks(live, TOPIC, "emails", "replicas")
+    two_clicks(live, TOPIC, "emails", "replicas")
     live.trigger("topics.delete_records")
     deletion = dialog(live, DeleteRecordsDialog)
     deletion.confirmation.setText("emails")

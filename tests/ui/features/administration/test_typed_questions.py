@@ -13,7 +13,6 @@ from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
 from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
-from kafkalab.ui.shell.dialogs.delete_topic import DeleteTopicDialog
 from tests.support.administration import client_of, hourly_topic, offsets_of
 from tests.support.live_window import LiveWindow
 from tests.ui.features.administration.test_live_administration import lab, live, settle
@@ -107,7 +106,7 @@ def test_the_general_dialog_asks_too(live: LiveWindow) -> None:
     [
         ("alter-topic orders retention.bytes=0", ConfirmDialog, "Deletes 100 records"),
         ("alter-topic missing retention.ms=1", ConfirmDialog, "may delete records"),
-        ("delete-topic orders", DeleteTopicDialog, ""),
+        ("delete-topic orders", ConfirmDialog, "This deletes:"),
         ("empty-topic orders", DeleteRecordsDialog, ""),
         ("delete-records orders-0=15 orders-1=5", ConfirmDialog, "Deletes 20 records"),
         ("elect-leaders unclean", ConfirmDialog, "are lost"),

@@ -17,7 +17,7 @@ from kafkalab.ui.features.clusters.forms import AttachForm
 from kafkalab.ui.features.records.view import RecordsView
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.states import HealthLevel, NodeState
-from kafkalab.ui.shell.stage import CLIENTS, RECORDS
+from kafkalab.ui.shell.stage import CLIENTS, TOPIC
 from tests.support import apache_kafka
 from tests.support.whole_program import Steps, User, use_program
 
@@ -66,8 +66,8 @@ def _work_is_shown(user: User, address: str) -> Steps:
     assert not (yield from user.do(call("delete_group", "consumer")))
     yield lambda: {name: group.lag for name, group in model.groups.items()} == {"classic": 11}
     context = user.session.window.context
-    context.show_view(RECORDS)
-    view = context.page(RECORDS)
+    context.show_page(TOPIC, "records")
+    view = context.content(TOPIC, "records")
     assert isinstance(view, RecordsView)
     yield lambda: view.table.model().rowCount() >= 10
     assert not (yield from user.do(call("alter_topic", "orders", {"min.insync.replicas": 2})))
@@ -88,7 +88,7 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         yield from _work_is_shown(user, lab.bootstrap_servers)
         assert "only a client" in user.why_not("node.kill") and "only a client" in (yield from user.do(call("kill", 1)))
         assert "own clusters" in user.why_not("traffic.toggle")
-        window.context.show_view(CLIENTS)
+        window.context.show_page(CLIENTS)
         assert any("about other clients" in one.text() for one in window.stage.findChildren(QLabel) if one.isVisible())
         lab.stop(2)
         yield lambda: model.nodes[2].state is NodeState.FENCED and model.topics["orders"].partitions[0].isr == (1,)

@@ -23,7 +23,7 @@ from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
 from kafkalab.ui.features.clusters.forms import AttachForm
 from kafkalab.ui.shell.dialogs.connect import ConnectDialog
 from kafkalab.ui.shell.dialogs.login_lines import LoginLines
-from kafkalab.ui.shell.stage import RECORDS
+from kafkalab.ui.shell.stage import TOPIC
 from tests.support.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300), pytest.mark.expects_warnings]
@@ -32,8 +32,8 @@ pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.
 def _records_are_shown(user: User) -> Steps:
     context = user.session.window.context
     yield lambda: "orders" in context.cluster.topics
-    context.show_view(RECORDS)
-    yield lambda: context.page(RECORDS).table.model().rowCount()
+    context.show_page(TOPIC, "records")
+    yield lambda: context.content(TOPIC, "records").table.model().rowCount()
 
 
 def _a_wrong_password_is_shown(user: User) -> Steps:

@@ -17,7 +17,7 @@ from kafkalab.ui.features.records import detail
 from kafkalab.ui.features.records.model import FIRST_ROWS, KEY, TIME, VALUE
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.records_focus import focus_of, show_records
-from kafkalab.ui.shell.stage import CLUSTER, RECORDS, TOPIC
+from kafkalab.ui.shell.stage import CLUSTER, TOPIC
 from tests.support.live_window import open_window
 from tests.support.sample_records import orders, produce
 
@@ -48,7 +48,7 @@ def live(qapp, lab, tmp_path_factory):
 @pytest.fixture
 def view(live):
     show_records(live.context, "orders")
-    view = live.context.page(RECORDS)
+    view = live.context.content(TOPIC, "records")
     view.bar.live.setChecked(False)
     view.bar.search.clear()
     view.bar.starts.activated.emit(0)
@@ -80,7 +80,7 @@ def choose(menu, text):
 
 def test_a_key_is_found_in_three_clicks_from_the_start(qapp, lab, tmp_path):
     with open_window(lab, tmp_path) as live:
-        tree = live.window.explorer.findChild(QTreeView)
+        tree = live.window.sidebar.findChild(QTreeView)
         flags = Qt.MatchFlag.MatchRecursive | Qt.MatchFlag.MatchExactly
 
         def topic_rows():
@@ -90,7 +90,7 @@ def test_a_key_is_found_in_three_clicks_from_the_start(qapp, lab, tmp_path):
         QTest.mouseClick(tree.viewport(), LEFT, pos=tree.visualRect(topic_rows()[0]).center())
         tabs = next(bar for bar in live.window.stage.findChildren(QTabBar) if bar.isVisible())
         QTest.mouseClick(tabs, LEFT, pos=tabs.tabRect([tabs.tabText(index) for index in range(tabs.count())].index("Records")).center())
-        view = live.context.page(RECORDS)
+        view = live.context.content(TOPIC, "records")
         QTest.mouseClick(view.bar.search, LEFT)
         QTest.keyClicks(live.window.focusWidget(), "order-1234")
 
@@ -231,7 +231,7 @@ def test_huge_binary_and_null_values(live, view):
     pane.hex.verticalScrollBar().setValue(pane.hex.verticalScrollBar().maximum())
     assert pane.hex.lines()[-1][2].endswith("xend")
     pane.forms.button(detail.TREE).click()
-    live.context.show_view(CLUSTER)
+    live.context.show_page(CLUSTER)
     assert not pane.isVisible()
 
 
@@ -292,7 +292,7 @@ def test_the_metadata_log_is_decoded(live, view):
     assert '"name":"orders"' in values[0] and "control record" in values[-1] and "leaderId" in values[-1]
 
 
-def test_the_tab_of_a_topic_follows_the_selected_partition(live):
-    live.context.show_view(TOPIC, "records")
+def test_the_tab_of_a_topic_follows_the_selected_partition(live, view):
+    live.context.show_page(TOPIC, "records")
     live.context.selection.select(Link.of_partition("orders", 1))
-    assert texts(live, live.context.page(TOPIC))[:2] == ["order-2998", "order-2995"]
+    assert texts(live, live.context.content(TOPIC))[:2] == ["order-2998", "order-2995"]

@@ -20,7 +20,7 @@ from kafkalab.ui.features.writing.write_dialog import ResendDialog, WriteDialog
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.records_focus import focus_of, show_records
-from kafkalab.ui.shell.stage import RECORDS
+from kafkalab.ui.shell.stage import TOPIC
 from kafkalab.ui.widgets.format_chooser import ASK_REGISTRY
 from kafkalab.ui.widgets.schema_dialogs import RegistryDialog
 from tests.support.consuming import read_to_end, take
@@ -91,7 +91,7 @@ def resend_by_two_clicks(live, topic):
         return [button for button in live.window.findChildren(QPushButton) if button.accessibleName() == title and button.isVisible()]
 
     show_records(live.context, topic)
-    view = live.context.page(RECORDS)
+    view = live.context.content(TOPIC, "records")
     live.wait(lambda: view.records.rowCount() and not view.records.is_busy)
     QTest.mouseClick(view.table.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(20, 8))
     live.wait(lambda: focus_of(live.context).record and buttons())
@@ -123,7 +123,7 @@ def test_a_record_is_resent_corrected_in_three_clicks(live):
     submit(live, dialog)
     assert dialog.isHidden() and live.window.stage.banner.text() == "Written to orders, partition 3, at offset 1."
     assert consume(live, "orders", 2)[1][:4] == (b"\xfe\x01", b'{"total": 1.50,  "state": "paid"}', HEADERS, 3)
-    live.wait(lambda: live.context.page(RECORDS).records.rowCount() == 2)
+    live.wait(lambda: live.context.content(TOPIC, "records").records.rowCount() == 2)
 
 
 def test_a_record_goes_unchanged_to_another_topic_and_to_javas_partition(live):

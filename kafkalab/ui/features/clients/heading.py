@@ -1,0 +1,48 @@
+"""What a client's page says in its head."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.telemetry.requests import GivenError
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.client_entries import ClientEntry, newest_error
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.error_rules import advice_of, error_words
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.theme.formats import format_ago, join_names
+
+ERROR_IS_NEW_MS: Final = 60_000.0
+
+
+def activity_words(entry: ClientEntry) -> str:
+    """What a program writes and reads."""
+    parts = [tr("writes {topics}").format(topics=join_names(entry.writes))] if entry.writes else []
+    read = join_names(sorted({topic for topic, _ in entry.reads}))
+    if read:
+        parts.append(
+            (tr("reads {topics} for {group}") if entry.group_id else tr("reads {topics}")).format(topics=read, group=entry.group_id)
+        )
+    elif entry.assigned is not None:
+        parts.append(tr("has no partition in {group}").format(group=entry.group_id))
+    return " · ".join(parts)
+
+
+def client_heading(cluster: ClusterModel, entry: ClientEntry | None) -> Heading:
+    """The program's state and what it does. One that has left keeps its last error."""
+    if entry is None:
+        return Heading(tr("Client"))
+    state = tr("connected") if entry.connections else tr("left {ago}").format(ago=format_ago(cluster.now_ms - entry.gone_ms))
+    found = _of_error(entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms)
+    return Heading(entry.title, (state, activity_words(entry), entry.software), found)
+
+
+def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
+    """The error that a broker has given to a client in the last minute."""
+    keys = cluster.clients[link.name].connections
+    return _of_error(newest_error(cluster.connections[key].level for key in keys if key in cluster.connections), cluster.now_ms)
+
+
+def _of_error(given: GivenError | None, now_ms: float) -> Diagnosis | None:
+    return None if given is None or now_ms - given.last_ms >= ERROR_IS_NEW_MS else Diagnosis(error_words(given), advice_of(given))

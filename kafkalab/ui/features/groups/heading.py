@@ -1,0 +1,81 @@
+"""What a group's page says in its head."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.theme.formats import format_clock_second, format_ms, format_offset, format_span, join_names
+from kafkalab.ui.widgets.state_diagram import spaced
+
+LONG_REBALANCE_MS: Final = 10_000
+
+
+def group_heading(context: WindowContext, group: Group | None) -> Heading:
+    """The group's state, members and protocol."""
+    if group is None:
+        return Heading(tr("Group"))
+    return Heading(group.group_id, [group_line(group, context.cluster.now_ms)], context.diagnose(group.link))
+
+
+def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
+    """Why a group does not read on."""
+    group, why = cluster.groups[link.name], NoticeAction(tr("Why?"), "why", link)
+    name = group.group_id
+    if group.is_orphaned:
+        whole = Diagnosis.of_notice(cluster.notice) or Diagnosis("", actions=(why,))
+        return Diagnosis(tr("{group} has no coordinator: it cannot commit or rebalance.").format(group=name), whole.headline, whole.actions)
+    if group.is_rebalancing and 0 <= group.rebalance_began_ms <= cluster.now_ms - LONG_REBALANCE_MS:
+        span = format_span(cluster.now_ms - group.rebalance_began_ms)
+        return Diagnosis(tr("{group} has been rebalancing for {span}.").format(group=name, span=span), tr_message(group.cause), (why,))
+    if not group.members:
+        if not group.lag:
+            return None
+        headline = trn(
+            "{group} has no members, and {n} record waits.", "{group} has no members, and {n} records wait.", group.lag, group=name
+        )
+        return Diagnosis(headline, tone=Tone.MUTED)
+    read = [(place, one) for tp, place in group.partitions.items() if (one := cluster.partition(*tp)) is not None]
+    if offline := [str(one.topic_partition) for _, one in read if one.is_leaderless]:
+        headline = tr("{group} cannot read {partitions}: there is no leader.").format(group=name, partitions=join_names(offline))
+        whole = Diagnosis.of_notice(cluster.notice) or Diagnosis("")
+        return Diagnosis(headline, whole.headline, whole.actions)
+    for place, one in read:
+        if one.is_held_long and place.committed == one.last_stable_offset:
+            holder = next((found for found in cluster.transactions.values() if found.producer_id == one.open_producer_id), None)
+            cause = tr("{transaction} has held {partition} at offset {offset} since {time}; read_committed consumers stop there.").format(
+                transaction=tr("A transaction") if holder is None else holder.transactional_id,
+                partition=one.topic_partition,
+                offset=format_offset(one.last_stable_offset),
+                time=format_clock_second(one.held_since_ms),
+            )
+            actions = () if holder is None else (NoticeAction(tr("Show transaction"), "show", holder.link),)
+            return Diagnosis(tr("{group} waits for a transaction.").format(group=name), cause, actions)
+    return None
+
+
+def group_line(group: Group, now_ms: float) -> str:
+    """A group's facts in one line."""
+    coordinator = tr("coordinator: broker {id}, down") if group.is_orphaned else tr("coordinator: broker {id}")
+    idle = sum(not member.assignment for member in group.members)
+    parts = [
+        spaced(group.standing),
+        trn("{n} member", "{n} members", len(group.members)) + (f" ({idle} {group.unassigned_word})" if idle else ""),
+        group.epoch_words,
+        tr("consumer protocol, {assignor}").format(assignor=group.protocol)
+        if group.is_consumer_type
+        else " ".join(filter(None, (group.protocol_type, group.protocol))),
+        coordinator.format(id=group.coordinator_id) if group.coordinator_id >= 0 else "",
+    ]
+    if group.is_rebalancing and not group.is_orphaned:
+        parts.append(tr("rebalancing for {span}").format(span=format_ms(now_ms - group.rebalance_began_ms)))
+    elif group.last_rebalance_ms >= 0:
+        parts.append(tr("last rebalance took {span}").format(span=format_ms(group.last_rebalance_ms)))
+    return " · ".join(filter(None, parts))

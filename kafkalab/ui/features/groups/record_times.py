@@ -1,0 +1,74 @@
+"""Asks for the age of the records at committed offsets, which gives the lag in time, while groups are on show."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from functools import cached_property
+from typing import TYPE_CHECKING, Final
+
+from PySide6.QtCore import QObject
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import GROUP
+
+if TYPE_CHECKING:
+    from kafkalab.engine.client.client import KafkaClient
+    from kafkalab.ui.shell.changes.query import Query
+
+ASK_INTERVAL_S: Final = 1.0
+FETCHES_MAX: Final = 25
+"""In each interval. A fetch brings a whole batch."""
+Place = tuple[str, TopicPartition]
+
+
+class RecordTimes(QObject):
+    """After a failure the lag in time stays what the window itself has watched, and the next round tries again."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        self._context = context
+        self._cluster = context.cluster
+        self._tracker = context.cluster.group_tracker
+        self._due: list[tuple[Place, int, int]] = []
+        context.changed.connect(self._ask_if_due)
+
+    @cached_property
+    def _query(self) -> Query:
+        # The client is not imported before the window's first paint.
+        from kafkalab.ui.shell.changes.query import Query
+
+        return Query(self._context, self, lambda _: None)
+
+    def _ask_if_due(self) -> None:
+        stage = self._context.stage
+        self._tracker.is_fetching_times = stage.current == GROUP or stage.tab.key == "groups"
+        if not self._tracker.is_fetching_times or not self._query.is_due(ASK_INTERVAL_S):
+            return
+        if due := self._due or self._without_times(list(self._cluster.groups.values())):
+            self._due = due[FETCHES_MAX:]
+            self._query.ask(lambda client: _record_times(client, due[:FETCHES_MAX]), self._tracker.record_times.update)
+
+    def _without_times(self, groups: list[Group]) -> list[tuple[Place, int, int]]:
+        """The committed offsets whose age only their record can tell, each with the log's start offset."""
+        return [
+            ((group.group_id, tp), place.committed, partition.log_start_offset)
+            for group in groups
+            for tp, place in group.partitions.items()
+            if place.lag
+            and self._tracker.is_before_samples(tp, place.committed)
+            and self._tracker.record_times.get((group.group_id, tp), (-1,))[0] != place.committed
+            and (partition := self._cluster.partition(*tp)) is not None
+        ]
+
+
+def _record_times(client: KafkaClient, due: list[tuple[Place, int, int]]) -> dict[Place, tuple[int, int]]:
+    from kafkalab.engine.client.errors import BrokerError, Unreachable
+    from kafkalab.engine.client.offsets import timestamp_at
+
+    found = {}
+    for place, committed, log_start in due:
+        with suppress(BrokerError, Unreachable):
+            found[place] = committed, timestamp_at(client, place[1], max(committed, log_start))
+    return found

@@ -1,0 +1,78 @@
+"""The traffic into and out of the cluster, beside the tabs of its page."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QWidget
+
+from kafkalab.ui.features.map.sparkline import Sparkline
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.theme.formats import format_byte_rate
+from kafkalab.ui.theme.plain_text import visible_lines
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.basic import ElidedLabel, label
+
+RATE_WIDTH: Final = 78
+
+
+class _Rate(QWidget):
+    """The traffic in one direction: its rate, and a curve of the last fifteen seconds."""
+
+    def __init__(self, name: str, tip: str) -> None:
+        super().__init__()
+        self._name = name
+        self._tip = tip
+        self._value = ElidedLabel("0 B/s", "mono")
+        self._value.setFixedWidth(RATE_WIDTH)
+        self._value.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Preferred)
+        self.curve = Sparkline()
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.setSpacing(4)
+        row.addWidget(label(name, "muted"))
+        row.addWidget(self._value)
+        row.addSpacing(4)
+        row.addWidget(self.curve)
+        self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Preferred)
+
+    def show_rate(self, rate: float, history: list[float]) -> None:
+        text = format_byte_rate(rate)
+        if text != self._value.text():
+            self._value.set_text(text)
+            self.setAccessibleName(f"{self._name} {text}")
+            self.setToolTip(visible_lines(f"{self._tip}: {text}"))
+        self.curve.set_values(history)
+
+
+class Rates(StageView):
+    """Both directions."""
+
+    PARTS = (Part.RATES,)
+
+    def __init__(self, cluster: ClusterModel) -> None:
+        super().__init__()
+        self._cluster = cluster
+        self._in = _Rate(tr("in", "traffic"), tr("Record bytes from producers"))
+        self._out = _Rate(tr("out", "traffic"), tr("Record bytes to consumers"))
+        # The tabs come first in a narrow window.
+        self.setMinimumWidth(1)
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 2)
+        row.setSpacing(16)
+        row.addWidget(self._in)
+        row.addWidget(self._out)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self._in.curve.set_theme(theme)
+        self._out.curve.set_theme(theme)
+
+    def refresh(self) -> None:
+        """Show the present rates."""
+        super().refresh()
+        self._in.show_rate(self._cluster.produce_rate, list(self._cluster.produce_history.values))
+        self._out.show_rate(self._cluster.fetch_rate, list(self._cluster.fetch_history.values))

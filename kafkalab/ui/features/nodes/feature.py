@@ -1,0 +1,64 @@
+"""Adds the page of a node."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import NODE_SIGNS, NodeState, Tone
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.details import add_details
+from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.shell.stage import CLUSTER, NODE, Page
+
+
+def install(context: WindowContext) -> None:
+    """The page shows the node that was selected last, or else the first."""
+    cluster = context.cluster
+
+    def thing() -> Link | None:
+        link = context.selection.latest(LinkKind.NODE)
+        return link if link is not None and cluster.exists(link) else Link.node(min(cluster.nodes)) if cluster.nodes else None
+
+    def heading() -> Heading:
+        if (link := thing()) is None:
+            return Heading(tr("Node"))
+        node = cluster.nodes[link.node_id]
+        role = tr("active controller") if cluster.quorum.leader_id == node.node_id else ""
+        return Heading(node.name, (NODE_SIGNS[node.state].word, role, node.address), context.diagnose(link))
+
+    context.diagnoses[LinkKind.NODE] = partial(diagnose, cluster)
+    context.add_page(
+        Page(
+            NODE,
+            tr("Node"),
+            heading,
+            order=15,
+            kind=LinkKind.NODE,
+            place=CLUSTER,
+            thing=thing,
+            buttons=["node.kill", "node.restart"],
+            help_page="faults.md",
+        )
+    )
+    add_details(context, NODE)
+
+
+def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
+    """Why a node is out of service, and what that means for clients."""
+    node = cluster.nodes[link.node_id]
+    if node.state is NodeState.IN_SERVICE:
+        return None
+    sign = NODE_SIGNS[node.state]
+    headline = tr("{node} is not in service: {state}.").format(node=node.name.capitalize(), state=sign.word)
+    if (whole := Diagnosis.of_notice(cluster.notice)) is None or node.state is NodeState.STARTING:
+        return Diagnosis(headline, node.obstacle or tr_message(node.cause), tone=Tone.WARN if node.obstacle else Tone.MUTED)
+    actions = [NoticeAction(tr("Show the failover"), "show", Link.failover()), NoticeAction(tr("Why?"), "why", link)]
+    if node.state is NodeState.PAUSED:
+        actions.insert(0, NoticeAction(tr("Resume {node}").format(node=node.name), "resume", link))
+    elif cluster.faults.of(node.node_id):
+        actions.insert(0, NoticeAction(tr("Heal"), "heal", link))
+    return Diagnosis(headline, whole.cause, tuple(actions), Tone.ERROR if sign.tone is Tone.ERROR else Tone.WARN)

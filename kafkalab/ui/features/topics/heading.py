@@ -1,0 +1,72 @@
+"""What the pages of topics say in their heads."""
+
+from __future__ import annotations
+
+from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.ui.itemmodels.inspected_partitions import topic_size
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.record_counts import count_records
+from kafkalab.ui.model.states import HealthLevel, Tone
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.theme.formats import format_offset, format_rate, join_names
+
+
+def all_topics_heading(context: WindowContext) -> Heading:
+    """The table below it has the figures."""
+    return Heading(tr("Topics"), diagnosis=context.diagnose(Link.cluster()))
+
+
+def topic_heading(context: WindowContext) -> Heading:
+    """The topic's shape, size and traffic."""
+    if context.selection.link == Link.quorum() and context.stage.tab.key == "records":
+        return Heading(METADATA_TOPIC, [tr("the metadata log of the controllers")])
+    if (topic := context.cluster.topics.get(context.topic)) is None:
+        return Heading(tr("Topic"))
+    # An attached cluster does not tell what compaction has removed.
+    records, is_upper_bound = count_records(topic, may_be_compacted=context.cluster.attachment is not None)
+    facts = (
+        trn("{n} partition", "{n} partitions", len(topic.partitions)),
+        trn("{n} replica", "{n} replicas", topic.replication_factor),
+        f"min.insync.replicas {format_offset(topic.min_insync_replicas)}",
+        ("≤ " if is_upper_bound and records > 0 else "") + trn("{n} record", "{n} records", max(0, records)),
+        topic_size(topic),
+        format_rate(sum(one.records.rate for one in topic.partitions.values()), tr("records")),
+    )
+    return Heading(topic.name, facts, context.diagnose(topic.link))
+
+
+def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
+    """The worst that clients of a topic notice."""
+    if cluster.health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
+        return None
+    topic, tone = cluster.topics[link.name], Tone.WARN
+    partitions = topic.sorted_partitions
+    if hit := [one for one in partitions if one.is_leaderless]:
+        headline = trn("{n} partition has no leader: writes to it wait.", "{n} partitions have no leader: writes to them wait.", len(hit))
+        tone = Tone.ERROR
+    elif hit := [one for one in partitions if len(one.isr) < min(topic.min_insync_replicas, len(one.replica_ids))]:
+        headline = trn(
+            "{n} partition has fewer in-sync replicas than min.insync.replicas: acks=all writes fail.",
+            "{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.",
+            len(hit),
+        )
+        tone = Tone.ERROR
+    elif hit := [one for one in partitions if one.waits]:
+        headline = trn("acks=all writes to {n} partition wait.", "acks=all writes to {n} partitions wait.", len(hit))
+    elif hit := [one for one in partitions if one.is_under_replicated]:
+        headline = trn(
+            "{n} partition is under-replicated: reads and writes continue.",
+            "{n} partitions are under-replicated: reads and writes continue.",
+            len(hit),
+        )
+    else:
+        return None
+    whole = Diagnosis.of_notice(cluster.notice)
+    names = tr("Affected: {partitions}.").format(partitions=join_names([str(one.topic_partition) for one in hit]))
+    if whole is None:
+        return Diagnosis(headline, names, (NoticeAction(tr("Show it"), "show", hit[0].link),), tone)
+    return Diagnosis(headline, f"{whole.headline} {names}" if whole.cause else names, whole.actions, tone)

@@ -1,0 +1,134 @@
+"""The dialogs that create and delete a topic."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Final
+
+from PySide6.QtWidgets import (
+    QPlainTextEdit,
+    QSpinBox,
+)
+
+from kafkalab.engine.common.config.topic_config import validate_topic_configs
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.topic_names import collision_key, invalid_topic_name
+from kafkalab.ui.bridge.calls import Call, call
+from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog, confirm
+from kafkalab.ui.shell.changes.parts import text_field
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.formats import format_bytes, join_names
+
+PARTITIONS_MAX: Final = 10_000
+NUMBER_WIDTH: Final = 90
+FIELD_WIDTH: Final = 360
+
+
+def name_fault(name: str, existing: Collection[str]) -> str:
+    """Why Kafka would refuse a topic name, or an empty string."""
+    invalid = invalid_topic_name(name)
+    if invalid is not None:
+        return tr_message(invalid)
+    if name in existing:
+        return tr("Topic {name} already exists.").format(name=name)
+    key = collision_key(name)
+    collision = next((other for other in existing if key is not None and collision_key(other) == key), None)
+    if collision is not None:
+        return tr("Collides with {collision}: Kafka’s metrics do not distinguish “.” from “_”, so it refuses the second name.").format(
+            collision=collision
+        )
+    return ""
+
+
+def parse_configs(text: str) -> tuple[dict[str, str], str]:
+    """Parse lines of ``key=value``; ``#`` starts a comment. Returns the configs, and an error or an empty string."""
+    configs: dict[str, str] = {}
+    for number, line in enumerate(text.splitlines(), 1):
+        line = line.strip()
+        if not line or line.startswith("#"):
+            continue
+        key, equals, value = line.partition("=")
+        if not equals or not key.strip():
+            return configs, tr("Line {number} is not key=value: {line}").format(number=number, line=line)
+        configs[key.strip()] = value.strip()
+    return configs, ""
+
+
+def config_fault(configs: Mapping[str, str]) -> str:
+    """Kafka's error message for invalid topic configs; empty when they are valid."""
+    try:
+        validate_topic_configs(configs)
+    except ApiError as error:
+        return error.message or str(error)
+    return ""
+
+
+class CreateTopicDialog(ChangeDialog):
+    """Asks for name, partitions, replication factor and configs, and then opens the topic's page."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context, tr("Create topic"), tr("Create topic"), "")
+        self._sent_name = ""
+        self._existing = frozenset(context.cluster.topics)
+        self._brokers = max(1, sum(not node.is_down for node in context.cluster.brokers))
+        self.name = text_field(tr("Name"), "orders", FIELD_WIDTH)
+        self.partitions = QSpinBox(minimum=1, maximum=PARTITIONS_MAX, value=3)
+        self.replication = QSpinBox(minimum=1, maximum=self._brokers, value=min(3, self._brokers))
+        for number, name in ((self.partitions, tr("Partitions")), (self.replication, tr("Replication factor"))):
+            number.setAccessibleName(name)
+            number.setFixedWidth(NUMBER_WIDTH)
+        self.configs = QPlainTextEdit()
+        self.configs.setPlaceholderText("min.insync.replicas=2\nretention.ms=86400000")
+        self.configs.setFixedSize(FIELD_WIDTH, 84)
+        self.configs.setTabChangesFocus(True)
+        self.configs.setAccessibleName(tr("Configs, one key=value per line"))
+        self.form.addRow(tr("&Name"), self.name)
+        self.form.addRow(tr("&Partitions"), self.partitions)
+        self.form.addRow(tr("&Replication factor"), self.replication)
+        self.form.addRow(tr("&Configs"), self.configs)
+        for signal in (self.name.textChanged, self.partitions.valueChanged, self.replication.valueChanged, self.configs.textChanged):
+            signal.connect(self.check)
+        self.accepted.connect(lambda: context.show_link(Link.topic(self._sent_name)))
+        self.submitted.connect(self._remember)
+
+    def change(self) -> Call:
+        name, (configs, problem) = self.name.text().strip(), parse_configs(self.configs.toPlainText())
+        problem = (name and name_fault(name, self._existing)) or problem or config_fault(configs)
+        if problem or not name:
+            raise ValueError(problem)
+        return call("create_topic", name, self.partitions.value(), self.replication.value(), configs)
+
+    def check(self) -> None:
+        survives = self.replication.value() - 1
+        effect = (
+            tr("Survives the loss of {survives}.").format(survives=survives)
+            if survives
+            else tr("With a single replica, losing its broker loses the data.")
+        )
+        self.effect.setText(f"{trn('{n} broker available.', '{n} brokers available.', self._brokers)} {effect}")
+        super().check()
+
+    def _remember(self, asked: Call) -> None:
+        self._sent_name = asked.values["name"]
+
+
+def ask_to_delete(context: WindowContext, name: str) -> None:
+    """Say what would be lost, and ask for the topic's name."""
+    if (topic := context.cluster.topics.get(name)) is None:
+        context.tell(tr("There is no topic {topic}.").format(topic=name))
+        return
+    partitions = topic.sorted_partitions
+    records = sum(max(0, one.log_end_offset - one.log_start_offset) for one in partitions)
+    size = sum(replica.size_bytes for one in partitions for replica in one.replicas.values())
+    readers = sorted(group.group_id for group in context.cluster.groups.values() if any(tp.topic == name for tp in group.partitions))
+    replicas = trn("{n} replica", "{n} replicas", topic.replication_factor)
+    consequences = [
+        trn("{n} partition with {replicas} each", "{n} partitions with {replicas} each", len(partitions), replicas=replicas),
+        trn("{n} record, {size} on disk", "{n} records, {size} on disk", records, size=format_bytes(size)),
+    ]
+    if readers:
+        consequences.append(tr("committed offsets of the groups that read it: {groups}").format(groups=join_names(readers)))
+    effect = "\n".join([tr("This deletes:"), *(f"·  {one}" for one in consequences)])
+    confirm(context, call("delete_topic", name), tr("Delete topic"), effect, note=tr("This cannot be undone."), name=name)

@@ -1,0 +1,162 @@
+"""The head of a page: its title, a line of facts, its buttons, and the diagnosis while something is wrong."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QLayout, QPushButton, QSizePolicy, QVBoxLayout, QWidget
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.notice import Notice, NoticeAction
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.eliding import fit_facts, fit_name
+from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, announce, label, set_role
+
+HEIGHT: Final = 50
+MARKS: Final = {Tone.WARN: "▲", Tone.ERROR: "✕"}
+"""The sign of a diagnosis, on its page and in the sidebar. One of another tone is a remark, and marks nothing."""
+
+
+@dataclass(frozen=True, slots=True)
+class Diagnosis:
+    """What is wrong, why, and what mends it."""
+
+    headline: str
+    cause: str = ""
+    actions: tuple[NoticeAction, ...] = ()
+    tone: Tone = Tone.WARN
+
+    @classmethod
+    def of_notice(cls, notice: Notice | None) -> Diagnosis | None:
+        """The notice about the cluster, with its first sentence as the headline."""
+        if notice is None:
+            return None
+        first, stop, rest = notice.text.partition(". ")
+        return cls(first + stop.strip(), rest, notice.actions, Tone.ERROR if notice.tone is Tone.ERROR else Tone.WARN)
+
+
+@dataclass(frozen=True, slots=True)
+class Heading:
+    """What a page says above its content."""
+
+    title: str
+    facts: Sequence[str] = ()
+    diagnosis: Diagnosis | None = None
+
+
+def _clear(layout: QLayout) -> None:
+    while (item := layout.takeAt(0)) is not None:
+        if (widget := item.widget()) is not None:
+            widget.hide()
+            widget.deleteLater()
+
+
+class PageHead(QWidget):
+    """One row."""
+
+    more_requested = Signal(QPoint)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setFixedHeight(HEIGHT)
+        self.title = ElidedLabel("", "page-title", fit_name)
+        self.title.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Preferred)
+        self.facts = ElidedLabel("", "muted", fit_facts)
+        self.more = QPushButton("⋯")
+        self.more.setAccessibleName(tr("More actions"))
+        self.more.setToolTip(tr("More actions"))
+        self.more.clicked.connect(lambda: self.more_requested.emit(self.more.mapToGlobal(self.more.rect().bottomLeft())))
+        self._actions: list[QAction] = []
+        self._buttons = QHBoxLayout()
+        row = QHBoxLayout(self)
+        row.setContentsMargins(DOCK_PADDING, 10, DOCK_PADDING, 4)
+        row.setSpacing(8)
+        row.addWidget(self.title)
+        row.addSpacing(4)
+        row.addWidget(self.facts, 1)
+        row.addLayout(self._buttons)
+        row.addWidget(self.more)
+
+    def show_heading(self, heading: Heading) -> None:
+        """Show title and facts."""
+        if heading.title != self.title.whole_text():
+            self.title.set_text(heading.title)
+            self.title.updateGeometry()
+        self.facts.set_text(" · ".join(filter(None, heading.facts)))
+
+    def show_buttons(self, actions: list[QAction], primary: str) -> None:
+        """Offer these actions; the one with the id ``primary`` stands out."""
+        if actions == self._actions:
+            return
+        self._actions = actions
+        _clear(self._buttons)
+        for action in actions:
+            button = ActionButton(action)
+            button.setProperty("role", "primary" if action.objectName() == primary else "")
+            self._buttons.addWidget(button)
+
+
+class DiagnosisBox(QWidget):
+    """Hidden while all is well."""
+
+    action_requested = Signal(object)  # NoticeAction
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.shown: Diagnosis | None = None
+        self._box = QFrame()
+        self._mark = label()
+        self._headline = label("", "strong", selectable=True, wrap=True)
+        self._cause = label(selectable=True, wrap=True)
+        self._buttons = QHBoxLayout()
+        lines = QVBoxLayout()
+        lines.setSpacing(3)
+        for line in (self._headline, self._cause):
+            # A long name without spaces must not widen the window.
+            line.setMinimumWidth(1)
+            line.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+            lines.addWidget(line)
+        row = QHBoxLayout(self._box)
+        row.setContentsMargins(DOCK_PADDING, 9, DOCK_PADDING, 9)
+        row.setSpacing(12)
+        row.addWidget(self._mark)
+        row.addLayout(lines, 1)
+        row.addLayout(self._buttons)
+        around = QVBoxLayout(self)
+        around.setContentsMargins(DOCK_PADDING, 10, DOCK_PADDING, 4)
+        around.addWidget(self._box)
+        self.hide()
+
+    def show_diagnosis(self, found: Diagnosis | None) -> None:
+        """Show a diagnosis, or none."""
+        before, self.shown = self.shown, found
+        if found == before:
+            return
+        self.setVisible(found is not None)
+        if found is None:
+            return
+        if before is None:
+            announce(self, found.headline)
+        set_role(self._box, f"diagnosis-{found.tone.value}")
+        set_role(self._mark, found.tone.value)
+        self._mark.setText(MARKS.get(found.tone, "○"))
+        self._headline.setText(found.headline)
+        self._cause.setText(found.cause)
+        self._cause.setVisible(bool(found.cause))
+        if before is None or found.actions != before.actions:
+            _clear(self._buttons)
+            for action in reversed(found.actions):
+                button = LinkLabel(action.label) if action.action in ("why", "show") else QPushButton(caption(action.label))
+                button.clicked.connect(partial(self._choose, action))
+                self._buttons.addWidget(button)
+
+    def _choose(self, action: NoticeAction, *_: object) -> None:
+        self.action_requested.emit(action)

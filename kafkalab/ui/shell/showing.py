@@ -1,0 +1,111 @@
+"""Keeps page, sidebar, inspector and selection on the same thing.
+
+The selection is the thing of the page, or a part of the page, for which the inspector opens.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QDockWidget
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.sidebar import Sidebar
+from kafkalab.ui.widgets.actions import Action
+
+
+class Showing(QObject):
+    """Follows the selection and the stage."""
+
+    def __init__(self, context: WindowContext, sidebar: Sidebar, inspector: QDockWidget) -> None:
+        super().__init__(context)
+        self._context = context
+        self._sidebar = sidebar
+        self._inspector = inspector
+        self._page_left = ""
+        self._subject: Link | None = None
+        self._is_returning = False
+        context.selection.changed.connect(self._selected)
+        context.selection.returned.connect(self._returned)
+        context.stage.page_changed.connect(self._page_changed)
+        context.stage.tab_changed.connect(self._arrange)
+        context.inspector.detail_changed.connect(self.place_inspector)
+        context.registry.add(
+            Action(
+                "view.inspector",
+                tr("Inspector"),
+                self._toggle_inspector,
+                menu="View",
+                tip=tr("The facts of what is selected"),
+                checkable=True,
+            )
+        )
+        inspector.visibilityChanged.connect(context.registry["view.inspector"].setChecked)
+
+    def refresh(self) -> None:
+        """Show the present state in the page's head. When the page's thing was deleted, go to the list of its kind."""
+        context, page = self._context, self._context.stage.page
+        was, subject = self._subject, page.subject
+        # A client's page goes on to show a program that has left.
+        if was is not None and was.kind is page.kind is not LinkKind.CLIENT and not context.cluster.exists(was):
+            self._subject = None
+            context.show_page(page.place)
+            return
+        self._subject = subject
+        heading, stage = page.heading(), context.stage
+        stage.head.show_heading(heading)
+        if (found := None if stage.tab.has_own_notice else heading.diagnosis) is not None:
+            here = page.key, stage.tab.key
+            found = replace(found, actions=tuple(one for one in found.actions if one.action != "show" or context.home_of(one.link) != here))
+        stage.diagnosis.show_diagnosis(found)
+        offered = [name for name in (*page.buttons, page.primary) if name and not context.registry.restriction(name)]
+        stage.head.show_buttons([context.registry[name] for name in offered], page.primary)
+        link = context.selection.link
+        is_own = link is not None and context.home_of(link)[0] == page.key
+        self._sidebar.show_first_of(link if is_own and page.place else None, subject, stage.pages[page.place or page.key].subject)
+
+    def place_inspector(self) -> None:
+        """Open the inspector for a part of the page, and close it otherwise."""
+        context, link = self._context, self._context.selection.link
+        is_part = link is not None and link.kind not in (context.stage.page.kind, context.stage.tab.is_about, LinkKind.PLACE)
+        self._inspector.setVisible(is_part or context.inspector.has_detail)
+
+    def close_inspector(self) -> None:
+        """Close the inspector. The page's thing is selected again, unless a detail such as a record was shown."""
+        context = self._context
+        if context.inspector.has_detail:
+            context.inspector.show_detail(None)
+        else:
+            context.selection.select(context.stage.page.subject)
+        self._inspector.hide()
+
+    def _toggle_inspector(self) -> None:
+        self._inspector.setVisible(self._inspector.isHidden())
+
+    def _selected(self, link: Link | None) -> None:
+        context, page = self._context, self._context.stage.page
+        context.inspector.show_detail(None)
+        is_foreign = link is not None and link.kind is not page.kind and link.kind not in page.parts
+        if link is not None and (link.kind is LinkKind.PLACE or (page.place and is_foreign)):
+            context.show_page(*context.home_of(link))
+        self._arrange()
+
+    def _returned(self, page: str) -> None:
+        self._is_returning = True
+        self._context.show_page(page)
+        self._is_returning = False
+
+    def _page_changed(self) -> None:
+        context, link = self._context, self._context.selection.link
+        left, self._page_left = self._page_left, context.stage.current
+        if not self._is_returning and (link is None or context.home_of(link)[0] != context.stage.current):
+            context.selection.select(context.stage.page.subject, left)
+
+    def _arrange(self) -> None:
+        self._subject = None
+        self._context.registry.refresh()
+        self.refresh()
+        self.place_inspector()

@@ -1,0 +1,121 @@
+"""The frame: sidebar, page and selection agree, the inspector opens on demand, and a page says what is wrong."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, QSettings, QSize, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
+from pytestqt.qtbot import QtBot
+
+from kafkalab.ui.itemmodels.roles import LinkRole
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.layouts import first_size
+from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC, TOPICS
+from tests.support import telemetry_samples as samples
+from tests.support.clicks import click_in_sidebar, click_tab
+from tests.support.pictures import map_of
+from tests.ui.window.fakes import NotingHost
+from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
+
+__all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+def test_the_sidebar_chooses_the_page_and_follows_it(window: MainWindow) -> None:
+    titles = {Link.topic("payments"): "payments", Link.group("billing"): "billing", Link.node(3): "broker 3", Link.place(TOPICS): "Topics"}
+    for link, title in titles.items():
+        click_in_sidebar(window, link)
+        assert (window.stage.head.title.whole_text(), window.selection.link) == (title, link) and not window.inspector.isVisible()
+    window.context.show_page(TOPIC)
+    assert window.selection.link == window.sidebar.tree.currentIndex().data(LinkRole) == Link.topic("payments")
+    window.selection.select(Link.group("billing"))
+    assert window.stage.current == GROUP
+    window.registry["go.back"].trigger()
+    assert (window.stage.current, window.selection.link) == (TOPIC, Link.topic("payments"))
+
+
+def test_the_page_has_most_of_the_window_and_a_part_opens_the_inspector(window: MainWindow) -> None:
+    QApplication.processEvents()
+    assert window.stage.width() * window.stage.height() >= 0.65 * 1440 * 900
+    assert [action.text() for action in window.menus.actions()] == ["File", "Edit", "View", "Cluster", "Faults", "Help"]
+    map_of(window).selected.emit(Link.replica("orders", 1, 1))
+    assert window.inspector.isVisible() and window.stage.current == CLUSTER
+    QTest.keyClick(map_of(window), Qt.Key.Key_Escape)
+    assert not window.inspector.isVisible() and window.selection.link == Link.cluster()
+    assert not window.timeline.isVisible()
+    window.strip.opener.click()
+    assert window.timeline.isVisible()
+
+
+def test_a_diagnosis_has_the_button_that_mends_it_and_moves_no_tab(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
+    stage = window.stage
+    QApplication.processEvents()
+    tabs_at = stage.bar.mapTo(window, QPoint())
+    click_in_sidebar(window, Link.topic("orders"))
+    window.tell("Saved")
+    click_tab(window, "details")
+    found = stage.diagnosis.shown
+    assert found is not None and found.headline == "3 partitions are under-replicated: reads and writes continue."
+    assert found.cause.startswith("Broker 2 is down.") and stage.bar.mapTo(window, QPoint()) == tabs_at
+    with qtbot.waitSignal(window.gateway.finished):
+        next(one for one in stage.diagnosis.findChildren(QPushButton) if one.text() == "Restart broker 2").click()
+    assert host.asked == [("restart", 2)]
+    click_in_sidebar(window, Link.node(1))
+    assert stage.diagnosis.isHidden()
+
+
+def test_what_destroys_is_last_behind_the_dots(window: MainWindow) -> None:
+    destroying = {one.id for one in window.registry if one.destroys}
+    for page in window.stage.pages.values():
+        assert len(page.buttons) <= 2 and destroying.isdisjoint([*page.buttons, page.primary])
+    window.show_link(Link.topic("orders"))
+    window.stage.head.more.click()
+    (menu,) = (one for one in window.findChildren(QMenu) if one.isVisible())
+    assert {one.objectName() for one in menu.actions()[-3:]} == {"topic.delete", "topics.delete_records", "topics.empty"}
+    menu.close()
+
+
+def test_the_page_of_a_deleted_topic_gives_way_to_the_list(window: MainWindow, cluster: samples.SampleCluster, model: ClusterModel) -> None:
+    window.show_link(Link.topic("payments"))
+    cluster.delete_topic("payments")
+    window.apply(cluster.feed(model))
+    window.refresh()
+    assert window.stage.current == TOPICS and not window.registry["topic.delete"].isEnabled()
+    window.selection.select(Link.client("c:gone"))
+    assert "Client gone has left, or has joined a group." in [one.text() for one in window.inspector.findChildren(QLabel)]
+
+
+def test_a_fault_is_preselected_only_by_its_verb(window: MainWindow, host: NotingHost) -> None:
+    palette = window.palette_panel
+    window.open_palette()
+    for query, first in (("abort", None), ("isol", None), ("from the controllers", None), ("isolate broker 1", "Isolate broker 1")):
+        palette.field.setText(query)
+        entry = palette.model.entry(palette.model.preselected)
+        fault = entry.title if entry is not None and entry.is_fault else None
+        assert fault is None if first is None else fault is not None and fault.startswith(first), query
+
+
+def test_a_view_and_keys_of_the_first_version_are_found_again(make_window: MakeWindow, tmp_path: Path) -> None:
+    store = QSettings(str(tmp_path / "window.ini"), QSettings.Format.IniFormat)
+    store.setValue("layout/view", "Transactions")
+    store.setValue("shortcuts/go.access.acls", "Ctrl+Alt+A")
+    store.sync()
+    window = make_window()
+    assert window.stage.tab.key == "transactions" and window.registry["go.cluster.acls"].shortcut().toString() == "Ctrl+Alt+A"
+
+
+def test_the_last_layout_of_the_first_version_opens(make_window: MakeWindow, tmp_path: Path) -> None:
+    shutil.copy(Path(__file__).with_name("window-of-1897e5f.ini"), tmp_path / "window.ini")
+    window = make_window()
+    assert window.timeline.isVisible() and window.sidebar.isVisible() and not window.inspector.isVisible()
+
+
+def test_the_first_window_leaves_room_for_its_title_bar() -> None:
+    assert first_size(QSize(1440, 875)).toTuple() == (1424, 827)
+    assert first_size(QSize(2560, 1400)).toTuple() == (1440, 900)
