@@ -178,10 +178,6 @@
       <translation>거부 내역</translation>
     </message>
     <message>
-      <source>ACLs</source>
-      <translation>ACL 목록</translation>
-    </message>
-    <message>
       <source>Add an ACL…</source>
       <translation>ACL 추가…</translation>
     </message>

@@ -348,12 +348,21 @@
   <context>
     <name>kafkalab/ui/features/groups/feature.py</name>
     <message>
+      <source>Groups</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
       <source>Members</source>
       <translation>멤버</translation>
     </message>
     <message>
-      <source>Offsets</source>
-      <translation>오프셋</translation>
+      <source>Position</source>
+      <comment>of a group</comment>
+      <translation>위치</translation>
     </message>
     <message>
       <source>Rebalances</source>
@@ -390,6 +399,77 @@
     <message>
       <source>A group can be deleted once it has no members.</source>
       <translation>멤버가 없는 그룹만 삭제할 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/heading.py</name>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+    <message>
+      <source>{group} has no coordinator: it cannot commit or rebalance.</source>
+      <translation>{group} 그룹에 코디네이터가 없어 커밋과 리밸런스를 할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>{group} has been rebalancing for {span}.</source>
+      <translation>{group} 그룹이 {span}째 리밸런스 중입니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{group} has no members, and {n} records wait.</source>
+      <translation>
+        <numerusform>{group} 그룹에 멤버가 없고, 레코드 {n}개가 대기 중입니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{group} cannot read {partitions}: there is no leader.</source>
+      <translation>{group} 그룹이 {partitions} 파티션을 읽을 수 없습니다. 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>{transaction} has held {partition} at offset {offset} since {time}; read_committed consumers stop there.</source>
+      <translation>{transaction} 때문에 {partition} 파티션이 {time}부터 오프셋 {offset}에 묶여 있습니다. read_committed 컨슈머는 여기서 멈춥니다.</translation>
+    </message>
+    <message>
+      <source>A transaction</source>
+      <translation>트랜잭션</translation>
+    </message>
+    <message>
+      <source>Show transaction</source>
+      <translation>트랜잭션 보기</translation>
+    </message>
+    <message>
+      <source>{group} waits for a transaction.</source>
+      <translation>{group} 그룹이 트랜잭션을 기다리고 있습니다.</translation>
+    </message>
+    <message>
+      <source>coordinator: broker {id}, down</source>
+      <translation>코디네이터: 브로커 {id}, 다운</translation>
+    </message>
+    <message>
+      <source>coordinator: broker {id}</source>
+      <translation>코디네이터: 브로커 {id}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>consumer protocol, {assignor}</source>
+      <translation>consumer 프로토콜, {assignor}</translation>
+    </message>
+    <message>
+      <source>rebalancing for {span}</source>
+      <translation>{span} 동안 리밸런스 중</translation>
+    </message>
+    <message>
+      <source>last rebalance took {span}</source>
+      <translation>마지막 리밸런스 {span} 소요</translation>
     </message>
   </context>
   <context>
@@ -490,32 +570,6 @@
     <message>
       <source>Lag, last two minutes · now {lag} records · {span}</source>
       <translation>최근 2분의 랙 · 현재 레코드 {lag}개 · {span}</translation>
-    </message>
-    <message>
-      <source>coordinator: broker {id}, down</source>
-      <translation>코디네이터: 브로커 {id}, 다운</translation>
-    </message>
-    <message>
-      <source>coordinator: broker {id}</source>
-      <translation>코디네이터: 브로커 {id}</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} members</source>
-      <translation>
-        <numerusform>멤버 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>consumer protocol, {assignor}</source>
-      <translation>consumer 프로토콜, {assignor}</translation>
-    </message>
-    <message>
-      <source>rebalancing for {span}</source>
-      <translation>{span} 동안 리밸런스 중</translation>
-    </message>
-    <message>
-      <source>last rebalance took {span}</source>
-      <translation>마지막 리밸런스 {span} 소요</translation>
     </message>
   </context>
   <context>
@@ -667,6 +721,17 @@
       <translation>
         <numerusform>레코드 {n}개 뒤처짐</numerusform>
       </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/position.py</name>
+    <message>
+      <source>high watermark {offset}</source>
+      <translation>하이 워터마크 {offset}</translation>
+    </message>
+    <message>
+      <source>reads next: {offset}</source>
+      <translation>다음에 읽을 위치: {offset}</translation>
     </message>
   </context>
   <context>
@@ -858,12 +923,37 @@
       <translation>설정</translation>
     </message>
     <message>
-      <source>Partitions</source>
-      <translation>파티션</translation>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Log</source>
+      <comment>of a topic</comment>
+      <translation>로그</translation>
     </message>
     <message>
       <source>Replicas</source>
       <translation>복제본</translation>
+    </message>
+    <message>
+      <source>Create topic…</source>
+      <translation>토픽 생성…</translation>
+    </message>
+    <message>
+      <source>No broker is running.</source>
+      <translation>실행 중인 브로커가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Delete topic…</source>
+      <translation>토픽 삭제…</translation>
+    </message>
+    <message>
+      <source>Delete topic {topic}…</source>
+      <translation>{topic} 토픽 삭제…</translation>
     </message>
     <message>
       <source>Topic settings</source>
@@ -914,6 +1004,10 @@
       <translation>코디네이터가 내부 토픽의 파티션과 레코드에 의존합니다.</translation>
     </message>
     <message>
+      <source>{topic} is an internal topic.</source>
+      <translation>{topic} 토픽은 내부 토픽입니다.</translation>
+    </message>
+    <message>
       <source>Each partition is led by its preferred leader.</source>
       <translation>모든 파티션의 리더가 선호 리더입니다.</translation>
     </message>
@@ -962,6 +1056,75 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/topics/heading.py</name>
+    <message>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>the metadata log of the controllers</source>
+      <translation>컨트롤러의 메타데이터 로그</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} replicas</source>
+      <translation>
+        <numerusform>복제본 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records</source>
+      <translation>
+        <numerusform>레코드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have no leader: writes to them wait.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 리더가 없어 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.</source>
+      <translation>
+        <numerusform>파티션 {n}개의 동기화된 복제본이 min.insync.replicas보다 적어 acks=all 쓰기가 실패합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all writes to {n} partitions wait.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 대한 acks=all 쓰기가 대기 중입니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions are under-replicated: reads and writes continue.</source>
+      <translation>
+        <numerusform>파티션 {n}개가 복제 부족 상태이지만 읽기와 쓰기는 계속됩니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Affected: {partitions}.</source>
+      <translation>영향받는 파티션: {partitions}.</translation>
+    </message>
+    <message>
+      <source>Show it</source>
+      <translation>보기</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/topics/log_tab.py</name>
     <message>
       <source>Tail</source>
@@ -984,10 +1147,6 @@
       <translation>세그먼트</translation>
     </message>
     <message>
-      <source>Delete…</source>
-      <translation>삭제…</translation>
-    </message>
-    <message>
       <source>Partitions</source>
       <translation>파티션</translation>
     </message>
@@ -1002,28 +1161,6 @@
     <message>
       <source>Partitions appear here with their leader, in-sync replicas and offsets.</source>
       <translation>파티션의 리더, 동기화된 복제본, 오프셋이 여기에 표시됩니다.</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} partitions</source>
-      <translation>
-        <numerusform>파티션 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} replicas</source>
-      <translation>
-        <numerusform>복제본 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>records</source>
-      <translation>레코드</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} records</source>
-      <translation>
-        <numerusform>레코드 {n}개</numerusform>
-      </translation>
     </message>
   </context>
   <context>
@@ -1683,6 +1820,109 @@
     <message>
       <source>Select a topic first.</source>
       <translation>먼저 토픽을 선택하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/topic_dialogs.py</name>
+    <message>
+      <source>Topic {name} already exists.</source>
+      <translation>{name} 토픽이 이미 있습니다.</translation>
+    </message>
+    <message>
+      <source>Collides with {collision}: Kafka’s metrics do not distinguish “.” from “_”, so it refuses the second name.</source>
+      <translation>{collision} 토픽과 충돌합니다. Kafka의 메트릭은 “.”과 “_”을 구분하지 않으므로 이 이름은 거부됩니다.</translation>
+    </message>
+    <message>
+      <source>Line {number} is not key=value: {line}</source>
+      <translation>{number}번째 줄이 key=value 형식이 아닙니다: {line}</translation>
+    </message>
+    <message>
+      <source>Create topic</source>
+      <translation>토픽 생성</translation>
+    </message>
+    <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>Partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Replication factor</source>
+      <translation>복제 계수</translation>
+    </message>
+    <message>
+      <source>Configs, one key=value per line</source>
+      <translation>설정(한 줄에 key=value 하나)</translation>
+    </message>
+    <message>
+      <source>&amp;Name</source>
+      <translation>이름(&amp;N)</translation>
+    </message>
+    <message>
+      <source>&amp;Partitions</source>
+      <translation>파티션(&amp;P)</translation>
+    </message>
+    <message>
+      <source>&amp;Replication factor</source>
+      <translation>복제 계수(&amp;R)</translation>
+    </message>
+    <message>
+      <source>&amp;Configs</source>
+      <translation>설정(&amp;C)</translation>
+    </message>
+    <message>
+      <source>Survives the loss of {survives}.</source>
+      <translation>{survives}개를 잃어도 유지됩니다.</translation>
+    </message>
+    <message>
+      <source>With a single replica, losing its broker loses the data.</source>
+      <translation>복제본이 하나이면 그 브로커를 잃을 때 데이터도 잃습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} brokers available.</source>
+      <translation>
+        <numerusform>브로커 {n}개를 사용할 수 있습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>There is no topic {topic}.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} replicas</source>
+      <translation>
+        <numerusform>복제본 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions with {replicas} each</source>
+      <translation>
+        <numerusform>파티션 {n}개, 각각 {replicas}</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records, {size} on disk</source>
+      <translation>
+        <numerusform>레코드 {n}개, 디스크 {size}</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>committed offsets of the groups that read it: {groups}</source>
+      <translation>이 토픽을 읽는 그룹의 커밋된 오프셋: {groups}</translation>
+    </message>
+    <message>
+      <source>This deletes:</source>
+      <translation>삭제되는 항목:</translation>
+    </message>
+    <message>
+      <source>Delete topic</source>
+      <translation>토픽 삭제</translation>
+    </message>
+    <message>
+      <source>This cannot be undone.</source>
+      <translation>이 작업은 되돌릴 수 없습니다.</translation>
     </message>
   </context>
   <context>

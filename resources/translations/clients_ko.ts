@@ -143,8 +143,34 @@
   <context>
     <name>kafkalab/ui/features/clients/feature.py</name>
     <message>
+      <source>{count} connected</source>
+      <translation>{count}개 연결됨</translation>
+    </message>
+    <message>
+      <source>Clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} groups</source>
+      <translation>
+        <numerusform>그룹 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Programs</source>
+      <translation>프로그램</translation>
+    </message>
+    <message>
       <source>Errors</source>
       <translation>오류</translation>
+    </message>
+    <message>
+      <source>Connections</source>
+      <translation>연결</translation>
+    </message>
+    <message>
+      <source>Client</source>
+      <translation>클라이언트</translation>
     </message>
     <message>
       <source>Summary</source>
@@ -153,10 +179,6 @@
     <message>
       <source>Requests</source>
       <translation>요청</translation>
-    </message>
-    <message>
-      <source>Connections</source>
-      <translation>연결</translation>
     </message>
     <message>
       <source>Copy as a program…</source>
@@ -172,7 +194,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/clients/overview.py</name>
+    <name>kafkalab/ui/features/clients/heading.py</name>
     <message>
       <source>writes {topics}</source>
       <translation>{topics} 쓰기</translation>
@@ -189,6 +211,21 @@
       <source>has no partition in {group}</source>
       <translation>할당된 파티션 없음({group} 그룹)</translation>
     </message>
+    <message>
+      <source>Client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>connected</source>
+      <translation>연결됨</translation>
+    </message>
+    <message>
+      <source>left {ago}</source>
+      <translation>{ago} 종료</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/clients/overview.py</name>
     <message>
       <source>Client</source>
       <translation>클라이언트</translation>
@@ -220,14 +257,6 @@
     <message>
       <source>Programs</source>
       <translation>프로그램</translation>
-    </message>
-    <message>
-      <source>All clients</source>
-      <translation>모든 클라이언트</translation>
-    </message>
-    <message>
-      <source>Show the errors and connections of all programs</source>
-      <translation>모든 프로그램의 오류와 연결 표시</translation>
     </message>
     <message>
       <source>{connected} connected · {gone} gone</source>
@@ -506,8 +535,8 @@
   <context>
     <name>kafkalab/ui/features/programs/feature.py</name>
     <message>
-      <source>Programs</source>
-      <translation>프로그램</translation>
+      <source>Own programs</source>
+      <translation>내장 프로그램</translation>
     </message>
     <message>
       <source>Add producer…</source>
@@ -566,8 +595,8 @@
       <translation>실행 중인 프로그램이 없습니다.</translation>
     </message>
     <message>
-      <source>Select a program in the Programs view.</source>
-      <translation>프로그램 보기에서 프로그램을 선택하세요.</translation>
+      <source>Select a program under Clients ▸ Own programs.</source>
+      <translation>클라이언트 ▸ 내장 프로그램에서 프로그램을 선택하세요.</translation>
     </message>
     <message>
       <source>The program is running.</source>
@@ -832,8 +861,8 @@
       </translation>
     </message>
     <message>
-      <source>Groups</source>
-      <translation>그룹</translation>
+      <source>Open</source>
+      <translation>열기</translation>
     </message>
     <message>
       <source>type</source>
@@ -912,10 +941,6 @@
     <message>
       <source>{address} · {count} in flight</source>
       <translation>{address} · 응답 대기 {count}개</translation>
-    </message>
-    <message>
-      <source>Clients</source>
-      <translation>클라이언트</translation>
     </message>
     <message>
       <source>last error</source>

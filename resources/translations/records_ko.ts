@@ -598,8 +598,8 @@
       <translation>레코드 다시 읽기</translation>
     </message>
     <message>
-      <source>Open the Records view first.</source>
-      <translation>먼저 레코드 보기를 여세요.</translation>
+      <source>Open the records of a topic first.</source>
+      <translation>먼저 토픽의 레코드를 여세요.</translation>
     </message>
   </context>
   <context>
@@ -760,10 +760,6 @@
     <message>
       <source>More</source>
       <translation>더 보기</translation>
-    </message>
-    <message>
-      <source>Write…</source>
-      <translation>쓰기…</translation>
     </message>
     <message>
       <source>Export…</source>

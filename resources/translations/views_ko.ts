@@ -806,8 +806,8 @@
       <translation>외 {count}개</translation>
     </message>
     <message>
-      <source>Transactions</source>
-      <translation>트랜잭션</translation>
+      <source>Open</source>
+      <translation>열기</translation>
     </message>
     <message>
       <source>last stable offset</source>
@@ -1141,106 +1141,6 @@
     <message>
       <source>The replicas are already there.</source>
       <translation>복제본이 이미 그 위치에 있습니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/create_topic.py</name>
-    <message>
-      <source>Topic {name} already exists.</source>
-      <translation>{name} 토픽이 이미 있습니다.</translation>
-    </message>
-    <message>
-      <source>Collides with {collision}: Kafka’s metrics do not distinguish “.” from “_”, so it refuses the second name.</source>
-      <translation>{collision} 토픽과 충돌합니다. Kafka의 메트릭은 “.”과 “_”을 구분하지 않으므로 이 이름은 거부됩니다.</translation>
-    </message>
-    <message>
-      <source>Line {number} is not key=value: {line}</source>
-      <translation>{number}번째 줄이 key=value 형식이 아닙니다: {line}</translation>
-    </message>
-    <message>
-      <source>Create topic</source>
-      <translation>토픽 생성</translation>
-    </message>
-    <message>
-      <source>Name</source>
-      <translation>이름</translation>
-    </message>
-    <message>
-      <source>Partitions</source>
-      <translation>파티션</translation>
-    </message>
-    <message>
-      <source>Replication factor</source>
-      <translation>복제 계수</translation>
-    </message>
-    <message>
-      <source>Configs, one key=value per line</source>
-      <translation>설정(한 줄에 key=value 하나)</translation>
-    </message>
-    <message>
-      <source>&amp;Name</source>
-      <translation>이름(&amp;N)</translation>
-    </message>
-    <message>
-      <source>&amp;Partitions</source>
-      <translation>파티션(&amp;P)</translation>
-    </message>
-    <message>
-      <source>&amp;Replication factor</source>
-      <translation>복제 계수(&amp;R)</translation>
-    </message>
-    <message>
-      <source>&amp;Configs</source>
-      <translation>설정(&amp;C)</translation>
-    </message>
-    <message>
-      <source>Creating…</source>
-      <translation>생성 중…</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} brokers available.</source>
-      <translation>
-        <numerusform>브로커 {n}개를 사용할 수 있습니다.</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>With a single replica, losing its broker loses the data.</source>
-      <translation>복제본이 하나이면 그 브로커를 잃을 때 데이터도 잃습니다.</translation>
-    </message>
-    <message>
-      <source>Survives the loss of {survives}.</source>
-      <translation>{survives}개를 잃어도 유지됩니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/delete_topic.py</name>
-    <message>
-      <source>Delete topic {topic}</source>
-      <translation>{topic} 토픽 삭제</translation>
-    </message>
-    <message>
-      <source>Delete {topic}?</source>
-      <translation>{topic} 토픽을 삭제할까요?</translation>
-    </message>
-    <message>
-      <source>This deletes:</source>
-      <translation>삭제되는 항목:</translation>
-    </message>
-    <message>
-      <source>This cannot be undone. Type the topic name to confirm.</source>
-      <translation>되돌릴 수 없습니다. 확인하려면 토픽 이름을 입력하세요.</translation>
-    </message>
-    <message>
-      <source>Type {topic} to confirm</source>
-      <translation>확인하려면 {topic} 입력</translation>
-    </message>
-    <message>
-      <source>Delete topic</source>
-      <translation>토픽 삭제</translation>
-    </message>
-    <message>
-      <source>Deleting…</source>
-      <translation>삭제 중…</translation>
     </message>
   </context>
   <context>

@@ -155,8 +155,92 @@
   <context>
     <name>kafkalab/ui/features/map/feature.py</name>
     <message>
+      <source>1 client</source>
+      <translation>클라이언트 1개</translation>
+    </message>
+    <message>
+      <source>{count} clients</source>
+      <translation>클라이언트 {count}개</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} brokers</source>
+      <translation>
+        <numerusform>브로커 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>active controller {id}</source>
+      <translation>활성 컨트롤러 {id}</translation>
+    </message>
+    <message>
+      <source>Cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
       <source>Map</source>
       <translation>지도</translation>
+    </message>
+    <message>
+      <source>Metadata</source>
+      <translation>메타데이터</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/rates.py</name>
+    <message>
+      <source>in</source>
+      <comment>traffic</comment>
+      <translation>수신</translation>
+    </message>
+    <message>
+      <source>Record bytes from producers</source>
+      <translation>프로듀서에게서 받은 레코드 바이트</translation>
+    </message>
+    <message>
+      <source>out</source>
+      <comment>traffic</comment>
+      <translation>송신</translation>
+    </message>
+    <message>
+      <source>Record bytes to consumers</source>
+      <translation>컨슈머에게 보낸 레코드 바이트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/nodes/feature.py</name>
+    <message>
+      <source>Node</source>
+      <translation>노드</translation>
+    </message>
+    <message>
+      <source>active controller</source>
+      <translation>활성 컨트롤러</translation>
+    </message>
+    <message>
+      <source>{node} is not in service: {state}.</source>
+      <translation>{node}: 서비스 중이 아닙니다({state}).</translation>
+    </message>
+    <message>
+      <source>Show the failover</source>
+      <translation>장애 조치 보기</translation>
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+    <message>
+      <source>Resume {node}</source>
+      <translation>{node} 재개</translation>
+    </message>
+    <message>
+      <source>Heal</source>
+      <translation>복구</translation>
     </message>
   </context>
   <context>
@@ -213,8 +297,8 @@
       <translation>컨트롤러</translation>
     </message>
     <message>
-      <source>{id} ♛ epoch {epoch}</source>
-      <translation>{id} ♛ 에포크 {epoch}</translation>
+      <source>{id} · epoch {epoch}</source>
+      <translation>{id} · 에포크 {epoch}</translation>
     </message>
     <message>
       <source>none</source>
@@ -263,24 +347,12 @@
   <context>
     <name>kafkalab/ui/itemmodels/sidebar.py</name>
     <message>
-      <source>Controllers</source>
-      <translation>컨트롤러</translation>
+      <source>active</source>
+      <translation>활성</translation>
     </message>
     <message>
-      <source>Brokers</source>
-      <translation>브로커</translation>
-    </message>
-    <message>
-      <source>Topics</source>
-      <translation>토픽</translation>
-    </message>
-    <message>
-      <source>Groups</source>
-      <translation>그룹</translation>
-    </message>
-    <message>
-      <source>Clients</source>
-      <translation>클라이언트</translation>
+      <source>{state} {ago}</source>
+      <translation>{state} · {ago}</translation>
     </message>
     <message>
       <source>its clock is {offset}</source>
@@ -297,12 +369,38 @@
       </translation>
     </message>
     <message>
-      <source>{state} {ago}</source>
-      <translation>{state} · {ago}</translation>
+      <source>lag {lag}</source>
+      <translation>랙 {lag}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>in sync {brokers}</source>
+      <translation>동기화됨 {brokers}</translation>
+    </message>
+    <message>
+      <source>eligible to lead {brokers}</source>
+      <translation>리더 후보 {brokers}</translation>
+    </message>
+    <message>
+      <source>adding {brokers}</source>
+      <translation>추가 중 {brokers}</translation>
+    </message>
+    <message>
+      <source>removing {brokers}</source>
+      <translation>제거 중 {brokers}</translation>
     </message>
     <message>
       <source>acks=all waits for {brokers}: in the ISR, but not answering</source>
       <translation>acks=all이 {brokers}을(를) 기다림: ISR에 있지만 응답 없음</translation>
+    </message>
+    <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
     </message>
   </context>
   <context>
@@ -323,24 +421,8 @@
   <context>
     <name>kafkalab/ui/main_window.py</name>
     <message>
-      <source>Cluster</source>
-      <translation>클러스터</translation>
-    </message>
-    <message>
-      <source>Topics</source>
-      <translation>토픽</translation>
-    </message>
-    <message>
-      <source>Groups</source>
-      <translation>그룹</translation>
-    </message>
-    <message>
-      <source>Failover</source>
-      <translation>장애 조치</translation>
-    </message>
-    <message>
-      <source>Clients</source>
-      <translation>클라이언트</translation>
+      <source>Close the inspector</source>
+      <translation>상세 정보 닫기</translation>
     </message>
     <message>
       <source>Command palette…</source>
@@ -460,14 +542,6 @@
       <translation>모든 노드가 실행 중입니다.</translation>
     </message>
     <message>
-      <source>Create topic…</source>
-      <translation>토픽 생성…</translation>
-    </message>
-    <message>
-      <source>Delete topic…</source>
-      <translation>토픽 삭제…</translation>
-    </message>
-    <message>
       <source>Start sample traffic</source>
       <translation>샘플 트래픽 시작</translation>
     </message>
@@ -524,48 +598,6 @@
       <translation>{node} 일시 정지</translation>
     </message>
     <message>
-      <source>There is no topic {topic}.</source>
-      <translation>{topic} 토픽이 없습니다.</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} replicas</source>
-      <translation>
-        <numerusform>복제본 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} partitions with {replicas} each</source>
-      <translation>
-        <numerusform>파티션 {n}개, 각각 {replicas}</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} records, {size} on disk</source>
-      <translation>
-        <numerusform>레코드 {n}개, 디스크 {size}</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>committed offsets of the groups that read it: {groups}</source>
-      <translation>이 토픽을 읽는 그룹의 커밋된 오프셋: {groups}</translation>
-    </message>
-    <message>
-      <source>No broker is running.</source>
-      <translation>실행 중인 브로커가 없습니다.</translation>
-    </message>
-    <message>
-      <source>Select a topic first.</source>
-      <translation>먼저 토픽을 선택하세요.</translation>
-    </message>
-    <message>
-      <source>{topic} is an internal topic.</source>
-      <translation>{topic} 토픽은 내부 토픽입니다.</translation>
-    </message>
-    <message>
-      <source>Delete topic {topic}…</source>
-      <translation>{topic} 토픽 삭제…</translation>
-    </message>
-    <message>
       <source>The sample traffic is starting or stopping.</source>
       <translation>샘플 트래픽을 시작하거나 중지하는 중입니다.</translation>
     </message>
@@ -582,8 +614,8 @@
       <translation>동작</translation>
     </message>
     <message>
-      <source>Cluster</source>
-      <translation>클러스터</translation>
+      <source>Faults</source>
+      <translation>장애</translation>
     </message>
     <message>
       <source>topic</source>
@@ -598,6 +630,10 @@
       <translation>클라이언트</translation>
     </message>
     <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
+    </message>
+    <message>
       <source>partition, {leader}</source>
       <translation>파티션, {leader}</translation>
     </message>
@@ -605,12 +641,59 @@
   <context>
     <name>kafkalab/ui/shell/context_menus.py</name>
     <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
       <source>Copy “{name}”</source>
       <translation>“{name}” 복사</translation>
     </message>
     <message>
       <source>Isolate {node} from</source>
       <translation>{node} 격리 대상</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/details.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Change</source>
+      <translation>변경</translation>
+    </message>
+    <message>
+      <source>Why</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>Details</source>
+      <translation>세부 정보</translation>
+    </message>
+    <message>
+      <source>Events</source>
+      <translation>이벤트</translation>
+    </message>
+    <message>
+      <source>No events since the window opened.</source>
+      <translation>창을 연 뒤로 이벤트가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Facts</source>
+      <translation>정보</translation>
     </message>
   </context>
   <context>
@@ -635,8 +718,8 @@
   <context>
     <name>kafkalab/ui/shell/docks.py</name>
     <message>
-      <source>Explorer</source>
-      <translation>탐색기</translation>
+      <source>Sidebar</source>
+      <translation>사이드바</translation>
     </message>
     <message>
       <source>Inspector</source>
@@ -778,6 +861,10 @@
       <translation>정보</translation>
     </message>
     <message>
+      <source>{thing} has left, or has joined a group.</source>
+      <translation>{thing}: 연결을 끊었거나 그룹에 참여했습니다.</translation>
+    </message>
+    <message>
       <source>{thing} no longer exists.</source>
       <translation>{thing} 항목이 더 이상 없습니다.</translation>
     </message>
@@ -860,36 +947,24 @@
       <translation>클러스터</translation>
     </message>
     <message>
-      <source>Topic</source>
-      <translation>토픽</translation>
-    </message>
-    <message>
-      <source>Records</source>
-      <translation>레코드</translation>
-    </message>
-    <message>
-      <source>Group</source>
-      <translation>그룹</translation>
-    </message>
-    <message>
-      <source>Clients</source>
-      <translation>클라이언트</translation>
-    </message>
-    <message>
       <source>Faults</source>
       <translation>장애</translation>
     </message>
     <message>
-      <source>Go</source>
+      <source>Help</source>
+      <translation>도움말</translation>
+    </message>
+    <message>
+      <source>Go to</source>
       <translation>이동</translation>
     </message>
     <message>
-      <source>Window</source>
-      <translation>창</translation>
+      <source>Theme</source>
+      <translation>테마</translation>
     </message>
     <message>
-      <source>Help</source>
-      <translation>도움말</translation>
+      <source>Example programs</source>
+      <translation>예제 프로그램</translation>
     </message>
     <message>
       <source>Menu bar</source>
@@ -919,12 +994,12 @@
       <translation>클러스터 상태</translation>
     </message>
     <message>
-      <source>Next tab of the view</source>
-      <translation>보기의 다음 탭</translation>
+      <source>Next tab of the page</source>
+      <translation>페이지의 다음 탭</translation>
     </message>
     <message>
-      <source>Previous tab of the view</source>
-      <translation>보기의 이전 탭</translation>
+      <source>Previous tab of the page</source>
+      <translation>페이지의 이전 탭</translation>
     </message>
     <message>
       <source>Next pane</source>
@@ -943,6 +1018,10 @@
       <translation>현재 영역의 필터로 이동합니다</translation>
     </message>
     <message>
+      <source>Show node</source>
+      <translation>노드 보기</translation>
+    </message>
+    <message>
       <source>Show topic</source>
       <translation>토픽 보기</translation>
     </message>
@@ -955,8 +1034,19 @@
       <translation>트랜잭션 보기</translation>
     </message>
     <message>
-      <source>Show clients</source>
+      <source>Show client</source>
       <translation>클라이언트 보기</translation>
+    </message>
+    <message>
+      <source>Open</source>
+      <translation>열기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/page_head.py</name>
+    <message>
+      <source>More actions</source>
+      <translation>더 많은 작업</translation>
     </message>
   </context>
   <context>
@@ -1082,10 +1172,21 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/showing.py</name>
+    <message>
+      <source>Inspector</source>
+      <translation>상세 정보</translation>
+    </message>
+    <message>
+      <source>The facts of what is selected</source>
+      <translation>선택한 항목의 정보</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/sidebar.py</name>
     <message>
-      <source>Explorer</source>
-      <translation>탐색기</translation>
+      <source>Sidebar</source>
+      <translation>사이드바</translation>
     </message>
     <message>
       <source>Matches names of topics, partitions, groups and clients: orders, orders-12, billing</source>
@@ -1095,49 +1196,8 @@
   <context>
     <name>kafkalab/ui/shell/stage.py</name>
     <message>
-      <source>Views</source>
-      <translation>보기</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/status.py</name>
-    <message>
-      <source>Events that arrived faster than the window could take them. Rates and offsets are never dropped.</source>
-      <translation>창이 처리할 수 있는 것보다 빨리 도착한 이벤트입니다. 속도와 오프셋은 누락되지 않습니다.</translation>
-    </message>
-    <message>
-      <source>Frames per second while something moves, and the 99th percentile of the time that a frame takes.</source>
-      <translation>움직임이 있을 때의 초당 프레임 수와 프레임 시간의 99번째 백분위수입니다.</translation>
-    </message>
-    <message>
-      <source>Cancel</source>
-      <translation>취소</translation>
-    </message>
-    <message>
-      <source>1 client</source>
-      <translation>클라이언트 1개</translation>
-    </message>
-    <message>
-      <source>{count} clients</source>
-      <translation>클라이언트 {count}개</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} brokers</source>
-      <translation>
-        <numerusform>브로커 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} partitions</source>
-      <translation>
-        <numerusform>파티션 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} events dropped</source>
-      <translation>
-        <numerusform>누락된 이벤트 {n}개</numerusform>
-      </translation>
+      <source>Tabs</source>
+      <translation>탭</translation>
     </message>
   </context>
   <context>
@@ -1151,6 +1211,31 @@
     <message>
       <source>{shown} of {total} shown</source>
       <translation>{total}개 중 {shown}개 표시</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/time_strip.py</name>
+    <message>
+      <source>Events that arrived faster than the window could take them. Rates and offsets are never dropped.</source>
+      <translation>창이 처리할 수 있는 것보다 빨리 도착한 이벤트입니다. 속도와 오프셋은 누락되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Frames per second while something moves, and the 99th percentile of the time that a frame takes.</source>
+      <translation>움직임이 있을 때의 초당 프레임 수와 프레임 시간의 99번째 백분위수입니다.</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
+      <source>Timeline</source>
+      <translation>타임라인</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} events dropped</source>
+      <translation>
+        <numerusform>누락된 이벤트 {n}개</numerusform>
+      </translation>
     </message>
   </context>
   <context>
@@ -1243,38 +1328,20 @@
       <translation>브로커가 시작되면 부트스트랩 주소가 여기에 표시됩니다.</translation>
     </message>
     <message>
-      <source>Connect…</source>
-      <translation>연결…</translation>
+      <source>Connect a client</source>
+      <translation>클라이언트 연결</translation>
     </message>
     <message>
       <source>Addresses for clients on this machine, in containers and elsewhere</source>
       <translation>이 컴퓨터, 컨테이너, 다른 곳의 클라이언트용 주소</translation>
     </message>
     <message>
-      <source>Connect a client</source>
-      <translation>클라이언트 연결</translation>
-    </message>
-    <message>
       <source>▲ open to other machines</source>
       <translation>▲ 다른 컴퓨터에 열려 있음</translation>
     </message>
     <message>
-      <source>in</source>
-      <comment>traffic</comment>
-      <translation>수신</translation>
-    </message>
-    <message>
-      <source>Record bytes from producers</source>
-      <translation>프로듀서에게서 받은 레코드 바이트</translation>
-    </message>
-    <message>
-      <source>out</source>
-      <comment>traffic</comment>
-      <translation>송신</translation>
-    </message>
-    <message>
-      <source>Record bytes to consumers</source>
-      <translation>컨슈머에게 보낸 레코드 바이트</translation>
+      <source>Find a thing or a command</source>
+      <translation>항목 또는 명령 찾기</translation>
     </message>
     <message>
       <source>Run a command, or go to a thing, by part of its name</source>
@@ -1283,22 +1350,6 @@
     <message>
       <source>Command palette</source>
       <translation>명령 팔레트</translation>
-    </message>
-    <message>
-      <source>controller</source>
-      <translation>컨트롤러</translation>
-    </message>
-    <message>
-      <source>{id} ♛ epoch {epoch}</source>
-      <translation>{id} ♛ 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>none</source>
-      <translation>없음</translation>
-    </message>
-    <message>
-      <source>Active controller: {controller}</source>
-      <translation>활성 컨트롤러: {controller}</translation>
     </message>
   </context>
   <context>

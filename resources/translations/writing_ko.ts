@@ -752,8 +752,8 @@
       <translation>먼저 토픽을 생성하세요.</translation>
     </message>
     <message>
-      <source>Select a record in the Records view first.</source>
-      <translation>먼저 레코드 보기에서 레코드를 선택하세요.</translation>
+      <source>Select a record first.</source>
+      <translation>먼저 레코드를 선택하세요.</translation>
     </message>
     <message>
       <source>Only records that a producer wrote can be sent again.</source>
