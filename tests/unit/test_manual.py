@@ -112,6 +112,11 @@ def test_links_to_sections_lead_to_a_heading() -> None:
             assert section in [re.sub(r"[^\w -]", "", one.lower()).replace(" ", "-") for one in headings], f"{name}: {page}#{section}"
 
 
+def test_every_picture_is_shown() -> None:
+    shown = set(re.findall(r"pictures/([\w-]+\.png)\)", README + "".join(PAGES.values())))
+    assert shown == {path.name for path in (MANUAL / "pictures").glob("*.png")}
+
+
 def test_pages_lead_to_each_other() -> None:
     for name, text in {"README.md": README, **PAGES}.items():
         folder = ROOT if name == "README.md" else MANUAL

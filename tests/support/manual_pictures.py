@@ -1,0 +1,102 @@
+"""Makes the pictures of the manual and the README: ``python -m tests.support.manual_pictures [FOLDER]``.
+
+The real program runs on Qt's offscreen platform, over a new cluster with the sample traffic. Pillow, of the extra ``installers``, reduces
+each picture to a palette, which makes its file much smaller.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+import tempfile
+import time
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from PIL import Image
+from PySide6.QtWidgets import QApplication, QWidget
+
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, TOPIC
+from kafkalab.workload import traffic
+from tests.support.whole_program import Condition, Steps, User, use_program
+
+PICTURES: Final = Path(__file__).parents[2] / "resources" / "manual" / "pictures"
+WIDTH_PX, HEIGHT_PX = 1366, 768
+CLUSTER_OPTIONS: Final = ClusterOptions(port=0, config={"broker.session.timeout.ms": "4000", "broker.heartbeat.interval.ms": "500"})
+HISTORY_S: Final = 12.0
+"""Rates and charts need this much traffic."""
+SETTLE_S: Final = 2.5
+"""A page asks the cluster, and its animations end."""
+
+
+def after(seconds: float) -> Condition:
+    end = time.monotonic() + seconds
+    return lambda: time.monotonic() > end
+
+
+def take(widget: QWidget, path: Path) -> Steps:
+    yield after(SETTLE_S)
+    widget.grab().save(str(path))
+    with Image.open(path) as picture:
+        reduced = picture.convert("RGB").quantize(dither=Image.Dither.NONE)
+    reduced.save(path, optimize=True)
+
+
+def tour(folder: Path, user: User) -> Steps:
+    window, cluster = user.session.window, user.session.cluster
+    context = window.context
+    window.resize(WIDTH_PX, HEIGHT_PX)
+    context.appearance.choose_theme("light")
+    yield user.sees("Default")
+    yield lambda: traffic.GROUP_ID in cluster.groups
+    yield after(HISTORY_S)
+    yield from take(window, folder / "window.png")
+
+    topic, group = Link.topic(traffic.TOPIC), Link.group(traffic.GROUP_ID)
+    producer = next(Link.client(key) for key in cluster.clients if traffic.PRODUCER_CLIENT_ID in key)
+    for name, link, page, tab in (
+        ("topics", topic, TOPIC, "partitions"),
+        ("records", topic, TOPIC, "records"),
+        ("groups", group, GROUP, "members"),
+        ("clients", producer, CLIENT, "requests"),
+    ):
+        context.show_link(link)
+        context.show_page(page, tab)
+        yield from take(window, folder / f"{name}.png")
+
+    context.show_page(CLUSTER, "main")
+    context.appearance.choose_theme("dark")
+    assert not (yield from user.do(call("kill", 2)))
+    yield after(HISTORY_S)
+    yield from take(window, folder / "killed-broker.png")
+    context.appearance.choose_theme("light")
+    context.show_page(CLUSTER, "failover")
+    yield from take(window, folder / "failover.png")
+
+    assert not (yield from user.do(call("restart", 2)))
+    yield user.sees("Default")
+    user.trigger("programs.preset.keys")
+    yield after(HISTORY_S)
+    context.show_page(CLIENTS, "programs")
+    yield from take(window, folder / "programs.png")
+
+    start_page = yield from user.start_page("Default")
+    yield from take(start_page, folder / "clusters.png")
+    start_page.close()
+
+
+def main() -> None:
+    os.environ.update(QT_QPA_PLATFORM="offscreen", LANGUAGE="en")
+    folder = Path(sys.argv[1]) if sys.argv[1:] else PICTURES
+    folder.mkdir(parents=True, exist_ok=True)
+    QApplication([])  # The timer that drives the tour needs one.
+    with tempfile.TemporaryDirectory() as home:
+        use_program(CLUSTER_OPTIONS, Path(home), partial(tour, folder))
+
+
+if __name__ == "__main__":
+    main()
