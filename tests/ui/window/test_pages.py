@@ -11,6 +11,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
 from pytestqt.qtbot import QtBot
 
+from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
@@ -119,3 +120,15 @@ def test_the_last_layout_of_the_first_version_opens(make_window: MakeWindow, tmp
 def test_the_first_window_leaves_room_for_its_title_bar() -> None:
     assert first_size(QSize(1440, 875)).toTuple() == (1424, 827)
     assert first_size(QSize(2560, 1400)).toTuple() == (1440, 900)
+
+
+def test_a_group_says_which_transaction_it_waits_for(window: MainWindow, cluster: samples.SampleCluster, model: ClusterModel) -> None:
+    cluster.begin_transaction("pay", ("orders", 0))
+    cluster.run(model, 3_000)
+    window.show_link(Link.group("billing"))
+    model.groups["billing"].partitions[TopicPartition("orders", 0)].committed = model.topics["orders"].partitions[0].last_stable_offset
+    window.refresh()
+    found = window.stage.diagnosis.shown
+    assert found is not None and found.headline == "billing waits for a transaction." and found.cause.startswith("pay has held orders-0")
+    window.stage.diagnosis.action_requested.emit(found.actions[0])
+    assert (window.stage.tab.key, window.selection.link) == ("transactions", Link.transaction("pay"))
