@@ -69,19 +69,23 @@ class DetailsTab(StageView):
         link, cluster = self._thing(), self._context.cluster
         self._shown.select(link)
         self.facts.refresh(cluster.now_ms)
-        rows = [] if link is None else [row for row in cluster.timeline[-ROWS_SEARCHED_MAX:] if self._concerns(row.link, link)]
+        rows = [] if link is None else [row for row in cluster.timeline[-ROWS_SEARCHED_MAX:] if self._concerns(row, link)]
         self.happened.set_rows(rows[: -EVENTS_MAX - 1 : -1])
         self._table.setVisible(bool(rows))
         self._nothing.setVisible(not rows)
 
-    def _concerns(self, event: Link, thing: Link) -> bool:
+    def _concerns(self, row: TimelineRow, thing: Link) -> bool:
+        event = row.link
         match thing.kind:
             case LinkKind.CLUSTER:
                 return True
             case LinkKind.TOPIC:
                 return event.kind in TOPIC_KINDS and event.name == thing.name
             case LinkKind.NODE:
-                return thing.node_id in (event.node_id, event.other_id)
+                return thing.node_id in (row.node_id, event.node_id, event.other_id)
+            case LinkKind.CLIENT:
+                # The row of a client's first write links to the partition, and begins with the client's id.
+                return event == thing or row.headline.startswith(thing.name.partition(":")[2] + ":")
             case LinkKind.QUORUM:
                 node = self._context.cluster.nodes.get(event.node_id)
                 return event == thing or (node is not None and node.is_controller)

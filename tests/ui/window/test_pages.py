@@ -71,6 +71,13 @@ def test_a_diagnosis_has_the_button_that_mends_it_and_moves_no_tab(qtbot: QtBot,
     assert stage.diagnosis.isHidden()
 
 
+def test_a_page_lists_the_events_of_its_thing(window: MainWindow) -> None:
+    for node_id, is_killed in ((2, True), (3, False)):
+        window.show_link(Link.node(node_id))
+        rows = window.stage.tab.content().happened.rows
+        assert rows and any(row.headline == "broker 2 killed" for row in rows) == is_killed
+
+
 def test_what_destroys_is_last_behind_the_dots(window: MainWindow) -> None:
     destroying = {one.id for one in window.registry if one.destroys}
     for page in window.stage.pages.values():
