@@ -256,8 +256,8 @@ MASKS = {
     "acls": r"(?<=supports operations ).*",
     "delegation-tokens": r"(?m)(?<=tokenId : )\S+|^\S{22} \S{88}|\d{4}-\d\d-\d\dT\d\d:\d\d",
 }
-OMITTED = {"acls": r"(?m)^ (?=\t)|^(?:java|joptsimple)\.(?s:.*)"}
-"""The blank before whichever rule comes first, and the stack traces that Kafka's tool prints on standard output."""
+OMITTED = {"acls": r"(?m)^ (?=\t)|^(?:java|joptsimple)\.(?s:.*)", "topics": r" \(KafkaLab [^)]+\)"}
+"""The blank before whichever rule comes first, the stack traces that Kafka's tool prints on standard output, and our name in --version."""
 
 
 @pytest.fixture(scope="module")
