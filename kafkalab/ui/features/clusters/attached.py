@@ -35,6 +35,9 @@ class AttachedWindow(QObject):
         self._had_contact = False
         self._complaint = ""
         context.restrict(pages=_why_no_page, actions=self._why_no_action)
+        stage = context.stage
+        if stage.tab_of(CLIENTS).why_not():
+            (stage.show_page if stage.current == CLIENTS else stage.choose_tab)(CLIENTS, "groups")
         context.changed.connect(self._follow_contact)
 
     def _why_no_action(self, name: str) -> str:

@@ -89,6 +89,8 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         assert "only a client" in user.why_not("node.kill") and "only a client" in (yield from user.do(call("kill", 1)))
         assert "own clusters" in user.why_not("traffic.toggle")
         window.context.show_page(CLIENTS)
+        assert window.stage.tab.key == "groups"
+        window.context.show_page(CLIENTS, "all")
         assert any("about other clients" in one.text() for one in window.stage.findChildren(QLabel) if one.isVisible())
         lab.stop(2)
         yield lambda: model.nodes[2].state is NodeState.FENCED and model.topics["orders"].partitions[0].isr == (1,)
