@@ -72,7 +72,7 @@ class WindowContext(QObject):
         self.saved.setParent(self)
         self.questions = Questions()
         self.appearance = Appearance(window, settings)
-        self.selection = Selection(self, lambda: self.stage.current)
+        self.selection = Selection(self, lambda: self.stage.current, cluster.exists)
         self.registry = ActionRegistry(window)
         self.shortcuts = Shortcuts(self.registry, self.saved)
         self.jobs = Jobs(self)
@@ -199,6 +199,7 @@ class WindowContext(QObject):
 
     def show_link(self, link: Link) -> None:
         """Select a thing, and switch to its page."""
+        self.stage.banner.dismiss_remark()
         if link.kind is not LinkKind.FAILOVER:
             self.selection.select(link)
         self.show_page(*self.home_of(link))

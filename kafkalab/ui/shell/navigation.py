@@ -113,14 +113,24 @@ class Navigation:
 
     def _find(self) -> None:
         # Not the sidebar: a topic is chosen there in order to search in it, and typing on its rows filters them anyway.
-        pages, timeline = [self._context.stage.tab], self._docks[TIMELINE]
-        for pane in (*filter(self._has_focus, (*pages, timeline)), *pages, timeline):
-            for field in pane.findChildren(QLineEdit):
-                if field.property("find") and field.isVisibleTo(pane):
-                    pane.show()
-                    field.setFocus(Qt.FocusReason.ShortcutFocusReason)
-                    field.selectAll()
-                    return
+        stage, timeline = self._context.stage, self._docks[TIMELINE]
+        if (self._has_focus(timeline) and _focus_filter(timeline)) or _focus_filter(stage.tab):
+            return
+        if stage.current == TOPIC:
+            stage.show_page(TOPIC, "records")
+        if not _focus_filter(stage.tab):
+            _focus_filter(timeline)
+
+
+def _focus_filter(pane: QWidget) -> bool:
+    """Give the focus to the filter or search of a pane. False if it has none."""
+    for field in pane.findChildren(QLineEdit):
+        if field.property("find") and field.isVisibleTo(pane):
+            pane.show()
+            field.setFocus(Qt.FocusReason.ShortcutFocusReason)
+            field.selectAll()
+            return True
+    return False
 
 
 def _focus_within(pane: QWidget) -> bool:

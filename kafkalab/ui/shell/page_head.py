@@ -8,13 +8,13 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtGui import QAction
+from PySide6.QtGui import QAction, QFontMetrics, QFontMetricsF
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLayout, QPushButton, QSizePolicy, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.notice import Notice, NoticeAction
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.eliding import fit_facts, fit_name
+from kafkalab.ui.theme.eliding import FACT_SEPARATOR, fit_facts, fit_name
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.actions import ActionButton
@@ -52,6 +52,11 @@ class Heading:
     diagnosis: Diagnosis | None = None
 
 
+def _fit_whole_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
+    """A long title may leave room for no fact at all, and "1…s" would say nothing of 12 partitions."""
+    return fit_facts(text, metrics, width) if metrics.horizontalAdvance(text.partition(FACT_SEPARATOR)[0]) <= width else "…"
+
+
 def _clear(layout: QLayout) -> None:
     while (item := layout.takeAt(0)) is not None:
         if (widget := item.widget()) is not None:
@@ -69,7 +74,7 @@ class PageHead(QWidget):
         self.setFixedHeight(HEIGHT)
         self.title = ElidedLabel("", "page-title", fit_name)
         self.title.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Preferred)
-        self.facts = ElidedLabel("", "muted", fit_facts)
+        self.facts = ElidedLabel("", "muted", _fit_whole_facts)
         self.more = QPushButton("⋯")
         self.more.setAccessibleName(tr("More actions"))
         self.more.setToolTip(tr("More actions"))

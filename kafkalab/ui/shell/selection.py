@@ -13,15 +13,18 @@ HISTORY_MAX: Final = 100
 
 
 class Selection(QObject):
-    """The selected thing, with *Back* and *Forward* as in a browser."""
+    """The selected thing, with *Back* and *Forward* as in a browser. Both pass over things that are gone."""
 
     changed = Signal(object)
     returned = Signal(str)
     """After *Back* or *Forward*: the page on which the thing was selected."""
 
-    def __init__(self, parent: QObject | None = None, page: Callable[[], str] = str) -> None:
+    def __init__(
+        self, parent: QObject | None = None, page: Callable[[], str] = str, exists: Callable[[Link], bool] = lambda _: True
+    ) -> None:
         super().__init__(parent)
         self._page = page
+        self._exists = exists
         self._link: Link | None = None
         self._latest: dict[LinkKind, Link] = {}  # the newest last
         self._past: list[tuple[Link, str]] = []
@@ -55,22 +58,29 @@ class Selection(QObject):
         self._step(self._future, self._past)
 
     def _step(self, source: list[tuple[Link, str]], target: list[tuple[Link, str]]) -> None:
-        if source:
+        if any(map(self._leads_on, source)):
+            while not self._leads_on(source[-1]):
+                source.pop()
             if self._link is not None:
                 target.append((self._link, self._page()))
             link, page = source.pop()
             self._set(link)
             self.returned.emit(page)
 
+    def _leads_on(self, step: tuple[Link, str]) -> bool:
+        link = step[0]
+        # A client's page goes on to show a program that has left.
+        return step != (self._link, self._page()) and (link.kind is LinkKind.CLIENT or self._exists(link))
+
     @property
     def can_go_back(self) -> bool:
         """Whether there is an earlier selection."""
-        return bool(self._past)
+        return any(map(self._leads_on, self._past))
 
     @property
     def can_go_forward(self) -> bool:
         """Whether there is a :meth:`back` to undo."""
-        return bool(self._future)
+        return any(map(self._leads_on, self._future))
 
     def _set(self, link: Link | None) -> None:
         self._link = link

@@ -84,6 +84,7 @@ QPushButton[role="hint"]::menu-indicator {{ width: 0; }}
 QPushButton[role="hint"]:focus, QPushButton[role="segment"]:focus {{ text-decoration: underline; }}
 QPushButton[role="danger"]:enabled {{ color: {t.error}; border-color: {t.error}; }}
 QAbstractItemView::item, QAbstractItemView::item:hover, QAbstractItemView::item:selected {{ background: transparent; min-height: 0; }}
+QComboBox QAbstractItemView::item:selected {{ background: {t.selection}; }}
 QTableView[focusRing="true"] {{ border: 1px solid {t.accent}; }}
 QToolBar {{ background: {t.panel}; border: none; padding: 0; spacing: 0; }}
 QTreeView::branch {{ background: transparent; }}

@@ -445,6 +445,11 @@ class Banner(QFrame):
         self.hide()
         self.dismissed.emit()
 
+    def dismiss_remark(self) -> None:
+        """Hide the message, unless it reports an error or offers an action."""
+        if not self.isHidden() and self._copy.isHidden() and self._button is None:
+            self.dismiss()
+
     def text(self) -> str:
         """The message, or an empty string."""
         return self._text.text() if not self.isHidden() else ""

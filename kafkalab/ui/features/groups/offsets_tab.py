@@ -104,7 +104,7 @@ class OffsetsTab(StageView):
         self._final = Query(context, self, self._failed)
 
         self.form = ResetForm()
-        self.setFocusProxy(self.form.field)
+        self.setFocusProxy(self.form)
         self.status = StatusLine()
         self.button = QPushButton()
         self.table = PlainTable(context, tr("Offsets"), _COLUMNS, lambda row: row.partition, (170, 110, 120, 100, 100, 100, 130))

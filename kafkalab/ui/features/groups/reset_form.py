@@ -133,6 +133,7 @@ class ResetForm(QWidget):
         example = _KINDS[self._kind][1]
         self.field.setPlaceholderText(tr(example))
         self.field.setEnabled(bool(example))
+        self.setFocusProxy(self.field if example else self.kinds[self._kind])
         self.field.setText(self._typed.get(self._kind, ""))
         self._browse.setVisible(self._kind == "each")
         self.scope.setVisible(self._kind != "each")
