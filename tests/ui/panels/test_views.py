@@ -326,7 +326,7 @@ def test_in_a_narrow_view_rebalances_are_below_the_members(
 ) -> None:
     view = GroupsView(model, selection, registry)
     qtbot.addWidget(view)
-    view.resize(900, 600)
+    view.resize(1000, 600)
     view.show()
     qtbot.waitExposed(view)
     assert view._history.geometry().left() > view._matrix_scroll.geometry().left()

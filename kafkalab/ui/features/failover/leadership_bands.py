@@ -11,7 +11,7 @@ from PySide6.QtGui import QBrush, QFont, QPainter, QPainterPath
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import mono_font, ui_font
-from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.theme.formats import format_count, format_seconds
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.painting import CENTRE, LEFT, colour, draw_text, pen, text_width
 
@@ -74,13 +74,18 @@ class LeadershipBands:
             long = tr("acks=all waited {seconds} s") if is_over else tr("acks=all waits {seconds} s")
         short = tr("waited {seconds} s") if is_over else tr("waits {seconds} s")
         seconds = _seconds(length_ms)
-        texts = (long.format(count=format_count(affected), seconds=seconds), short.format(seconds=seconds), seconds)
+        texts = (
+            long.format(count=format_count(affected), seconds=seconds),
+            short.format(seconds=seconds),
+            format_seconds(length_ms),
+            seconds,
+        )
         self._add_figures(rect, texts, self._theme.warn, self._small)
 
     def add_gap(self, rect: QRectF, length_ms: float) -> None:
         """Add a leaderless gap."""
         self._gaps.append(rect.adjusted(0.75, 0.75, -0.75, -0.75))
-        self._add_figures(rect, (_seconds(length_ms),), self._theme.error, self._figures)
+        self._add_figures(rect, (format_seconds(length_ms), _seconds(length_ms)), self._theme.error, self._figures)
 
     def _add_figures(self, rect: QRectF, texts: Sequence[str], tone: str, font: QFont) -> None:
         text = next((text for text in texts if text_width(text, font) + 4 <= rect.width()), "")
