@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication, QDockWidget, QLabel, QLineEdit, QMes
 from pytestqt.qtbot import QtBot
 
 from kafkalab import __version__
-from kafkalab.engine.telemetry.levels import ConnectionKey
+from kafkalab.engine.telemetry.levels import ConnectionKey, SegmentFacts, SegmentsKey, SegmentsLevel
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.features.topics.topic_dialogs import CreateTopicDialog
 from kafkalab.ui.itemmodels.export import write_table
@@ -26,6 +26,7 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.dialogs.connect import ConnectDialog
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, NODE, TOPIC, TOPICS
+from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.theme.tokens import DARK, LIGHT
 from tests.support import telemetry_samples as samples
 from tests.support.pictures import failover_of, map_of
@@ -377,6 +378,17 @@ def test_a_topic_is_deleted_by_its_name(qtbot: QtBot, window: MainWindow, gatewa
     qtbot.keyClicks(dialog.confirmation, "s")
     _asked(qtbot, gateway, dialog.submit)
     assert host.asked == [("delete_topic", "orders")]
+
+
+def test_deleting_a_compacted_topic_names_the_records_that_are_left(window: MainWindow, model: ClusterModel) -> None:
+    partitions = model.topics["orders"].sorted_partitions
+    level = SegmentsLevel(segments=(SegmentFacts(0, 900, 70, 1, False),), omitted=0, first_dirty_offset=900, empty_offsets=880)
+    model.apply([], {SegmentsKey(partitions[0].leader, "orders", 0): level}, 0, model.now_ms)
+    window.selection.select(Link.topic("orders"))
+    window.registry["topic.delete"].trigger()
+    dialog = window.findChild(ConfirmDialog)
+    assert f"·  {format_count(sum(one.log_end_offset for one in partitions) - 880)} records" in dialog.effect.text()
+    dialog.reject()
 
 
 def test_the_sample_traffic_is_switched_and_set(qtbot: QtBot, window: MainWindow, gateway: CommandGateway) -> None:

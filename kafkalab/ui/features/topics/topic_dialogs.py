@@ -16,6 +16,7 @@ from kafkalab.engine.common.topic_names import collision_key, invalid_topic_name
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog, confirm
 from kafkalab.ui.shell.changes.parts import text_field
 from kafkalab.ui.shell.context import WindowContext
@@ -120,13 +121,16 @@ def ask_to_delete(context: WindowContext, name: str) -> None:
         context.tell(tr("There is no topic {topic}.").format(topic=name))
         return
     partitions = topic.sorted_partitions
-    records = sum(max(0, one.log_end_offset - one.log_start_offset) for one in partitions)
+    count = count_records(topic, may_be_compacted=context.cluster.attachment is not None)
+    # Records that are not committed yet are deleted too.
+    records = max(0, count.records) + sum(max(0, one.log_end_offset - max(0, one.high_watermark)) for one in partitions)
     size = sum(replica.size_bytes for one in partitions for replica in one.replicas.values())
     readers = sorted(group.group_id for group in context.cluster.groups.values() if any(tp.topic == name for tp in group.partitions))
     replicas = trn("{n} replica", "{n} replicas", topic.replication_factor)
     consequences = [
         trn("{n} partition with {replicas} each", "{n} partitions with {replicas} each", len(partitions), replicas=replicas),
-        trn("{n} record, {size} on disk", "{n} records, {size} on disk", records, size=format_bytes(size)),
+        ("≤ " if count.is_upper_bound else "")
+        + trn("{n} record, {size} on disk", "{n} records, {size} on disk", records, size=format_bytes(size)),
     ]
     if readers:
         consequences.append(tr("committed offsets of the groups that read it: {groups}").format(groups=join_names(readers)))
