@@ -47,7 +47,8 @@ def run(program: Path) -> None:
     # pytest-qt, which reads these, wants more of Qt than the program has.
     (folder / "pyproject.toml").write_text("".join(line for line in settings if not line.startswith("qt_")), encoding="utf-8")
     (PACKAGES / "sitecustomize.py").write_text(WITHOUT_GAPS)
-    variables = {"PYTHONPATH": f"Z:{PACKAGES}"}
+    # pytest would cache its version of our plugin in the program's folder, where the uninstaller rightly leaves such files.
+    variables = {"PYTHONPATH": f"Z:{PACKAGES}", "PYTHONDONTWRITEBYTECODE": "1"}
     options = ("-q", "-n", str(os.cpu_count()), "--dist", "worksteal", f"--ignore={LEFT_OUT}")
     tests = Program(program / "python" / "python.exe", "-m", "pytest", *options, *TESTS, variables=variables, folder=folder)
     status = tests.end(TIMEOUT_S)
