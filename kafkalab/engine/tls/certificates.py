@@ -53,7 +53,7 @@ class KeyEntry:
             with suppress(UnsupportedAlgorithm, ValueError):
                 if isinstance(key := one.public_key(), rsa.RSAPublicKey) and key.key_size < bits_min:
                     return f"{name} has an RSA key of only {key.key_size} bits"
-                # Nobody checks the signature of a self-signed certificate.
+                # Peers do not check the signature of a self-signed certificate.
                 if one.issuer != one.subject and getattr(one.signature_hash_algorithm, "name", "") == hash_name:
                     return f"the certificate of {name} is signed with {hash_name.upper().replace('SHA', 'SHA-')}"
         return ""

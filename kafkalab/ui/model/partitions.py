@@ -324,7 +324,7 @@ class Partitions:
         change.touch_partition(tp)
 
     def refresh_wait(self, partition: Partition, at_ms: float) -> None:
-        """Begin or end a wait in the history. Where nobody writes, nobody waits, however long a follower is silent."""
+        """Begin or end a wait in the history. Without uncommitted records no producer waits, however long a follower is silent."""
         if partition.waits and partition.uncommitted_since_ms >= 0:
             self._failover.hold(partition.topic_partition, partition.silent, at_ms if partition.silent else partition.uncommitted_since_ms)
         else:

@@ -30,7 +30,7 @@ CLEAN_SHUTDOWN = ".kafka_cleanshutdown"
 
 @pytest.fixture(autouse=True)
 def registry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Keeps the tests away from the nodes of whoever runs them."""
+    """Keeps the tests away from the developer's own nodes."""
     monkeypatch.setenv(REGISTRY_VARIABLE, str(tmp_path / "servers"))
     monkeypatch.setenv("LOG_DIR", str(tmp_path / "output"))
     monkeypatch.delenv("SIGNAL", raising=False)

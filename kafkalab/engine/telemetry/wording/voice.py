@@ -72,8 +72,8 @@ class Wording(NamedTuple):
 
     words: Callable[[Any, Voice], Words]
     level: int | Callable[[Any], int] = logging.INFO
-    """The level in the log. A program that has not set up logging sees WARNING and ERROR, so those are only for what nobody ordered
-    and somebody has to mend."""
+    """The level in the log. A program that has not set up logging sees WARNING and ERROR, so those are only for faults that the
+    user did not order and has to mend."""
 
     def level_of(self, event: Event) -> int:
         """The level of one event."""
