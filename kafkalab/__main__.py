@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING
 from kafkalab.tools.table import TOOLS, tool_of_program
 
 if TYPE_CHECKING:
-    from kafkalab.tools.frame.command import Command
+    from kafkalab.tools.frame.command import ToolCommand
 
 
-def _own_commands() -> Command:
+def _own_commands() -> ToolCommand:
     from kafkalab.cli import commands
     from kafkalab.cli.kafka_tools import as_command
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.engine.cluster.collector import collect_rarely
+from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.protocol.codec import check_keys
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
@@ -69,7 +69,7 @@ def pytest_collection() -> Generator[None, object, object]:
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
-        if item.path.name.startswith(("test_oracle_", "test_interop_")):
+        if item.path.parent.name in ("oracle", "interop"):
             item.add_marker(pytest.mark.oracle)
         if item.path.relative_to(TESTS).as_posix().startswith(SLOW):
             item.add_marker(pytest.mark.slow)

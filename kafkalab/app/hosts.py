@@ -8,12 +8,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from kafkalab.app.places import with_folder
-from kafkalab.engine.client.security import PLAINTEXT, Access, ClientSecurity
-from kafkalab.engine.cluster.child_process import ChildProcess
+from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity, ClusterAccess
 from kafkalab.engine.cluster.commands import ForwardedCommands
 from kafkalab.engine.cluster.errors import ClusterStartError, HostError
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.remote_host import RemoteClusterHost
+from kafkalab.engine.cluster.processes.child_process import ChildProcess
+from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
@@ -24,14 +24,14 @@ from kafkalab.ui.model.attachment import Attachment
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.attached.host import AttachedCluster
     from kafkalab.engine.cluster.command import Call
-    from kafkalab.engine.telemetry.hub import Reader
+    from kafkalab.engine.telemetry.hub import HubSubscription
 
 
 class DeferredReader:
     """A reader of the telemetry hub that can be read before there is a hub; it is empty then."""
 
     def __init__(self) -> None:
-        self._reader: Reader | None = None
+        self._reader: HubSubscription | None = None
         self._attached = threading.Event()
 
     def attach(self, hub: TelemetryHub) -> None:
@@ -47,7 +47,7 @@ class DeferredReader:
         return self._attached.wait(timeout_s) if reader is None else reader.wait_changed(timeout_s)
 
     def drain(self, events_max: int = 1_000, /) -> tuple[list[Event], Mapping[LevelKey, Level | None], int]:
-        """Take everything new; see :meth:`Reader.drain`."""
+        """Take everything new; see :meth:`HubSubscription.drain`."""
         reader = self._reader
         return ([], {}, 0) if reader is None else reader.drain(events_max)
 
@@ -117,7 +117,7 @@ class RestartableHost(ForwardedCommands):
         return self.running().bootstrap_servers
 
     @property
-    def access(self) -> Access:
+    def access(self) -> ClusterAccess:
         """How the window's clients connect."""
         return self.running().access
 
@@ -182,13 +182,13 @@ class AttachedHost(ForwardedCommands):
         return self._address if self._cluster is None else self._cluster.bootstrap_servers
 
     @property
-    def access(self) -> Access:
+    def access(self) -> ClusterAccess:
         """How the window's clients connect."""
         if not self._properties_file:
-            return Access(self.bootstrap_servers)
+            return ClusterAccess(self.bootstrap_servers)
         if self._cluster is None:
             raise HostError(translatable("The cluster is not attached."))
-        return Access(self.bootstrap_servers, self._security, self._security.protocol, Path(self._properties_file))
+        return ClusterAccess(self.bootstrap_servers, self._security, self._security.protocol, Path(self._properties_file))
 
     def start(self) -> None:
         """Begin to poll. The telemetry says whether the cluster answers."""

@@ -20,13 +20,13 @@ from kafkalab.app.own_session import DesktopApp
 from kafkalab.app.places import NAME, default_data_dir, settings_path
 from kafkalab.app.second_start import with_free_folder
 from kafkalab.app.session import Session
-from kafkalab.engine.cluster.child_process import ChildProcess
-from kafkalab.engine.cluster.collector import collecting_rarely
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.remote_host import start_host_process
+from kafkalab.engine.cluster.processes.child_process import ChildProcess
+from kafkalab.engine.cluster.processes.collector import collecting_rarely
+from kafkalab.engine.cluster.processes.signals import end_signals
+from kafkalab.engine.cluster.remote.remote_host import start_host_process
 from kafkalab.engine.cluster.saved.entry import SavedCluster
 from kafkalab.engine.cluster.saved.library import Library
-from kafkalab.engine.cluster.signals import end_signals
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import SYSTEM

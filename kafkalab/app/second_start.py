@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QApplication, QFileDialog
 
 from kafkalab.app.places import folder_of
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.log.dir_lock import WINDOW, DirLock
+from kafkalab.engine.log.disk.dir_lock import WINDOW, DirLock
 from kafkalab.ui.bridge.saved_clusters import tell_window
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import tr

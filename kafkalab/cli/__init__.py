@@ -20,7 +20,7 @@ from kafkalab.cli.exec import execute
 from kafkalab.cli.imports import modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
 from kafkalab.cli.record_files import add_record_files
-from kafkalab.engine.cluster.log_format import log_to_stderr
+from kafkalab.engine.cluster.processes.log_format import log_to_stderr
 from kafkalab.engine.common.missing_parts import require_window
 
 EXIT_FAILED: Final = 1
@@ -83,7 +83,7 @@ def app(
     if (why := no_display(os.environ)) is not None:
         typer.echo(f"kafkalab app: {why}", err=True)
         raise typer.Exit(EXIT_FAILED)
-    from kafkalab.engine.cluster.remote_host import start_host_process
+    from kafkalab.engine.cluster.remote.remote_host import start_host_process
 
     # The new process loads the engine while this one loads the window.
     process = start_host_process() if attach is None else None

@@ -101,9 +101,9 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
     """
     from kafkalab.cli.given_settings import with_settings
     from kafkalab.engine.cluster.errors import HostError
-    from kafkalab.engine.cluster.listeners import default_port
     from kafkalab.engine.cluster.options import ClusterOptions
-    from kafkalab.engine.cluster.settings import node_settings
+    from kafkalab.engine.cluster.plan.listeners import default_port
+    from kafkalab.engine.cluster.plan.settings import node_settings
     from kafkalab.engine.common.config import ConfigError
 
     try:

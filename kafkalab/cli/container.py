@@ -14,7 +14,8 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from kafkalab.cli.env_file import read_variables
-from kafkalab.engine.cluster.listeners import (
+from kafkalab.engine.cluster.new_topics import NewTopic, parse_topics
+from kafkalab.engine.cluster.plan.listeners import (
     ADVERTISED,
     AUTHORIZER,
     DEFAULT_PORT,
@@ -24,8 +25,7 @@ from kafkalab.engine.cluster.listeners import (
     listener_prefix,
     protocol_map,
 )
-from kafkalab.engine.cluster.new_topics import NewTopic, parse_topics
-from kafkalab.engine.cluster.settings import OWNED_KEYS, settings_in
+from kafkalab.engine.cluster.plan.settings import OWNED_KEYS, settings_in
 from kafkalab.engine.common.config import ConfigError, Property
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.common.config.providers import has_variable

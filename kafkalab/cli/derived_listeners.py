@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.engine.cluster.listeners import (
+from kafkalab.engine.cluster.plan.listeners import (
     ADVERTISED,
     BETWEEN_BROKERS,
     LISTENERS,

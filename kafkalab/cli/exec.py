@@ -29,10 +29,10 @@ def execute(
 
     Here the defaults are one broker, one controller, free ports and a temporary folder.
     """
-    from kafkalab.engine.cluster.collector import collect_rarely
     from kafkalab.engine.cluster.errors import HostError
-    from kafkalab.engine.cluster.listeners import LISTENERS
-    from kafkalab.engine.cluster.log_format import log_to_stderr
+    from kafkalab.engine.cluster.plan.listeners import LISTENERS
+    from kafkalab.engine.cluster.processes.collector import collect_rarely
+    from kafkalab.engine.cluster.processes.log_format import log_to_stderr
     from kafkalab.testing.defaults import TEST_SETTINGS
     from kafkalab.testing.environment import parse_variables
 

@@ -10,7 +10,7 @@ import typer
 from kafkalab.tools.table import TOOLS
 
 if TYPE_CHECKING:
-    from kafkalab.tools.frame.command import Command
+    from kafkalab.tools.frame.command import ToolCommand
 
 _PANEL: Final = "Kafka's tools (also as kafka-NAME.sh)"
 
@@ -48,12 +48,12 @@ def completion(shell: Annotated[str, typer.Argument(help="bash, zsh, fish or pow
     typer.echo(script(shell) if shell == "powershell" else script(shell).encode(), nl=False)
 
 
-def as_command(commands: typer.Typer) -> Command:
+def as_command(commands: typer.Typer) -> ToolCommand:
     """The names of commands and options in the form that completion reads."""
-    from kafkalab.tools.frame.command import Command
+    from kafkalab.tools.frame.command import ToolCommand
     from kafkalab.tools.frame.options import Option
 
-    def convert(command: Any) -> Command:
+    def convert(command: Any) -> ToolCommand:
         options = [
             Option(flag[2:], one.help or "", "" if one.is_flag else "VALUE")
             for one in command.params
@@ -61,7 +61,7 @@ def as_command(commands: typer.Typer) -> Command:
             if flag.startswith("--")
         ]
         below = {name: convert(one) for name, one in getattr(command, "commands", {}).items()}
-        return Command(options, summary=(command.help or "").partition("\n")[0], subcommands=below)
+        return ToolCommand(options, summary=(command.help or "").partition("\n")[0], subcommands=below)
 
     return convert(typer.main.get_command(commands))
 

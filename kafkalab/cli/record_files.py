@@ -82,7 +82,7 @@ def import_file(
     """Write the records of a file to a topic. The whole file is checked first, and a doubtful guess is a refusal."""
     from kafkalab.cli import record_transfer
     from kafkalab.engine.record.compression import Codec
-    from kafkalab.records.files.options import NO_HEADER, ImportOptions, Layout, names_in
+    from kafkalab.records.files.options import NO_HEADER, ImportOptions, RowLayout, names_in
 
     if not dry_run:
         _require(topic, bootstrap)
@@ -94,7 +94,7 @@ def import_file(
     accepted = [_one_of(name.strip(), record_transfer.ACCEPTABLE, "--accept") for names in accept or () for name in names.split(",")]
     options = ImportOptions(
         file,
-        layout=Layout(_one_of(layout, list(Layout), "--layout")),
+        layout=RowLayout(_one_of(layout, list(RowLayout), "--layout")),
         encoding=_encoding(encoding),
         key_field=key_field,
         key_format=_format("key", key_format, key_message, registry, topic),
@@ -127,13 +127,13 @@ def export_file(
 ) -> None:
     """Write the records of a topic to a file, from which import restores the same bytes. Formats add a readable copy."""
     from kafkalab.cli import record_transfer
-    from kafkalab.records.reading.query import Query
+    from kafkalab.records.reading.query import RecordQuery
 
     _require(topic, bootstrap)
     if str(file) != record_transfer.STANDARD_STREAM and file.suffix.lower() not in (".jsonl", ".ndjson", ".json", ".csv"):
         raise typer.BadParameter("the name must end in .jsonl or .csv, which chooses the format", param_hint="FILE")
     place = record_transfer.Place.of(bootstrap, topic, command_config)
-    query = Query(
+    query = RecordQuery(
         place.bootstrap,
         topic,
         partition,
@@ -175,21 +175,21 @@ def _encoding(given: str) -> str:
 
 def _format(part: str, given: str, message: str, registry: str, topic: str) -> FormatChoice:
     """A schema file is loaded here, because an export would pass over a broken one and leave out the readable copy."""
-    from kafkalab.records.formats import FormatChoice, FormatError, Kind, automatic
+    from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, automatic
     from kafkalab.records.formats.languages import kind_of_file, language_of
     from kafkalab.records.formats.registry import parse_address
 
     flag, (name, _, subject) = f"--{part}-format", given.partition(":")
     try:
         address = parse_address(registry) if registry else None
-        if name == Kind.REGISTRY:
+        if name == FormatKind.REGISTRY:
             if address is None:
                 raise typer.BadParameter("registry needs --schema-registry", param_hint=flag)
-            return FormatChoice(Kind.REGISTRY, message=message, registry=address, subject=subject or (topic and f"{topic}-{part}"))
-        if given == Kind.AUTO:
+            return FormatChoice(FormatKind.REGISTRY, message=message, registry=address, subject=subject or (topic and f"{topic}-{part}"))
+        if given == FormatKind.AUTO:
             return automatic(address, topic, part)
-        if given in [kind for kind in Kind if not kind.needs_file]:
-            return FormatChoice(Kind(given))
+        if given in [kind for kind in FormatKind if not kind.needs_file]:
+            return FormatChoice(FormatKind(given))
         if not (path := Path(given)).is_file():
             raise typer.BadParameter(f"{given!r} is no format and no file. Give {_FORMAT_HELP}", param_hint=flag)
         kind = kind_of_file(path)

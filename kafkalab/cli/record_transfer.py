@@ -28,9 +28,9 @@ from kafkalab.records.exact_json import write_json
 from kafkalab.records.files.exporting import Row, export_records, row_of, row_of_new
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import ImportOptions, Matter, Refusal, Survey
+from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, Survey
 from kafkalab.records.formats import open_format
-from kafkalab.records.reading.query import Query
+from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.writing.sending import RETRY_S, Sending
 
 STANDARD_STREAM: Final = "-"
@@ -112,14 +112,14 @@ def run_import(
                 sending.producer.on_retry = _WaitNotice()
                 sending.run(client)
     except (ValueError, ClientError) as error:
-        remedy = f" See {' or '.join(_FLAGS[error.matter])}." if isinstance(error, Refusal) else ""
+        remedy = f" See {' or '.join(_FLAGS[error.matter])}." if isinstance(error, FileRefusal) else ""
         _tell(_outcome(sending), f"kafkalab import: {error}{remedy}")
         return EXIT_STOPPED if isinstance(error, Cancelled) else EXIT_FAILED
     _tell(f"Wrote {_records(sending.producer.acknowledged)} to {limits.topic}.")
     return 0
 
 
-def run_export(query: Query, path: Path, *, replaces: bool) -> int:
+def run_export(query: RecordQuery, path: Path, *, replaces: bool) -> int:
     """Returns the exit status."""
     # The search is the slowest module to load, and an import does not need it.
     from kafkalab.records.sources import read_query

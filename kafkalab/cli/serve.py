@@ -19,13 +19,13 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.client.login import ADMIN, CODE_LINES, USERS, language_title, languages_for
-from kafkalab.engine.cluster.collector import collect_rarely
 from kafkalab.engine.cluster.errors import ClusterStartError, HostError
 from kafkalab.engine.cluster.host import ClusterHost
-from kafkalab.engine.cluster.listeners import OWN_TLS_LISTENER
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.session_end import session_end_heard
-from kafkalab.engine.cluster.signals import end_signals, heard_signals
+from kafkalab.engine.cluster.plan.listeners import OWN_TLS_LISTENER
+from kafkalab.engine.cluster.processes.collector import collect_rarely
+from kafkalab.engine.cluster.processes.session_end import session_end_heard
+from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
 
 _log = logging.getLogger(__name__)
 

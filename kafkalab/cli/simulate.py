@@ -17,14 +17,14 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.cluster.collector import collect_rarely
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.layout import roles_of_nodes
-from kafkalab.engine.cluster.settings import node_settings
+from kafkalab.engine.cluster.plan.layout import roles_of_nodes
+from kafkalab.engine.cluster.plan.settings import node_settings
+from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.common.config import ConfigError, parse_key_value
 from kafkalab.engine.common.config.providers import is_provider_setting
 from kafkalab.engine.simulation.nemesis import KINDS
-from kafkalab.engine.simulation.run import Outcomes, RunSettings, run_seed
+from kafkalab.engine.simulation.run import RunOutcomes, RunSettings, run_seed
 from kafkalab.engine.simulation.shrink import shrink
 from kafkalab.engine.simulation.timeline import TimelineError, lines, read_timeline, write_timeline
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS
@@ -65,7 +65,7 @@ class _Totals:
     lost_lawfully: int = 0
     wrong: int = 0
 
-    def add(self, outcomes: Outcomes) -> None:
+    def add(self, outcomes: RunOutcomes) -> None:
         self.seeds += 1
         self.virtual_ms += outcomes.virtual_ms
         self.steps += outcomes.steps
@@ -222,7 +222,7 @@ def _checked(config: dict[str, str], brokers: int) -> dict[str, str]:
     return config
 
 
-def _run_all(options: SimulateOptions) -> Iterator[Outcomes]:
+def _run_all(options: SimulateOptions) -> Iterator[RunOutcomes]:
     jobs = min(options.seeds, options.jobs or os.cpu_count() or 1)
     seeds = range(options.first_seed, options.first_seed + options.seeds)
     due_s = time.monotonic() + options.seconds_max if options.seconds_max else float("inf")
@@ -268,7 +268,7 @@ def _end_with_parent() -> None:
         os._exit(EXIT_WRONG)
 
 
-def _run_one(task: tuple[int, RunSettings]) -> Outcomes:
+def _run_one(task: tuple[int, RunSettings]) -> RunOutcomes:
     seed, settings = task
     outcomes = run_seed(seed, settings)
     if outcomes.is_right:
@@ -281,7 +281,7 @@ def _run_one(task: tuple[int, RunSettings]) -> Outcomes:
     return outcomes
 
 
-def _tell_wrong(outcomes: Outcomes, options: SimulateOptions, say: Say, *, is_first: bool) -> None:
+def _tell_wrong(outcomes: RunOutcomes, options: SimulateOptions, say: Say, *, is_first: bool) -> None:
     say(f"seed {outcomes.seed} went wrong: {outcomes.detail[:DETAIL_LENGTH_MAX]}")
     say(f"  again: kafkalab simulate --seed {outcomes.seed} {_options(options.settings)}".rstrip())
     if not is_first or not options.shrinks:
@@ -297,7 +297,7 @@ def _tell_wrong(outcomes: Outcomes, options: SimulateOptions, say: Say, *, is_fi
         say(f"  its timeline is in {options.trace}: kafkalab simulate --show {options.trace}")
 
 
-def _story(outcomes: Outcomes) -> str:
+def _story(outcomes: RunOutcomes) -> str:
     notes = [f"{at_ms:12.3f} {what}" for at_ms, what in outcomes.notes]
     return "\n".join([*notes, f"seed {outcomes.seed}: nothing was wrong; {outcomes.sent} records sent, {outcomes.read} read"])
 

@@ -16,8 +16,8 @@ from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
 from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
 from kafkalab.records.exact_json import write_json
-from kafkalab.records.formats import Decoded, FormatChoice, Kind, decode_or_guess, guess, open_format
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.formats import Decoded, FormatChoice, FormatKind, decode_or_guess, guess, open_format
+from kafkalab.records.record import ListedRecord, Standing
 
 Side = Literal["key", "value"]
 AUTOMATIC: Final = FormatChoice()
@@ -51,13 +51,13 @@ class Decoder:
         Where :meth:`may_be_framed`, bytes in the registry's wire format are an exception.
         """
         choice = self._formats[side].choice
-        return choice.kind in (Kind.TEXT, Kind.JSON) or (choice.kind is Kind.AUTO and not self._is_internal)
+        return choice.kind in (FormatKind.TEXT, FormatKind.JSON) or (choice.kind is FormatKind.AUTO and not self._is_internal)
 
     def may_be_framed(self, side: Side) -> bool:
         """Whether the automatic format has a schema registry to decode with."""
         return self.is_verbatim(side) and self._formats[side].choice.may_block
 
-    def decode(self, record: TopicRecord, side: Side) -> Decoded | None:
+    def decode(self, record: ListedRecord, side: Side) -> Decoded | None:
         """None for null. Bytes that do not fit are shown as what they look like, with the reason."""
         content = record.key if side == "key" else record.value
         if content is None:
@@ -68,7 +68,7 @@ class Decoder:
         try:
             if record.standing is Standing.CONTROL:
                 return _control(record, side)
-            if self._is_internal and chosen.choice.kind is Kind.AUTO:
+            if self._is_internal and chosen.choice.kind is FormatKind.AUTO:
                 return _internal(record, side)
         except (ApiError, DecodeError) as error:
             return guess(content)._replace(problem=translatable("Not a record that Kafka 4.3 knows: {reason}").format(reason=error))
@@ -80,10 +80,10 @@ def compact_json(data: Any) -> str:
 
 
 def _decoded(data: Any, label: str) -> Decoded:
-    return Decoded(data, data if isinstance(data, str) else compact_json(data), FormatChoice(Kind.HEX), label)
+    return Decoded(data, data if isinstance(data, str) else compact_json(data), FormatChoice(FormatKind.HEX), label)
 
 
-def _control(record: TopicRecord, side: Side) -> Decoded:
+def _control(record: ListedRecord, side: Side) -> Decoded:
     kind = decode_key(record.key)
     if kind is None:
         raise DecodeError("unknown type of control record")
@@ -108,7 +108,7 @@ def _secret_fields(shown: Any) -> tuple[str, ...]:
     return ()
 
 
-def _internal(record: TopicRecord, side: Side) -> Decoded:
+def _internal(record: ListedRecord, side: Side) -> Decoded:
     if record.topic == METADATA_TOPIC:
         shown = record_json.decode_metadata_record(record.value or b"")
         return _decoded(

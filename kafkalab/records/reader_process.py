@@ -10,16 +10,16 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any, Final
 
-from kafkalab.engine.cluster.collector import collect_rarely
-from kafkalab.engine.cluster.frames import RemoteCall
-from kafkalab.engine.cluster.parent_link import parent_link
+from kafkalab.engine.cluster.processes.collector import collect_rarely
+from kafkalab.engine.cluster.processes.frames import RemoteCall
+from kafkalab.engine.cluster.processes.parent_link import parent_link
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Side
 from kafkalab.records.reading.listing import Listing
 from kafkalab.records.reading.previews import detail_of, field_names_of, json_of, row_of
-from kafkalab.records.reading.query import Query
+from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.reading.shown import Detail, Row
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.syntax import FilterError
 
 SWITCH_INTERVAL_S: Final = 0.0005
@@ -36,7 +36,7 @@ class Reader:
         self._send = send
         self._listings: dict[int, Listing] = {}
 
-    def open(self, number: int, query: Query, rows: int) -> str:
+    def open(self, number: int, query: RecordQuery, rows: int) -> str:
         """Returns the mistake in the query's filter, if it has one."""
         try:
             listing = self._listings[number] = Listing(query, lambda status: self._send("status", (number, status)))
@@ -78,7 +78,7 @@ class Reader:
         decoder = self._listing(number).decoder
         return list({name for record in self.records(number, rows[:SAMPLED_ROWS]) for name in field_names_of(record, decoder)})
 
-    def records(self, number: int, rows: Sequence[int]) -> list[TopicRecord]:
+    def records(self, number: int, rows: Sequence[int]) -> list[ListedRecord]:
         """The first of these rows' records: as many as make an answer of moderate size."""
         found, size_bytes = [], 0
         for record in map(self._listing(number).record, rows):

@@ -34,7 +34,7 @@ class Standing(IntEnum):
     """Stands for a damaged batch. The value is the reason, as text."""
 
 
-class TopicRecord(NamedTuple):
+class ListedRecord(NamedTuple):
     topic: str
     partition: int
     offset: int
@@ -70,7 +70,7 @@ OnWait = Callable[[str], None]
 
 
 class Read(Protocol):
-    def __call__(self, cancel: threading.Event, progress: Progress, on_wait: OnWait = ...) -> Iterator[TopicRecord]: ...
+    def __call__(self, cancel: threading.Event, progress: Progress, on_wait: OnWait = ...) -> Iterator[ListedRecord]: ...
 
 
 @dataclass(frozen=True, slots=True)

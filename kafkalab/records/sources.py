@@ -14,17 +14,17 @@ from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.logs import NO_LEADER, covered, open_logs
-from kafkalab.records.reading.query import Query
+from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import OnWait, Progress, RecordSource, Standing, TopicRecord
+from kafkalab.records.record import ListedRecord, OnWait, Progress, RecordSource, Standing
 from kafkalab.records.search.filters import compile_filter
 
 INCOMPLETE: Final = translatable("Partition {partition} was not read to its end: {reason}")
 
 
 def read_query(
-    query: Query, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None
-) -> Generator[TopicRecord, None, None]:
+    query: RecordQuery, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None
+) -> Generator[ListedRecord, None, None]:
     """All matches, oldest first, without control records and aborted ones. Reading fails rather than leave a partition out."""
     wanted = compile_filter(query.filter, Decoder(query.topic, query.key_format, query.value_format), int(time.time() * 1000))
     with suppress(Cancelled), open_logs(query, cancel, on_wait) as logs:
@@ -47,7 +47,7 @@ def read_query(
 def topic_source(bootstrap: str, topic: str, partition: int | None = None, security: ClientSecurity = PLAINTEXT) -> RecordSource:
     """A whole topic or partition. Nothing is asked of the cluster until it is read."""
     title = topic if partition is None else f"{topic}-{partition}"
-    return RecordSource(title, topic, 0, partial(read_query, Query(bootstrap, topic, partition, security=security)))
+    return RecordSource(title, topic, 0, partial(read_query, RecordQuery(bootstrap, topic, partition, security=security)))
 
 
 def _refuse(problems: Mapping[int, str]) -> None:

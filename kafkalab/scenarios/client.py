@@ -25,7 +25,7 @@ FETCH_BYTES: Final = 8 * 1024 * 1024
 ACKS_ALL: Final = -1
 
 
-class Read(NamedTuple):
+class ReadRecord(NamedTuple):
     """A record that was read."""
 
     offset: int
@@ -231,12 +231,12 @@ class PartitionClient:
             return None
         return response.responses[0].partitions[0]
 
-    def read(self, node_id: int | None = None) -> list[Read]:
+    def read(self, node_id: int | None = None) -> list[ReadRecord]:
         """Read everything that consumers may read, from the leader or from a broker's replica.
 
         :raises Violated: when there is no successful response in time.
         """
-        found: list[Read] = []
+        found: list[ReadRecord] = []
         offset = 0
         replica = None if node_id is None else self.replica(node_id)
         if replica is not None:
@@ -254,7 +254,7 @@ class PartitionClient:
             for at, header in iter_headers(part.records):
                 if not header.is_control:
                     found += [
-                        Read(record.offset, record.value or b"", header.partition_leader_epoch)
+                        ReadRecord(record.offset, record.value or b"", header.partition_leader_epoch)
                         for record in records_of(part.records, at, header)
                         if record.offset >= offset
                     ]

@@ -31,7 +31,7 @@ from kafkalab.engine.protocol.metadata_records import (
     TopicRecord,
     UserScramCredentialRecord,
 )
-from kafkalab.engine.server.node import Node
+from kafkalab.engine.server.node import KafkaNode
 
 CAUSE: Final = "reset between tests"
 
@@ -56,7 +56,7 @@ class Usage(NamedTuple):
     """Whether a consumer is still in its group."""
 
 
-def read_baseline(node: Node) -> Baseline | None:
+def read_baseline(node: KafkaNode) -> Baseline | None:
     """The committed metadata; None unless the node is the active controller and has no operation in progress."""
     if idle_offset(node) is None:
         return None
@@ -65,13 +65,13 @@ def read_baseline(node: Node) -> Baseline | None:
     return _content(node.image, (dict(node.image.features), node.raft.voter_ids, brokers))
 
 
-def idle_offset(node: Node) -> int | None:
+def idle_offset(node: KafkaNode) -> int | None:
     """The offset of the metadata; None unless the node is the active controller and has no operation in progress."""
     controller = node.controller
     return node.image.offset if controller is not None and controller.is_active and not controller.queue_length else None
 
 
-def read_usage(topics: Collection[str], node: Node) -> Usage:
+def read_usage(topics: Collection[str], node: KafkaNode) -> Usage:
     """The usage of these topics, and of the groups."""
     replicas, groups = node.replica_manager, node.group_coordinator
     if replicas is None or groups is None:
@@ -88,7 +88,7 @@ def read_usage(topics: Collection[str], node: Node) -> Usage:
     return Usage(written | {topic for topic, _ in known}, any(group.members for _, group in known))
 
 
-def restore(baseline: Baseline, written: Collection[str], node: Node) -> None:
+def restore(baseline: Baseline, written: Collection[str], node: KafkaNode) -> None:
     """Have the active controller return to the baseline. Topics of the baseline that were written to are deleted and created again."""
     if (controller := node.controller) is None:
         return
@@ -96,7 +96,7 @@ def restore(baseline: Baseline, written: Collection[str], node: Node) -> None:
         controller.submit(CAUSE, partial(_plan, records), lambda _response: None, lambda _refusal: None)
 
 
-def has_applied(offset: int, node: Node) -> bool:
+def has_applied(offset: int, node: KafkaNode) -> bool:
     """Whether a node has the metadata up to this offset, and serves its partitions and groups."""
     if node.image.offset < offset:
         return False

@@ -8,10 +8,10 @@ from collections.abc import Mapping, Sequence
 from contextlib import closing
 from typing import Final
 
-from kafkalab.engine.cluster.child_process import ChildProcess
 from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.signals import end_signals, heard_signals
+from kafkalab.engine.cluster.processes.child_process import ChildProcess
+from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
 from kafkalab.testing.environment import BOOTSTRAP, variables_of
 from kafkalab.testing.process_tree import ProcessTree
 

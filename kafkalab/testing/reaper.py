@@ -14,7 +14,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
-from kafkalab.engine.cluster.frames import read_frame
+from kafkalab.engine.cluster.processes.frames import read_frame
 
 DELETE_ATTEMPTS: Final = 50
 DELETE_PAUSE_S: Final = 0.1

@@ -8,12 +8,12 @@ from functools import partial
 from typing import Final, TypeVar
 
 from kafkalab.engine.client.client import GROUP_KEY, TRANSACTION_KEY
-from kafkalab.engine.cluster.child_process import ChildEnded
 from kafkalab.engine.cluster.host import READY_TIMEOUT_S
 from kafkalab.engine.cluster.lab import Lab
 from kafkalab.engine.cluster.new_topics import NewTopic
-from kafkalab.engine.cluster.node_supervisor import RunState
-from kafkalab.engine.server.node import Node
+from kafkalab.engine.cluster.nodes.node_supervisor import RunState
+from kafkalab.engine.cluster.processes.child_process import ChildEnded
+from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, TransactionKey
 from kafkalab.testing.baseline import Baseline, has_applied, idle_offset, read_baseline, read_usage, restore
 
@@ -82,10 +82,10 @@ class ReusableLab(Lab):
         _poll(lambda: all(self._visit_all(applied)) or None)
         return self._ask_controller(read_baseline)
 
-    def _ask_controller(self, function: Callable[[Node], T | None]) -> T:
+    def _ask_controller(self, function: Callable[[KafkaNode], T | None]) -> T:
         return _poll(lambda: next((answer for answer in self._visit_all(function) if answer is not None), None))
 
-    def _visit_all(self, function: Callable[[Node], T]) -> list[T]:
+    def _visit_all(self, function: Callable[[KafkaNode], T]) -> list[T]:
         return [node.runner.visit(function, RESET_TIMEOUT_S) for node in self._supervisor.nodes.values() if node.runner is not None]
 
 

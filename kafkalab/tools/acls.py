@@ -20,8 +20,8 @@ from kafkalab.engine.common.acls import (
     ResourceType,
 )
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError, did_you_mean
 from kafkalab.tools.frame.java import parse_principal
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
@@ -58,7 +58,7 @@ class _Pattern(NamedTuple):
         return f"ResourcePattern(resourceType={self.kind.name}, name={self.name}, patternType={self.pattern_type.name})"
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     how_many = "Only one" if call.has("bootstrap-server") else "One"
     call.one_of(
         "bootstrap-server", "bootstrap-controller", message=f"{how_many} of --bootstrap-server or --bootstrap-controller must be specified"
@@ -84,14 +84,14 @@ def _run(call: Call) -> None:
 # --- what the command line names -----------------------------------------------------------------
 
 
-def _pattern_type(call: Call) -> PatternType:
+def _pattern_type(call: ToolCall) -> PatternType:
     text = call.text("resource-pattern-type", "literal")
     if text.lower() not in _PATTERN_TYPES:
         raise ToolError(f"Cannot parse argument '{text}' of option resource-pattern-type", hint=f"One of: {', '.join(_PATTERN_TYPES)}.")
     return _PATTERN_TYPES[text.lower()]
 
 
-def _patterns(call: Call) -> list[_Pattern]:
+def _patterns(call: ToolCall) -> list[_Pattern]:
     how = _pattern_type(call)
     patterns = {
         _Pattern(kind, name if kind is ResourceType.TRANSACTIONAL_ID else name.strip(), how)
@@ -105,11 +105,11 @@ def _patterns(call: Call) -> list[_Pattern]:
     return sorted(patterns)
 
 
-def _principals(call: Call, option: str) -> list[str]:
+def _principals(call: ToolCall, option: str) -> list[str]:
     return sorted({":".join(parse_principal(text)) for text in call.texts(option)})
 
 
-def _operations(call: Call, kind: ResourceType) -> set[AclOperation]:
+def _operations(call: ToolCall, kind: ResourceType) -> set[AclOperation]:
     if roles := call.which(*_ROLES):
         return {operation for role in roles for operation in _ROLES[role].get(kind, ())}
     given = {text: _OPERATIONS.get(text.strip().lower(), AclOperation.UNKNOWN) for text in call.texts("operation") or ["All"]}
@@ -121,7 +121,7 @@ def _operations(call: Call, kind: ResourceType) -> set[AclOperation]:
     return set(given.values())
 
 
-def _named_acls(call: Call) -> dict[_Pattern, list[Acl]]:
+def _named_acls(call: ToolCall) -> dict[_Pattern, list[Acl]]:
     """The rules to add or remove. A pattern has none if no principal is named."""
     clients = [
         (principal, host.strip(), permission)
@@ -141,11 +141,11 @@ def _named_acls(call: Call) -> dict[_Pattern, list[Acl]]:
 # --- actions -------------------------------------------------------------------------------------
 
 
-def _present(call: Call, wanted: AclFilter) -> list[Acl]:
+def _present(call: ToolCall, wanted: AclFilter) -> list[Acl]:
     return describe_acls(call.client, wanted, node_id=call.client.retry(call.client.controller))
 
 
-def _list(call: Call) -> None:
+def _list(call: ToolCall) -> None:
     filters = [AclFilter(*pattern) for pattern in _patterns(call)]
     principals = _principals(call, "principal")
     acls = sorted({acl for one in filters or [AclFilter()] for acl in _present(call, one)})
@@ -161,7 +161,7 @@ def _list(call: Call) -> None:
         call.hint("Rules with another pattern apply to this name; --resource-pattern-type match shows them.")
 
 
-def _add(call: Call) -> None:
+def _add(call: ToolCall) -> None:
     if (how := _pattern_type(call)) not in (PatternType.LITERAL, PatternType.PREFIXED):
         raise UsageError(f"A '--resource-pattern-type' value of '{how.name}' is not valid when adding acls.")
     for pattern, acls in _named_acls(call).items():
@@ -190,7 +190,7 @@ def _why_without_effect(acl: Acl) -> str | None:
     return None
 
 
-def _remove(call: Call) -> None:
+def _remove(call: ToolCall) -> None:
     for pattern, acls in _named_acls(call).items():
         what = f"remove ACLs: \n {_entries(acls)} from" if acls else "delete all ACLs for"
         if not (call.has("force") or _confirms(call, f"Are you sure you want to {what} resource filter `{pattern}`? (y/n)")):
@@ -208,7 +208,7 @@ def _remove(call: Call) -> None:
             call.hint(f"No rule of {pattern.name} matched. Pattern type, principal, host and operation must be as --list shows them.")
 
 
-def _confirms(call: Call, question: str) -> bool:
+def _confirms(call: ToolCall, question: str) -> bool:
     call.print(question)
     if not (answer := call.terminal.read_line()):
         raise ToolError("The question got no answer.", hint="In a script, add --force.")
@@ -227,11 +227,11 @@ def _data(acl: Acl) -> dict[str, object]:
     return {key: getattr(value, "name", value) for key, value in acl._asdict().items()}
 
 
-def _report(call: Call, error: ToolError) -> None:
+def _report(call: ToolCall, error: ToolError) -> None:
     call.print(f"Error while executing ACL command: {error.java_text if error.error else error.message}", style="bad")
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER,
         BOOTSTRAP_CONTROLLER,

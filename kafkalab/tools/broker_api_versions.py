@@ -10,8 +10,8 @@ from kafkalab.engine.client.errors import ClientError
 from kafkalab.engine.client.metadata import BrokerMetadata
 from kafkalab.engine.client.partition_requests import checked
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import as_tool_error
 from kafkalab.tools.frame.java import hash_order, show, string_hash
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG
@@ -49,7 +49,7 @@ def _node_hash(broker: BrokerMetadata) -> int:
     return code
 
 
-def _print_broker(call: Call, broker: BrokerMetadata) -> bool:
+def _print_broker(call: ToolCall, broker: BrokerMetadata) -> bool:
     host, port = broker.address
     title = f"{host}:{port} (id: {broker.node_id} rack: {show(broker.rack)} isFenced: false) -> "
     data = {"broker": broker.node_id, "host": host, "port": port, "rack": broker.rack}
@@ -67,7 +67,7 @@ def _print_broker(call: Call, broker: BrokerMetadata) -> bool:
     return True
 
 
-def _run(call: Call) -> int:
+def _run(call: ToolCall) -> int:
     call.properties.setdefault("request.timeout.ms", "5000")
     # Health checks of containers use this tool because it fails at once while no broker listens.
     while not (brokers := call.client.metadata(()).brokers):
@@ -76,4 +76,6 @@ def _run(call: Call) -> int:
     return lenient_status(call, [one for one in hash_order(brokers.values(), _node_hash) if not _print_broker(call, one)])
 
 
-COMMAND: Final = Command([BOOTSTRAP_SERVER._replace(required=True), COMMAND_CONFIG], _run, examples=["--bootstrap-server localhost:9092"])
+COMMAND: Final = ToolCommand(
+    [BOOTSTRAP_SERVER._replace(required=True), COMMAND_CONFIG], _run, examples=["--bootstrap-server localhost:9092"]
+)

@@ -9,8 +9,8 @@ from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.common.random_source import Random
 from kafkalab.tools.config_resources import Resource, alter_configs, configured_names, describe_configs, entries_of
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command, report_on_output
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_on_output
 from kafkalab.tools.frame.errors import UsageError, did_you_mean
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 
@@ -18,7 +18,7 @@ _SETTINGS: Final = {"interval": "interval.ms", "match": "match", "metrics": "met
 """By option."""
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     actions = {"alter": _alter, "delete": _delete, "describe": _describe, "list": _list}
     action = call.one_of(*actions, message="Command must include exactly one action: --alter, --delete, --describe or --list.")
     if not call.has("bootstrap-server"):
@@ -29,7 +29,7 @@ def _run(call: Call) -> None:
     actions[action](call)
 
 
-def _alter(call: Call) -> None:
+def _alter(call: ToolCall) -> None:
     call.one_of("name", "generate-name", message="One of --name or --generate-name must be specified with --alter.")
     if not re.fullmatch(r"([+-]?\d+)?", call.text("interval", "")):
         raise UsageError("Invalid interval value. Enter an integer, or leave empty to reset.", hint="The unit is milliseconds.")
@@ -40,7 +40,7 @@ def _alter(call: Call) -> None:
     call.print(f"Altered client metrics config for {name}.", {"name": name, "altered": True}, style="good")
 
 
-def _delete(call: Call) -> None:
+def _delete(call: ToolCall) -> None:
     name = call.text("name")
     if name is None:
         raise UsageError("A client metrics resource name must be specified with --delete.")
@@ -49,7 +49,7 @@ def _delete(call: Call) -> None:
     call.print(f"Deleted client metrics config for {name}.", {"name": name, "deleted": True}, style="good")
 
 
-def _describe(call: Call) -> None:
+def _describe(call: ToolCall) -> None:
     known, wanted = configured_names(call.client, Resource.CLIENT_METRICS), call.text("name")
     names = [name for name in known if wanted in (None, name)]
     if wanted is not None and not names:
@@ -63,7 +63,7 @@ def _describe(call: Call) -> None:
             call.layout(f"  {key}={java.show(value)}", style=None)
 
 
-def _list(call: Call) -> None:
+def _list(call: ToolCall) -> None:
     names = configured_names(call.client, Resource.CLIENT_METRICS)
     for name in names:
         call.print(name, {"name": name})
@@ -71,7 +71,7 @@ def _list(call: Call) -> None:
         call.layout()
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER,
         COMMAND_CONFIG,

@@ -8,9 +8,9 @@ from kafkalab.engine.client.errors import Unsupported, check
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call, load_properties
+from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.client import CONTROLLER_ENDPOINTS, ToolClient
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import UsageError, refusal
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 
@@ -21,7 +21,7 @@ _FENCED_BROKERS_SINCE: Final = 2
 """The version of DescribeCluster (KIP-1073)."""
 
 
-def _connect(call: Call) -> ToolClient:
+def _connect(call: ToolCall) -> ToolClient:
     call.one_of("bootstrap-server", "bootstrap-controller")
     if (path := call.text("config")) is not None:
         if call.has("command-config"):
@@ -31,14 +31,14 @@ def _connect(call: Call) -> ToolClient:
     return call.client
 
 
-def _cluster_id(call: Call) -> None:
+def _cluster_id(call: ToolCall) -> None:
     client = _connect(call)
     cluster_id = client.retry(lambda: client.metadata(())).cluster_id
     text = f"Cluster ID: {cluster_id}" if cluster_id else "No cluster ID found. The Kafka version is probably too old."
     call.print(text, {"cluster_id": cluster_id})
 
 
-def _unregister(call: Call) -> None:
+def _unregister(call: ToolCall) -> None:
     broker = call.number("id", 0)
     try:
         response = _connect(call).ask_controller(ApiKey.UNREGISTER_BROKER, {"broker_id": broker})
@@ -51,7 +51,7 @@ def _unregister(call: Call) -> None:
     call.print(f"Broker {broker} is no longer registered.", {"id": broker, "unregistered": True}, style="good")
 
 
-def _list_endpoints(call: Call) -> None:
+def _list_endpoints(call: ToolCall) -> None:
     client, of_controllers, with_fenced = _connect(call), call.has("bootstrap-controller"), call.has("include-fenced-brokers")
     if of_controllers and with_fenced:
         raise UsageError("The option --include-fenced-brokers is only supported with --bootstrap-server option")
@@ -81,7 +81,7 @@ def _list_endpoints(call: Call) -> None:
         call.print(line, row, style="warning" if node.is_fenced else None)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER._replace(aliases=("b",)),
         BOOTSTRAP_CONTROLLER._replace(aliases=("C",)),
@@ -89,11 +89,11 @@ COMMAND: Final = Command(
         Option("config", "The former name of --command-config.", "FILE"),
     ],
     subcommands={
-        "cluster-id": Command([], _cluster_id, "Print the cluster's id."),
-        "unregister": Command(
+        "cluster-id": ToolCommand([], _cluster_id, "Print the cluster's id."),
+        "unregister": ToolCommand(
             [Option("id", "The broker.", "ID", aliases=("i",), required=True)], _unregister, "Remove a stopped broker from the metadata."
         ),
-        "list-endpoints": Command(
+        "list-endpoints": ToolCommand(
             [Option("include-fenced-brokers", "Also brokers that are registered but not in service.")],
             _list_endpoints,
             "Print the addresses of the brokers, or of the controllers.",

@@ -15,8 +15,8 @@ from itertools import pairwise
 from typing import Final
 
 from kafkalab.engine.client.errors import ClientError
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.options import Option
 from kafkalab.tools.launchers import own_command
@@ -82,7 +82,7 @@ def script(shell: str) -> str:
     return _SCRIPTS[shell].replace("@PROGRAMS", " ".join(programs)).replace("@ASK", ask)
 
 
-def reply(shell: str, line: str, own_commands: Callable[[], Command]) -> str:
+def reply(shell: str, line: str, own_commands: Callable[[], ToolCommand]) -> str:
     """The candidates for the last word of a line.
 
     :param own_commands: describes ``kafkalab`` itself, which is slow and not needed for a tool.
@@ -103,7 +103,7 @@ def reply(shell: str, line: str, own_commands: Callable[[], Command]) -> str:
     )
 
 
-def _candidates(command: Command, options: Sequence[Option], words: Sequence[str], typed: str) -> Mapping[str, str]:
+def _candidates(command: ToolCommand, options: Sequence[Option], words: Sequence[str], typed: str) -> Mapping[str, str]:
     by_flag = {f"{'-' if len(name) == 1 else '--'}{name}": option for option in options for name in (option.name, *option.aliases)}
     parts = [part for word in words for part in (word.split("=", 1) if word.startswith("-") else [word])]
     given = {by_flag[flag].name: value for flag, value in pairwise(parts) if flag in by_flag}
@@ -124,7 +124,7 @@ def _values(option: Option, given: Mapping[str, str]) -> Sequence[str]:
         return option.choices
     from kafkalab.engine.client.group_descriptions import list_groups
 
-    with closing(Call("kafkalab")) as call:
+    with closing(ToolCall("kafkalab")) as call:
         call.given = [(name, os.path.expanduser(os.path.expandvars(value))) for name, value in given.items()]
         try:
             call.properties["default.api.timeout.ms"] = str(LOOK_UP_TIMEOUT_MS)

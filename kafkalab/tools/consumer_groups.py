@@ -11,8 +11,8 @@ from kafkalab.engine.client.groups import fetch_offsets
 from kafkalab.engine.client.offsets import LATEST, list_each_offset
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ILLEGAL_ARGUMENT, ToolError, UsageError, as_tool_error
 from kafkalab.tools.frame.java import show
 from kafkalab.tools.frame.options import Option
@@ -150,7 +150,7 @@ class _ConsumerGroups(GroupTool):
         delete_committed(self, self.call.text("group", ""), self.call.texts("topic"))
 
 
-def _validate_regex(call: Call, text: str) -> int:
+def _validate_regex(call: ToolCall, text: str) -> int:
     from kafkalab.engine.common.patterns import pattern
 
     try:
@@ -163,7 +163,7 @@ def _validate_regex(call: Call, text: str) -> int:
     return lenient_status(call, reason)
 
 
-def _run(call: Call) -> int:
+def _run(call: ToolCall) -> int:
     actions = (*ACTIONS, "validate-regex")
     action = call.one_of(*actions, message=f"Command must include exactly one action: --{', --'.join(actions)}")
     if action == "validate-regex":
@@ -176,7 +176,7 @@ def _run(call: Call) -> int:
     return _ConsumerGroups(call).run(action)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         *GROUP_OPTIONS,
         *TOPIC_OPTIONS,

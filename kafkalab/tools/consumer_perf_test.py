@@ -16,8 +16,8 @@ from kafkalab.tools.clients import options
 from kafkalab.tools.clients.measuring import MIB
 from kafkalab.tools.clients.receiver import Receiver
 from kafkalab.tools.clients.stopping import Stop
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
 
@@ -36,7 +36,7 @@ _COLUMNS: Final = {
 _NUM_RECORDS: Final = Option("num-records", "How many records to read.", "N")
 
 
-def run(call: Call) -> int:
+def run(call: ToolCall) -> int:
     call.one_of("topic", "include")
     call.one_of("messages", "num-records")
     options.accept_older(
@@ -75,7 +75,7 @@ class _Reading(NamedTuple):
 
 
 class _Measurement:
-    def __init__(self, call: Call, receiver: Receiver) -> None:
+    def __init__(self, call: ToolCall, receiver: Receiver) -> None:
         self._call = call
         self._receiver = receiver
         self._is_detailed = call.has("show-detailed-stats")
@@ -161,7 +161,7 @@ def format_date(pattern: str, at_s: float) -> str:
     return re.sub(r"([A-Za-z])\1*|'(?:[^']|'')*'", field, pattern)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         options.BROKERS._replace(required=True),
         options.TOPIC_TO_READ,

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.engine.client.errors import Unsupported, check
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 
@@ -36,7 +36,7 @@ _OTHER_OWNER_SINCE: Final = 3
 """The version of CreateDelegationToken."""
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     action = call.one_of(*_NEEDED, message="Command must include exactly one action: --create, --renew, --expire or --describe")
     call.require("bootstrap-server", "command-config", *_NEEDED[action])
     call.forbid(action, *(option for options in _NEEDED.values() for option in options if option not in _NEEDED[action]))
@@ -52,13 +52,13 @@ def _run(call: Call) -> None:
         _move_expiry(call, action, ApiKey.EXPIRE_DELEGATION_TOKEN, "expiry_time_period")
 
 
-def _principals(call: Call, option: str) -> tuple[list[str], list[CreateDelegationTokenRequest.Renewer.Body]]:
+def _principals(call: ToolCall, option: str) -> tuple[list[str], list[CreateDelegationTokenRequest.Renewer.Body]]:
     """An option's principals as texts, and as requests have them."""
     parsed = [java.parse_principal(text) for text in call.texts(option)]
     return [":".join(one) for one in parsed], [{"principal_type": kind, "principal_name": name} for kind, name in parsed]
 
 
-def _create(call: Call) -> None:
+def _create(call: ToolCall) -> None:
     client, lifetime_ms = call.client, call.number("max-life-time-period", -1, bits=64)
     names, renewers = _principals(call, "renewer-principal")
     call.layout(f"Calling create token operation with renewers :{java.show(names)} , max-life-time-period :{lifetime_ms}", style=None)
@@ -78,7 +78,7 @@ def _create(call: Call) -> None:
     _print_token(call, token, names)
 
 
-def _describe(call: Call) -> None:
+def _describe(call: ToolCall) -> None:
     client, (names, owners) = call.client, _principals(call, "owner-principal")
     call.layout("Calling describe token operation for " + (f"owners: {java.show(names)}" if names else "current user."), style=None)
     # Null asks for all tokens. Kafka's tool sends an empty list, and so finds none, against its own help.
@@ -89,7 +89,7 @@ def _describe(call: Call) -> None:
         _print_token(call, token, [f"{one.principal_type}:{one.principal_name}" for one in token.renewers])
 
 
-def _move_expiry(call: Call, action: str, api_key: Api, field: str) -> None:
+def _move_expiry(call: ToolCall, action: str, api_key: Api, field: str) -> None:
     client, text, period_ms = call.client, call.text("hmac", ""), call.number(_NEEDED[action][1], bits=64)
     call.layout(f"Calling {action} token operation with hmac :{text} , {action}-time-period :{period_ms}", style=None)
     try:
@@ -103,7 +103,9 @@ def _move_expiry(call: Call, action: str, api_key: Api, field: str) -> None:
     call.print(done, {"expiry_timestamp": response.expiry_timestamp}, style="good", end="\n" if sys.stdout.isatty() else "")
 
 
-def _print_token(call: Call, token: DescribeDelegationTokenResponse.Token | CreateDelegationTokenResponse, renewers: Sequence[str]) -> None:
+def _print_token(
+    call: ToolCall, token: DescribeDelegationTokenResponse.Token | CreateDelegationTokenResponse, renewers: Sequence[str]
+) -> None:
     names = {
         "token_id": token.token_id,
         "hmac": base64.b64encode(token.hmac).decode(),
@@ -122,7 +124,7 @@ def _date(timestamp_ms: int) -> str:
         return str(timestamp_ms)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER,
         COMMAND_CONFIG,

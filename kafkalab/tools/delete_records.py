@@ -9,8 +9,8 @@ from kafkalab.engine.client.offsets import LATEST, list_offsets
 from kafkalab.engine.client.topics import delete_records_in_each
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, TopicPartition
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, as_tool_error
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 from kafkalab.tools.operations.input_files import read_json, repeated
@@ -39,7 +39,7 @@ def _cause(client: KafkaClient, partition: TopicPartition, error: ToolError) -> 
     return error.hint or partition_hint(client, partition)
 
 
-def _run(call: Call) -> int:
+def _run(call: ToolCall) -> int:
     offsets = _read_offsets(call.text("offset-json-file", ""))
     call.layout("Executing records delete operation", style=None)
     call.progress("Waiting for the replicas to delete")
@@ -56,7 +56,7 @@ def _run(call: Call) -> int:
     return lenient_status(call, failures)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER._replace(required=True),
         COMMAND_CONFIG,

@@ -20,8 +20,8 @@ from kafkalab.tools.clients.measuring import percentile, random_letters
 from kafkalab.tools.clients.receiver import Receiver
 from kafkalab.tools.clients.sender import Sender
 from kafkalab.tools.clients.stopping import Stop
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
 
@@ -42,7 +42,7 @@ _LEAST: Final = {
 _IN_WORDS: Final = {1: "a positive integer", 0: "a non-negative integer", -1: "a non-negative integer or -1 for null header value"}
 
 
-def run(call: Call) -> int:
+def run(call: ToolCall) -> int:
     count, value_size, key_size, name_size, header_size, header_count = _check(call)
     ends = _log_ends(call)
     consuming = {"group.id": f"test-group-{int(time.time() * 1000)}", "enable.auto.commit": "false", "fetch.max.wait.ms": "0"}
@@ -69,7 +69,7 @@ def run(call: Call) -> int:
     return stop.status
 
 
-def _check(call: Call) -> list[int]:
+def _check(call: ToolCall) -> list[int]:
     if not call.has(*_REQUIRED):
         names = (*_REQUIRED, "command-config")
         if len(call.words) not in (5, 6):
@@ -93,7 +93,7 @@ def _check(call: Call) -> list[int]:
     return [call.number(name, 0) for name in _LEAST]
 
 
-def _log_ends(call: Call) -> list[TopicPartition]:
+def _log_ends(call: ToolCall) -> list[TopicPartition]:
     """Where the topic's partitions end. A missing topic is created."""
     client, topic = call.client, call.text("topic", "")
     if topic not in client.retry(client.metadata).topics:
@@ -142,7 +142,7 @@ def _receive(receiver: Receiver, *, takes_end: bool = False) -> Any:
     raise ToolError(f"poll() timed out before finding a result (timeout:[{RECEIVE_TIMEOUT_MS}ms])")
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         options.BROKERS,
         Option("topic", "A topic that no other producer writes to; it is created if it is missing.", "TOPIC"),

@@ -7,8 +7,8 @@ from typing import Final
 from kafkalab.engine.common.features import FEATURE_ORDER, METADATA_VERSION_FEATURE, SUPPORTED_FEATURES, default_level, unmet_dependency
 from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS, metadata_version, metadata_version_named, names_of_metadata_versions
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, did_you_mean
 from kafkalab.tools.frame.options import Option
 
@@ -34,13 +34,13 @@ def parse_level(text: str) -> tuple[str, int]:
         raise ToolError(f"Can't parse feature=level string {text}: unable to parse {level} as a short.", hint=hint) from e
 
 
-def _version_mapping(call: Call) -> None:
+def _version_mapping(call: ToolCall) -> None:
     release = call.text("release-version", METADATA_VERSIONS[-1].name)
     for name, level in levels_of_release(release).items():
         call.print(f"{name}={level}" + (f" ({release})" if name == METADATA_VERSION_FEATURE else ""), {"feature": name, "level": level})
 
 
-def _feature_dependencies(call: Call) -> None:
+def _feature_dependencies(call: ToolCall) -> None:
     for name, level in map(parse_level, call.texts("feature")):
         title, needed = f"{name}={level}", METADATA_VERSIONS[0]
         if name == METADATA_VERSION_FEATURE:
@@ -59,12 +59,12 @@ def _feature_dependencies(call: Call) -> None:
 
 
 LOOK_UPS: Final = {
-    "version-mapping": Command(
+    "version-mapping": ToolCommand(
         [Option("release-version", "Such as 4.1 or 4.1-IV0; by default the newest.", "RELEASE", aliases=("r",))],
         _version_mapping,
         "Print the feature levels of a release.",
     ),
-    "feature-dependencies": Command(
+    "feature-dependencies": ToolCommand(
         [Option("feature", "May be repeated.", "NAME=LEVEL", aliases=("f",), required=True)],
         _feature_dependencies,
         "Print what a feature level depends on.",

@@ -10,8 +10,8 @@ from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, SUPPORTED_
 from kafkalab.engine.common.metadata_versions import metadata_version
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.feature_levels import LOOK_UPS, levels_of_release, parse_level
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, did_you_mean, refusal
 from kafkalab.tools.frame.java import hash_order
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 _UPGRADE, _SAFE_DOWNGRADE, _UNSAFE_DOWNGRADE = 1, 2, 3
 
 
-def _describe(call: Call) -> None:
+def _describe(call: ToolCall) -> None:
     node_id = call.number("node-id")
     if node_id is not None and node_id < 0:
         raise ToolError(f"Invalid node id {node_id}: must be non-negative.")
@@ -49,7 +49,7 @@ def _level_text(feature: str, level: int) -> str:
     return version.name if (version := metadata_version(level)) else f"UNKNOWN {level}"
 
 
-def _wanted_levels(call: Call) -> dict[str, int]:
+def _wanted_levels(call: ToolCall) -> dict[str, int]:
     if (release := call.text("release-version")) is not None:
         if call.has("metadata", "feature"):
             raise ToolError("Can not specify `release-version` with other feature flags.")
@@ -73,7 +73,7 @@ def _wanted_levels(call: Call) -> dict[str, int]:
     return levels
 
 
-def _send_update(call: Call, levels: Mapping[str, int]) -> dict[str, ToolError]:
+def _send_update(call: ToolCall, levels: Mapping[str, int]) -> dict[str, ToolError]:
     """The failures, by feature."""
     client, downgrade = call.client, _UNSAFE_DOWNGRADE if call.has("unsafe") else _SAFE_DOWNGRADE
     kind = _UPGRADE if call.subcommand == "upgrade" else downgrade
@@ -95,7 +95,7 @@ def _send_update(call: Call, levels: Mapping[str, int]) -> dict[str, ToolError]:
     return {one.feature: refusal(one.error_code, one.error_message) for one in getattr(response, "results", ()) if one.error_code}
 
 
-def _update(call: Call) -> None:
+def _update(call: ToolCall) -> None:
     verb, is_dry, levels = call.subcommand, call.has("dry-run"), _wanted_levels(call)
     failures = _send_update(call, levels)
     for name, level in sorted(levels.items()):
@@ -118,13 +118,13 @@ _TARGETS: Final = (
     Option("metadata", "Only metadata.version, to its level in a release. Deprecated.", "RELEASE"),
 )
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [BOOTSTRAP_SERVER, BOOTSTRAP_CONTROLLER, COMMAND_CONFIG],
     subcommands={
-        "describe": Command([Option("node-id", "The node to ask.", "ID")], _describe, "Print the supported and the present levels."),
-        "upgrade": Command([*_TARGETS, _DRY_RUN], _update, "Raise levels."),
-        "downgrade": Command([*_TARGETS, _UNSAFE, _DRY_RUN], _update, "Lower levels."),
-        "disable": Command([Option("feature", "May be repeated.", "NAME"), _UNSAFE, _DRY_RUN], _update, "Lower levels to 0."),
+        "describe": ToolCommand([Option("node-id", "The node to ask.", "ID")], _describe, "Print the supported and the present levels."),
+        "upgrade": ToolCommand([*_TARGETS, _DRY_RUN], _update, "Raise levels."),
+        "downgrade": ToolCommand([*_TARGETS, _UNSAFE, _DRY_RUN], _update, "Lower levels."),
+        "disable": ToolCommand([Option("feature", "May be repeated.", "NAME"), _UNSAFE, _DRY_RUN], _update, "Lower levels to 0."),
         **LOOK_UPS,
     },
     argparse=True,

@@ -9,8 +9,8 @@ from typing import Final, NamedTuple
 from kafkalab.engine.client.offsets import list_each_offset
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, as_tool_error, did_you_mean
 from kafkalab.tools.frame.java import parse_int, split, topic_pattern
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
@@ -36,7 +36,7 @@ class _Rule(NamedTuple):
     partitions: Container[int]
 
 
-def _timestamp(call: Call) -> int:
+def _timestamp(call: ToolCall) -> int:
     text = call.text("time", "latest")
     try:
         timestamp = _PLACES.get(text) or parse_int(text, 64)
@@ -58,7 +58,7 @@ def _rule(text: str) -> _Rule:
     return _Rule(topic_pattern(topics or ".*"), partitions)
 
 
-def _rules(call: Call) -> list[_Rule]:
+def _rules(call: ToolCall) -> list[_Rule]:
     if call.has("topic-partitions"):
         if call.has("topic", "partitions"):
             raise ToolError("--topic-partitions cannot be used with --topic or --partitions")
@@ -71,7 +71,7 @@ def _rules(call: Call) -> list[_Rule]:
     return [_Rule(topic_pattern(call.text("topic", ".*")), partitions)]
 
 
-def _matching(call: Call, rules: Sequence[_Rule]) -> list[TopicPartition]:
+def _matching(call: ToolCall, rules: Sequence[_Rule]) -> list[TopicPartition]:
     topics = call.client.retry(call.client.metadata).topics
     named = [
         (topic, rule)
@@ -91,7 +91,7 @@ def _matching(call: Call, rules: Sequence[_Rule]) -> list[TopicPartition]:
     raise ToolError("Could not match any topic-partitions with the specified filters", hint=hint)
 
 
-def _run(call: Call) -> int:
+def _run(call: ToolCall) -> int:
     timestamp, rules = _timestamp(call), _rules(call)
     call.properties["client.id"] = "GetOffsetShell"
     partitions = _matching(call, rules)
@@ -114,7 +114,7 @@ def _run(call: Call) -> int:
     return lenient_status(call, failures)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER._replace(required=True),
         COMMAND_CONFIG,

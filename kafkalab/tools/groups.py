@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.client.group_descriptions import CONSUMER_PROTOCOLS, list_groups
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import UsageError
 from kafkalab.tools.frame.java import hash_order, string_hash
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
@@ -14,7 +14,7 @@ from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Optio
 _TYPES: Final = ("classic", "consumer", "share", "streams")
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     call.one_of("list", message="Command must include exactly one action: --list.")
     if call.text("group-type", "classic").lower() not in _TYPES:
         raise UsageError("--group-type must be a valid group type.", hint=f"The types are {', '.join(_TYPES)}.")
@@ -33,7 +33,7 @@ def _run(call: Call) -> None:
         )
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER._replace(required=True),
         COMMAND_CONFIG,

@@ -12,8 +12,8 @@ from contextlib import closing
 from typing import Final, NoReturn
 
 from kafkalab.engine.client.errors import ClientError
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error
 from kafkalab.tools.frame.parser import check_complete, parse
 from kafkalab.tools.table import TOOLS, load
@@ -26,7 +26,7 @@ EXIT_INTERRUPTED: Final = 130
 def run(name: str, words: Sequence[str], program: str | None = None) -> int:
     """Run a tool on the standard streams, and return its exit status."""
     tool = load(name)
-    with closing(Call(program or f"kafka-{name}.sh", argparse=tool.argparse)) as call:
+    with closing(ToolCall(program or f"kafka-{name}.sh", argparse=tool.argparse)) as call:
         try:
             command = parse(tool, words, call)
             if (tool.needs_arguments and not words) or call.has("help"):
@@ -84,7 +84,7 @@ def _stray_words(words: Sequence[str]) -> str:
     return f"{count} ignored. Put quotes around a value with blanks or *."
 
 
-def _help(name: str, tool: Command, call: Call) -> int:
+def _help(name: str, tool: ToolCommand, call: ToolCall) -> int:
     from kafkalab.tools.frame.usage import help_lines
 
     # Kafka's scripts that use jopt-simple treat --help as a failure.
@@ -94,7 +94,7 @@ def _help(name: str, tool: Command, call: Call) -> int:
     return 0 if succeeds else 1
 
 
-def _report(tool: Command, call: Call, error: ToolError) -> int:
+def _report(tool: ToolCommand, call: ToolCall, error: ToolError) -> int:
     if isinstance(error, UsageError):
         call.warn(f"{call.program}: error: {error.message}" if tool.argparse else error.message)
         call.hint(error.hint or f"{call.program} {call.subcommand}".rstrip() + " --help lists the options.")

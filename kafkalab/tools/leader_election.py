@@ -13,8 +13,8 @@ from kafkalab.engine.client.partition_requests import checked
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call, load_properties
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall, load_properties
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, refusal
 from kafkalab.tools.frame.java import show
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
@@ -34,7 +34,7 @@ _REFUSALS: Final[Mapping[Errors | None, str]] = {
 }
 
 
-def _partitions(call: Call) -> list[TopicPartition] | None:
+def _partitions(call: ToolCall) -> list[TopicPartition] | None:
     scope = call.one_of(*_SCOPES, message=f"One and only one of the following options is required: {', '.join(_SCOPES)}")
     if scope == "topic":
         if not call.has("partition"):
@@ -53,7 +53,7 @@ def _partitions(call: Call) -> list[TopicPartition] | None:
     return partitions
 
 
-def _elect(call: Call, kind: str, partitions: list[TopicPartition] | None) -> dict[TopicPartition, Any]:
+def _elect(call: ToolCall, kind: str, partitions: list[TopicPartition] | None) -> dict[TopicPartition, Any]:
     topics = None if partitions is None else by_topic(((one, one.partition) for one in partition_order(partitions)), "topic")
     body: ElectLeadersRequest.Body = {
         "election_type": _TYPES.index(kind),
@@ -85,7 +85,7 @@ def _cause(client: KafkaClient, partition: TopicPartition, error: ToolError) -> 
     return error.hint or partition_hint(client, partition)
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     if missing := [name for name in ("bootstrap-server", "election-type") if not call.has(name)]:
         raise UsageError(f"Missing required option(s): {', '.join(missing)}")
     call.forbid("admin.config", "command-config")
@@ -103,7 +103,7 @@ def _run(call: Call) -> None:
     _print_results(call, kind, results)
 
 
-def _print_results(call: Call, kind: str, results: Mapping[TopicPartition, Any]) -> None:
+def _print_results(call: ToolCall, kind: str, results: Mapping[TopicPartition, Any]) -> None:
     successes = {
         Errors.NONE: f"Successfully completed leader election ({kind})",
         Errors.ELECTION_NOT_NEEDED: "Valid replica already elected",
@@ -123,7 +123,7 @@ def _print_results(call: Call, kind: str, results: Mapping[TopicPartition, Any])
         raise ToolError(f"{len(failed)} replica(s) could not be elected")
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER,
         COMMAND_CONFIG,

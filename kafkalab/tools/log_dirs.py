@@ -10,8 +10,8 @@ from kafkalab.engine.client.log_dirs import describe_log_dirs
 from kafkalab.engine.client.partition_requests import by_partition
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.error_texts import exception_name
 from kafkalab.tools.frame.errors import ToolError, refusal
 from kafkalab.tools.frame.java import hash_order
@@ -54,7 +54,7 @@ def _data(directory: Any, logs: Mapping[TopicPartition, Any]) -> dict[str, objec
     }
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     call.properties.setdefault("client.id", "log-dirs-tool")
     topics = {one.strip() for one in call.text("topic-list", "").split(",")} - {""}
     wanted = broker_ids(call)
@@ -82,7 +82,7 @@ def _run(call: Call) -> None:
         call.hint(partition_hint(call.client, TopicPartition(topic, 0)))
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER._replace(required=True),
         COMMAND_CONFIG,

@@ -16,8 +16,8 @@ from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_from_text, uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call, load_properties
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall, load_properties
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, refusal
 from kafkalab.tools.frame.java import parse_int, split
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
@@ -39,7 +39,7 @@ def _endpoint(name: str, host: str, port: int) -> str:
     return f"{name}://{address_text(host, port)}"
 
 
-def _describe(call: Call) -> None:
+def _describe(call: ToolCall) -> None:
     call.one_of("bootstrap-server", "bootstrap-controller")
     if not call.has("status", "replication"):
         raise ToolError("One of --status or --replication must be specified with describe sub-command")
@@ -70,7 +70,7 @@ def _describe(call: Call) -> None:
 
 
 def _print_status(
-    call: Call, quorum: DescribeQuorumResponse.Partition, leader: DescribeQuorumResponse.CurrentVoter, nodes: Sequence[Any]
+    call: ToolCall, quorum: DescribeQuorumResponse.Partition, leader: DescribeQuorumResponse.CurrentVoter, nodes: Sequence[Any]
 ) -> None:
     endpoints = {node.node_id: [_endpoint(one.name, one.host, one.port) for one in node.listeners] for node in nodes}
 
@@ -97,7 +97,7 @@ def _print_status(
     call.print("\n".join(lines), status)
 
 
-def _print_replication(call: Call, quorum: DescribeQuorumResponse.Partition, leader: DescribeQuorumResponse.CurrentVoter) -> None:
+def _print_replication(call: ToolCall, quorum: DescribeQuorumResponse.Partition, leader: DescribeQuorumResponse.CurrentVoter) -> None:
     now_ms = int(time.time() * 1000)
 
     def moment(timestamp_ms: int) -> int | str:
@@ -163,7 +163,7 @@ def _listeners(settings: Mapping[str, str]) -> list[dict[str, Any]]:
         raise ToolError(f"Cannot find information about controller listener name: {e.args[0]}", hint="Add it to listeners.") from e
 
 
-def _change_voters(call: Call, api_key: Api, node_id: int, directory_id: uuid.UUID, **fields: object) -> dict[str, object]:
+def _change_voters(call: ToolCall, api_key: Api, node_id: int, directory_id: uuid.UUID, **fields: object) -> dict[str, object]:
     """Send the request unless this is a dry run, and return the result for ``--json``."""
     call.one_of("bootstrap-server", "bootstrap-controller")
     client = call.client
@@ -179,7 +179,7 @@ def _change_voters(call: Call, api_key: Api, node_id: int, directory_id: uuid.UU
     return {"id": node_id, "directory_id": uuid_to_text(directory_id), "dry_run": call.has("dry-run")}
 
 
-def _add(call: Call) -> None:
+def _add(call: ToolCall) -> None:
     if not call.has("command-config"):
         message = "You must supply the configuration file of the controller you are adding when using add-controller."
         raise ToolError(message, hint="Give it with --command-config.")
@@ -190,7 +190,7 @@ def _add(call: Call) -> None:
     call.print(f"{done} with directory id {data['directory_id']} and endpoints: {', '.join(endpoints)}", {**data, "endpoints": endpoints})
 
 
-def _remove(call: Call) -> None:
+def _remove(call: ToolCall) -> None:
     node_id, text = call.number("controller-id", 0), call.text("controller-directory-id", "")
     if node_id < 0:
         raise ToolError(f"Invalid negative --controller-id: {node_id}")
@@ -204,11 +204,11 @@ def _remove(call: Call) -> None:
 
 
 _DRY_RUN: Final = Option("dry-run", "Only show what would be done.")
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [BOOTSTRAP_SERVER, BOOTSTRAP_CONTROLLER, COMMAND_CONFIG],
     argparse=True,
     subcommands={
-        "describe": Command(
+        "describe": ToolCommand(
             [
                 Option("status", "Show the leader, the high watermark and the members."),
                 Option("replication", "Show how far each node has copied the metadata log."),
@@ -217,8 +217,8 @@ COMMAND: Final = Command(
             _describe,
             "Show the state of the quorum.",
         ),
-        "add-controller": Command([_DRY_RUN], _add, "Make the running controller that --command-config describes a voter."),
-        "remove-controller": Command(
+        "add-controller": ToolCommand([_DRY_RUN], _add, "Make the running controller that --command-config describes a voter."),
+        "remove-controller": ToolCommand(
             [
                 Option("controller-id", "The node id of the voter.", "ID", aliases=("i",), required=True),
                 Option("controller-directory-id", "Its directory id, as describe shows it.", "ID", aliases=("d",), required=True),

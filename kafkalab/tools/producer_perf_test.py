@@ -22,8 +22,8 @@ from kafkalab.tools.clients.measuring import MIB, percentile, random_letters
 from kafkalab.tools.clients.sender import Sender
 from kafkalab.tools.clients.settings import INT_MAX
 from kafkalab.tools.clients.stopping import Stop
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ILLEGAL_ARGUMENT, ToolError, UsageError
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
 
@@ -33,7 +33,7 @@ _PROPERTY: Final = options.COMMAND_PROPERTY._replace(value="KEY=VALUE...")
 _PERCENTILES: Final = ("50", "95", "99", "99.9")
 
 
-def run(call: Call) -> int:
+def run(call: ToolCall) -> int:
     count, warmup, throughput = _check(call)
     payloads = _payloads(call, count)
     properties = _properties(call)
@@ -68,7 +68,7 @@ def run(call: Call) -> int:
     return stop.status
 
 
-def _check(call: Call) -> tuple[int, int, float]:
+def _check(call: ToolCall) -> tuple[int, int, float]:
     call.one_of("record-size", "payload-file", "payload-monotonic")
     for name in ("num-records", "record-size", "transaction-duration-ms", "reporting-interval"):
         if call.number(name, 1, bits=32 if name == "record-size" else 64) <= 0:
@@ -87,7 +87,7 @@ def _check(call: Call) -> tuple[int, int, float]:
         raise UsageError(f"argument --throughput: could not convert '{call.text('throughput')}'", hint="Give a number, or -1.") from None
 
 
-def _properties(call: Call) -> dict[str, str]:
+def _properties(call: ToolCall) -> dict[str, str]:
     names = {"producer-props": "command-property", "producer.config": "command-config"}
     options.accept_older(call, names, notice=options.HAS_BEEN_DEPRECATED, conflict="--{new} and --{old} cannot be specified together.")
     for text in call.texts("command-property"):
@@ -101,7 +101,7 @@ def _properties(call: Call) -> dict[str, str]:
     return properties
 
 
-def _payloads(call: Call, count: int) -> Iterator[bytes]:
+def _payloads(call: ToolCall, count: int) -> Iterator[bytes]:
     if size := call.number("record-size"):
         pool = random_letters(size * min(count, POOL_BYTES // size + 1))
         return itertools.cycle(pool[start : start + size] for start in range(0, len(pool), size))
@@ -143,7 +143,7 @@ class _Period:
 
 
 class _Meter:
-    def __init__(self, call: Call) -> None:
+    def __init__(self, call: ToolCall) -> None:
         self._call = call
         self._interval_s = call.number("reporting-interval", 5000, bits=64) / 1000
         self.periods = [_Period()]
@@ -195,7 +195,7 @@ class _Meter:
         self._failures[error.code()] += 1
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         options.BROKERS,
         options.TOPIC_TO_WRITE,

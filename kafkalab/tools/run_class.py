@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.tools import launch
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError, did_you_mean
 from kafkalab.tools.frame.options import Option
 
@@ -52,7 +52,7 @@ _SUCCESSORS: Final = {
 """For classes that Kafka has removed and old tutorials still show."""
 
 
-def _run_class(call: Call) -> int:
+def _run_class(call: ToolCall) -> int:
     if not call.words:
         raise UsageError(f"USAGE: {call.program} [-daemon] [-name servicename] [-loggc] classname [opts]")
     class_name, *words = call.words
@@ -75,7 +75,7 @@ def _why_not(simple_name: str) -> str:
     return f"This is KafkaLab, which runs no Java: it knows only the classes of its own tools. {near or 'kafkalab --help lists the tools.'}"
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         Option("daemon", "With kafka.Kafka: run in the background; also -daemon."),
         Option("name", "Accepted, without effect.", "NAME"),

@@ -9,16 +9,16 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import Option
 
 
-def _start(call: Call) -> int:
+def _start(call: ToolCall) -> int:
     from kafkalab.engine.cluster.errors import HostError
-    from kafkalab.engine.cluster.log_format import log_to_stderr
-    from kafkalab.engine.cluster.settings import read_settings
+    from kafkalab.engine.cluster.plan.settings import read_settings
+    from kafkalab.engine.cluster.processes.log_format import log_to_stderr
     from kafkalab.engine.cluster.single_node import NotFormatted, single_node_spec
     from kafkalab.tools.servers import daemon, foreground
 
@@ -46,13 +46,13 @@ def _start(call: Call) -> int:
     return 0
 
 
-def _say(call: Call, line: str) -> None:
+def _say(call: ToolCall, line: str) -> None:
     with suppress(OSError):  # The node continues when the reader has closed the pipe.
         call.print(line, {"message": line})
         sys.stdout.flush()
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         Option("daemon", "Run in the background, with the output in a file; also -daemon."),
         Option("override", "A setting that replaces the file's; may be repeated.", "KEY=VALUE"),

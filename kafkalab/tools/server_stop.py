@@ -7,18 +7,18 @@ import time
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import Option
-from kafkalab.tools.servers.registry import RunningNode, Stop, running_nodes
+from kafkalab.tools.servers.registry import RunningNode, StopRequest, running_nodes
 
 WAIT_S: Final = 120.0
 POLL_S: Final = 0.05
 _ROLES: Final = ("broker", "controller", "broker,controller")
 
 
-def _stop(call: Call) -> int:
+def _stop(call: ToolCall) -> int:
     running = running_nodes()
     chosen = _chosen(call, running)
     if not chosen:
@@ -29,12 +29,12 @@ def _stop(call: Call) -> int:
     kills = os.environ.get("SIGNAL", "").upper() in ("KILL", "SIGKILL", "9")
     controllers = [node for node in chosen if "controller" in node.roles]
     # Brokers go first: their controlled shutdown needs the controllers.
-    _end(call, [node for node in chosen if node not in controllers], Stop.KILL if kills else Stop.IN_ORDER)
-    _end(call, controllers, Stop.KILL if kills else Stop.WITH_QUORUM if len(controllers) > 1 else Stop.IN_ORDER)
+    _end(call, [node for node in chosen if node not in controllers], StopRequest.KILL if kills else StopRequest.IN_ORDER)
+    _end(call, controllers, StopRequest.KILL if kills else StopRequest.WITH_QUORUM if len(controllers) > 1 else StopRequest.IN_ORDER)
     return 0
 
 
-def _chosen(call: Call, running: Sequence[RunningNode]) -> list[RunningNode]:
+def _chosen(call: ToolCall, running: Sequence[RunningNode]) -> list[RunningNode]:
     """As in Kafka, an id outranks a role, and a node's roles must be exactly those given."""
     node_id, role = call.number("node-id"), call.text("process-role")
     if call.words:
@@ -54,7 +54,7 @@ def _chosen(call: Call, running: Sequence[RunningNode]) -> list[RunningNode]:
     return [node for node in running if node.roles == roles]
 
 
-def _end(call: Call, nodes: Sequence[RunningNode], request: Stop) -> None:
+def _end(call: ToolCall, nodes: Sequence[RunningNode], request: StopRequest) -> None:
     for node in nodes:
         node.ask(request)
     deadline = time.monotonic() + WAIT_S
@@ -68,7 +68,7 @@ def _end(call: Call, nodes: Sequence[RunningNode], request: Stop) -> None:
         call.data({"node_id": node.node_id, "roles": sorted(node.roles), "pid": node.pid})
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         Option("node-id", "Only the node with this id.", "ID"),
         Option("process-role", "Only the nodes with exactly these roles.", "ROLES", choices=_ROLES),

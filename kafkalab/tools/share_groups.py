@@ -10,8 +10,8 @@ from kafkalab.engine.client.partition_requests import by_partition, error_of
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, refusal
 from kafkalab.tools.group_tools.committed import GROUP_ERRORS
 from kafkalab.tools.group_tools.newer_types import NewerGroupTool
@@ -25,7 +25,7 @@ from kafkalab.tools.group_tools.options import (
     require_mode,
     takes_one_of,
 )
-from kafkalab.tools.group_tools.resets import Reset, named_partitions, print_resets
+from kafkalab.tools.group_tools.resets import RequestedReset, named_partitions, print_resets
 from kafkalab.tools.group_tools.tool import STOP_MEMBERS, Row
 from kafkalab.tools.operations.lookups import known
 
@@ -96,7 +96,7 @@ class _ShareGroups(NewerGroupTool):
         except ToolError as e:
             # Only these failures end Kafka's tool with status 1.
             raise UsageError(e.message, hint=e.hint, error=e.error) from e
-        offsets = Reset(self).offsets(group, named_partitions(self.client, topics) if topics else self._offsets(group), {})
+        offsets = RequestedReset(self).offsets(group, named_partitions(self.client, topics) if topics else self._offsets(group), {})
         if self.call.has("execute"):
             starts = ((one, {"partition_index": one.partition, "start_offset": offset}) for one, offset in offsets.items())
             body: AlterShareGroupOffsetsRequest.Body = {"group_id": group, "topics": by_topic(starts, "topic_name")}
@@ -118,7 +118,7 @@ class _ShareGroups(NewerGroupTool):
         self.table("TOPIC:15+, STATUS:0", rows)
 
 
-def _run(call: Call) -> int:
+def _run(call: ToolCall) -> int:
     action = call.one_of(*ACTIONS, message=f"Command must include exactly one action: --{', --'.join(ACTIONS)}.")
     if action == "delete":
         both = "Option [delete] takes either [group] or [all-groups], not both."
@@ -134,6 +134,6 @@ def _run(call: Call) -> int:
     return _ShareGroups(call).run(action)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [*GROUP_OPTIONS, *TOPIC_OPTIONS, *BASIC_TARGETS], _run, examples=["--bootstrap-server localhost:9092 --describe --group workers"]
 )

@@ -12,8 +12,8 @@ from kafkalab.engine.client.partition_requests import error_of
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error
 from kafkalab.tools.frame.java import show
 from kafkalab.tools.frame.options import Option
@@ -194,7 +194,7 @@ class _StreamsGroups(NewerGroupTool):
         return deleted
 
 
-def _run(call: Call) -> int:
+def _run(call: ToolCall) -> int:
     action = call.one_of(*ACTIONS, message=f"Command must include exactly one action: --{', --'.join(ACTIONS[:-1])}, or --{ACTIONS[-1]}.")
     if action == "delete" and call.has(*_INPUTS):
         raise UsageError(
@@ -217,7 +217,7 @@ def _run(call: Call) -> int:
     return _StreamsGroups(call).run(action)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         *GROUP_OPTIONS,
         TOPIC_OPTIONS[0]._replace(name="input-topic"),

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
-    from kafkalab.tools.frame.command import Command
+    from kafkalab.tools.frame.command import ToolCommand
 
 TOOLS: Final[Mapping[str, str]] = {
     "acls": "List, add and remove access rules.",
@@ -46,9 +46,9 @@ TOOLS: Final[Mapping[str, str]] = {
 """Summaries by name; ``log-dirs`` is Kafka's ``kafka-log-dirs.sh`` and the module ``kafkalab.tools.log_dirs``."""
 
 
-def load(name: str) -> Command:
+def load(name: str) -> ToolCommand:
     """Import a tool."""
-    command: Command = importlib.import_module(f"kafkalab.tools.{name.replace('-', '_')}").COMMAND
+    command: ToolCommand = importlib.import_module(f"kafkalab.tools.{name.replace('-', '_')}").COMMAND
     return command
 
 

@@ -21,8 +21,8 @@ from kafkalab.engine.client.transactions import (
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, as_tool_error
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 from kafkalab.tools.operations.lookups import (
@@ -47,7 +47,7 @@ _CAUSES: Final[Mapping[Errors | None, str]] = {
 
 
 @contextmanager
-def _trying_to(call: Call, action: str, partition: TopicPartition | None = None) -> Iterator[None]:
+def _trying_to(call: ToolCall, action: str, partition: TopicPartition | None = None) -> Iterator[None]:
     try:
         yield
     except ClientError as e:
@@ -56,7 +56,7 @@ def _trying_to(call: Call, action: str, partition: TopicPartition | None = None)
         raise ToolError(f"Failed to {action}: {error.message}", hint=hint, error=error.error) from e
 
 
-def _table(call: Call, header: str, rows: Iterable[Sequence[object]]) -> None:
+def _table(call: ToolCall, header: str, rows: Iterable[Sequence[object]]) -> None:
     shown = [row if call.is_json else [commas(one) if isinstance(one, list) else str(one) for one in row] for row in rows]
     call.table(header.split(), shown, separator="\t", end="\t")
 
@@ -65,18 +65,18 @@ def _age_ms(timestamp_ms: int) -> int:
     return int(time.time() * 1000) - timestamp_ms
 
 
-def _partition(call: Call) -> TopicPartition:
+def _partition(call: ToolCall) -> TopicPartition:
     return TopicPartition(call.text("topic", ""), call.number("partition", 0))
 
 
-def _broker(call: Call) -> int | None:
+def _broker(call: ToolCall) -> int | None:
     broker = call.number("broker-id")
     if broker is not None and broker not in (brokers := brokers_in_service(call.client)):
         call.hint(in_service_hint(brokers))
     return broker
 
 
-def _list(call: Call) -> None:
+def _list(call: ToolCall) -> None:
     duration_ms, pattern = call.number("duration-filter", -1, bits=64), call.text("transactional-id-pattern") or None
     with _trying_to(call, "list transactions"):
         if duration_ms >= 0:
@@ -88,7 +88,7 @@ def _list(call: Call) -> None:
     _table(call, "TransactionalId Coordinator ProducerId TransactionState", rows)
 
 
-def _describe(call: Call) -> None:
+def _describe(call: ToolCall) -> None:
     name = call.text("transactional-id", "")
     with _trying_to(call, f"describe transaction state of transactional-id `{name}`"):
         one = describe_transaction(call.client, name)
@@ -111,7 +111,7 @@ def _identity(producer: Any) -> tuple[int, int, int]:
     return producer.producer_id, producer.producer_epoch, producer.coordinator_epoch
 
 
-def _describe_producers(call: Call) -> None:
+def _describe_producers(call: ToolCall) -> None:
     partition, broker = _partition(call), _broker(call)
     with _trying_to(
         call, f"describe producers for partition {partition} on {'leader' if broker is None else f'broker {broker}'}", partition
@@ -121,7 +121,7 @@ def _describe_producers(call: Call) -> None:
     _table(call, "ProducerId ProducerEpoch LatestCoordinatorEpoch LastSequence LastTimestamp CurrentTransactionStartOffset", rows)
 
 
-def _producer_to_abort(call: Call, partition: TopicPartition) -> tuple[int, int, int]:
+def _producer_to_abort(call: ToolCall, partition: TopicPartition) -> tuple[int, int, int]:
     if (offset := call.number("start-offset", bits=64)) is not None:
         with _trying_to(call, f"validate producer state for partition {partition}", partition):
             producers = describe_producers(call.client, [partition])
@@ -141,7 +141,7 @@ def _producer_to_abort(call: Call, partition: TopicPartition) -> tuple[int, int,
     return call.number("producer-id", 0, bits=64), call.number("producer-epoch", 0, bits=16), call.number("coordinator-epoch", 0)
 
 
-def _abort(call: Call) -> None:
+def _abort(call: ToolCall) -> None:
     partition = _partition(call)
     producer_id, epoch, coordinator_epoch = _producer_to_abort(call, partition)
     with _trying_to(call, f"abort transaction of producer {producer_id} with epoch {epoch} in {partition}", partition):
@@ -150,7 +150,7 @@ def _abort(call: Call) -> None:
     call.data({**partition._asdict(), "producer_id": producer_id, "producer_epoch": epoch})
 
 
-def _find_hanging(call: Call) -> None:
+def _find_hanging(call: ToolCall) -> None:
     if not call.has("topic", "broker-id"):
         raise ToolError("The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search")
     if call.has("partition") and not call.has("topic"):
@@ -177,7 +177,7 @@ def _find_hanging(call: Call) -> None:
         call.hint(f"Transactions are open, but their coordinators know them, or they had a write within {minutes} minutes.")
 
 
-def _terminate(call: Call) -> None:
+def _terminate(call: ToolCall) -> None:
     name = call.text("transactionalId", "")
     with _trying_to(call, f"force terminate transactionalId `{name}`"):
         fence_producer(call.client, name)
@@ -190,7 +190,7 @@ _PARTITION: Final = (
 )
 _BROKER: Final = Option("broker-id", "Ask the replicas on this broker, not the leaders.", "ID")
 _ID: Final = Option("transactional-id", "The producer's transactional.id.", "ID", required=True)
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER._replace(required=True),
         COMMAND_CONFIG,
@@ -198,7 +198,7 @@ COMMAND: Final = Command(
     ],
     argparse=True,
     subcommands={
-        "list": Command(
+        "list": ToolCommand(
             [
                 Option("duration-filter", "Only transactions that began longer ago than this.", "MS"),
                 Option("transactional-id-pattern", "Only ids that match this regular expression.", "REGEX"),
@@ -206,9 +206,9 @@ COMMAND: Final = Command(
             _list,
             "List the transactional ids and their states.",
         ),
-        "describe": Command([_ID], _describe, "Show what the coordinator knows of a transactional id."),
-        "describe-producers": Command([*_PARTITION, _BROKER], _describe_producers, "Show the producers that a partition remembers."),
-        "abort": Command(
+        "describe": ToolCommand([_ID], _describe, "Show what the coordinator knows of a transactional id."),
+        "describe-producers": ToolCommand([*_PARTITION, _BROKER], _describe_producers, "Show the producers that a partition remembers."),
+        "abort": ToolCommand(
             [
                 *_PARTITION,
                 Option("start-offset", "The transaction's first offset, as find-hanging shows it.", "OFFSET"),
@@ -219,7 +219,7 @@ COMMAND: Final = Command(
             _abort,
             "Write an abort marker for a hanging transaction into one partition.",
         ),
-        "find-hanging": Command(
+        "find-hanging": ToolCommand(
             [
                 *(one._replace(required=False) for one in _PARTITION),
                 _BROKER,
@@ -228,7 +228,7 @@ COMMAND: Final = Command(
             _find_hanging,
             "Find open transactions that no coordinator will end.",
         ),
-        "forceTerminateTransaction": Command(
+        "forceTerminateTransaction": ToolCommand(
             [_ID._replace(name="transactionalId")], _terminate, "Abort a transaction and fence its producer."
         ),
     },

@@ -14,13 +14,13 @@ from kafkalab.tools.clients.events import accept_config, content_of, print_event
 from kafkalab.tools.clients.receiver import Receiver
 from kafkalab.tools.clients.settings import number
 from kafkalab.tools.clients.stopping import Stop
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
 
 
-def run(call: Call) -> int:
+def run(call: ToolCall) -> int:
     accept_config(call, "consumer.config")
     properties = _properties(call)
     limit, batch_max = call.number("max-messages", -1), number(properties, "max.poll.records", 500, least=1)
@@ -39,7 +39,7 @@ def run(call: Call) -> int:
     return stop.status
 
 
-def _properties(call: Call) -> dict[str, str]:
+def _properties(call: ToolCall) -> dict[str, str]:
     protocol = call.text("group-protocol", "classic").lower()
     given = {
         "group.id": call.text("group-id"),
@@ -56,7 +56,7 @@ def _properties(call: Call) -> dict[str, str]:
 
 
 class _Verifier:
-    def __init__(self, call: Call, receiver: Receiver) -> None:
+    def __init__(self, call: ToolCall, receiver: Receiver) -> None:
         self._receiver = receiver
         self._topic = call.text("topic", "")
         self._is_verbose, self._commits = call.has("verbose"), not call.has("enable-autocommit")
@@ -111,7 +111,7 @@ def _named(partitions: Iterable[TopicPartition]) -> list[dict[str, object]]:
     return [{"topic": one.topic, "partition": one.partition} for one in partitions]
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         options.BROKERS._replace(required=True),
         options.TOPIC_TO_READ._replace(required=True),

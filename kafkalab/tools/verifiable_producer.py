@@ -12,13 +12,13 @@ from kafkalab.tools.clients.connection import failure_of
 from kafkalab.tools.clients.events import accept_config, content_of, print_event
 from kafkalab.tools.clients.sender import Sender
 from kafkalab.tools.clients.stopping import Stop
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
 
 
-def run(call: Call) -> int:
+def run(call: ToolCall) -> int:
     call.one_of("bootstrap-server")
     if (acks := call.number("acks", -1)) not in (0, 1, -1):
         raise UsageError(f"argument --acks: invalid choice: '{acks}' (choose from {{0,1,-1}})")
@@ -60,7 +60,7 @@ def run(call: Call) -> int:
     return stop.status
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         options.BROKERS,
         options.TOPIC_TO_WRITE,

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Final
 
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.remote_host import RemoteClusterHost
+from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.workload.status import WorkloadStatus
 
 WORKLOAD: Final = "kafkalab.workload.traffic:Workload"

@@ -22,8 +22,8 @@ from kafkalab.ui.bridge.preloading import preload_next
 from kafkalab.ui.shell.stage import CLIENTS, GROUP, TOPIC
 from kafkalab.ui.shell.stage import TOPICS as TOPIC_LIST
 from kafkalab.ui.shell.stage_view import StageView
-from tests.support.administration import CONFIG, client_of
-from tests.support.live_window import LiveWindow, open_window
+from tests.support.clients.administration import CONFIG, client_of
+from tests.support.window.live_window import LiveWindow, open_window
 
 TOPICS, PARTITIONS, GROUP_COUNT = 1000, 3, 200
 

@@ -14,7 +14,7 @@ from confluent_kafka.cimpl import NewTopic
 
 from kafkalab.engine.cluster.attached.poller import CPU_SHARE, INTERVAL_S, Poller
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.remote_host import RemoteClusterHost
+from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from tests.support.waiting import wait_for
 

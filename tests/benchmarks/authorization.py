@@ -6,8 +6,8 @@ import time
 import uuid
 from collections.abc import Callable
 
-from kafkalab.engine.broker.quotas.accounts import PRODUCE, Accounts
-from kafkalab.engine.common.acls import Acl, AclOperation, Action, PatternType, Permission, ResourceType
+from kafkalab.engine.broker.quotas.accounts import PRODUCE, QuotaAccounts
+from kafkalab.engine.common.acls import Acl, AclAction, AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataImage
@@ -22,13 +22,13 @@ COUNT = 100_000
 def main() -> None:
     config, image = BrokerConfig({}), MetadataImage()
     image.client_quotas = {(("user", None),): {PRODUCE: 1e6}}
-    authorizer, accounts = Authorizer(config, lambda: True), Accounts(config, image)
+    authorizer, accounts = Authorizer(config, lambda: True), QuotaAccounts(config, image)
     audit = Audit(RefusalsKey(1, False), ManualClock(), NullSink())
-    actions = [Action(f"User:{n % 100}", "127.0.0.1", AclOperation.READ, ResourceType.TOPIC, f"topic-{n}") for n in range(COUNT)]
+    actions = [AclAction(f"User:{n % 100}", "127.0.0.1", AclOperation.READ, ResourceType.TOPIC, f"topic-{n}") for n in range(COUNT)]
     for number, (principal, host, operation, kind, name) in enumerate(actions):
         pattern = PatternType.PREFIXED if number % 2 else PatternType.LITERAL
         authorizer.index.put(uuid.UUID(int=number), Acl(kind, name, pattern, principal, host, operation, Permission.ALLOW))
-    measured: dict[str, Callable[[Action], object]] = {
+    measured: dict[str, Callable[[AclAction], object]] = {
         f"a first decision among {COUNT:,} ACLs": authorizer.denial,
         "a repeated decision": lambda _: authorizer.denial(actions[0]),
         "auditing a refusal in a flood": lambda action: audit.refused(action, Denial("no_acl"), "Fetch", "client"),

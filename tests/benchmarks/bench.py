@@ -30,7 +30,7 @@ sys.path.insert(0, str(ROOT))
 
 from tests.benchmarks import groups, kfake, native_load, storage, throughput  # noqa: E402  found once the path is set
 from tests.benchmarks.table import Side, Table  # noqa: E402
-from tests.support import apache_kafka  # noqa: E402
+from tests.support.apache import apache_kafka  # noqa: E402
 
 LOAD = Path(__file__).with_name("load.py")
 IDLE_S = 5.0

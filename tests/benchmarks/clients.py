@@ -19,8 +19,8 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.ui.shell.stage import CLIENTS
-from tests.support.live_window import open_window
-from tests.support.raw_client import RawClient
+from tests.support.clients.raw_client import RawClient
+from tests.support.window.live_window import open_window
 
 PROGRAMS = 500
 REQUESTS = 20_000

@@ -16,7 +16,7 @@ from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, C
 from kafkalab.engine.protocol.apis import ApiKey
 from tests.benchmarks.storage import Load
 from tests.benchmarks.table import Side, Table
-from tests.support.raw_client import RawClient
+from tests.support.clients.raw_client import RawClient
 
 TOPIC = "wide"
 OFFSETS_TOPIC = "__consumer_offsets"

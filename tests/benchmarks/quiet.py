@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING
 import psutil
 
 from tests.benchmarks.window_figures import Steps, run_program, until, until_ready
-from tests.support.pictures import map_of
+from tests.support.window.pictures import map_of
 
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp

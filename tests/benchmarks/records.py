@@ -23,8 +23,8 @@ from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records.view import RecordsView
 from kafkalab.ui.shell.records_focus import show_records
 from kafkalab.ui.shell.stage import TOPIC
-from tests.support.live_window import LiveWindow, open_window
-from tests.support.sample_records import produce
+from tests.support.clients.sample_records import produce
+from tests.support.window.live_window import LiveWindow, open_window
 
 TOPICS = {"100B": (1_000_000, 100, "none"), "100B-lz4": (500_000, 100, "lz4"), "1kB": (200_000, 1000, "none")}
 FILTERS = ("order-0001234", "key = order-0001234", r"/order-0+12\d4$/", "value.customer = c001234", "value.amount > 9998")

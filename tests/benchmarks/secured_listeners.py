@@ -11,11 +11,11 @@ import psutil
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import Lab
-from kafkalab.engine.client.connection import Connection
+from kafkalab.engine.client.connection import ClientConnection
 from kafkalab.engine.client.errors import AuthenticationFailed
 from kafkalab.engine.client.security import ClientSecurity
-from tests.support.consuming import take
-from tests.support.secured_listeners import Failures, address, librdkafka, login, server_settings
+from tests.support.clients.consuming import take
+from tests.support.clusters.secured_listeners import Failures, address, librdkafka, login, server_settings
 from tests.support.waiting import WAIT_S
 
 RECORD = bytes(100_000)
@@ -60,7 +60,7 @@ def main() -> None:
             with measured(lab, f"{LOGINS} failing logins over TLS"):
                 for _ in range(LOGINS):
                     with suppress(AuthenticationFailed):
-                        Connection(server, "benchmark", WAIT_S, security=wrong)
+                        ClientConnection(server, "benchmark", WAIT_S, security=wrong)
             print(f"lines in the log: {len(failures.seen)}")
 
 

@@ -19,7 +19,7 @@ from typing import Any
 import psutil
 
 from tests.benchmarks.table import Side, Table
-from tests.support import apache_kafka
+from tests.support.apache import apache_kafka
 
 ROOT = Path(__file__).resolve().parents[2]
 COMPACTION_MB = 600

@@ -13,8 +13,8 @@ import time
 
 from kafkalab import Lab
 from kafkalab.tools.launchers import own_command
-from tests.support.apache_kafka import java
-from tests.support.apache_tools import MAIN_CLASSES
+from tests.support.apache.apache_kafka import java
+from tests.support.apache.apache_tools import MAIN_CLASSES
 
 LINES = (
     "topics --list",

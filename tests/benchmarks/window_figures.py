@@ -22,7 +22,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tests.support.pictures import map_of
+from tests.support.window.pictures import map_of
 
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp
@@ -61,7 +61,7 @@ def run_program(course: Callable[[DesktopApp], Steps]) -> None:
     """Start as ``kafkalab app`` does, with the sample traffic off."""
     from kafkalab.cli.imports import modules_that_stay
     from kafkalab.engine.cluster.options import ClusterOptions
-    from kafkalab.engine.cluster.remote_host import start_host_process
+    from kafkalab.engine.cluster.remote.remote_host import start_host_process
 
     process = start_host_process()
     with modules_that_stay():

@@ -21,7 +21,7 @@ from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
 from kafkalab.ui.features.writing.import_dialog import ImportDialog
 from kafkalab.ui.features.writing.job_dialog import JobDialog
 from kafkalab.ui.shell.records_focus import show_records
-from tests.support.live_window import LiveWindow, open_window
+from tests.support.window.live_window import LiveWindow, open_window
 
 REPAINT_EVERY_S = 0.1
 

@@ -24,10 +24,10 @@ from kafkalab.engine.controller.sessions import BrokerSessions
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.result import Result
 from kafkalab.engine.coordinator.writes import PendingWrites
-from kafkalab.engine.log import log as log_module
-from kafkalab.engine.log import recovery, retention
-from kafkalab.engine.log.cleaner import LogCleaner
-from kafkalab.engine.log.producer_state import ProducerState
+from kafkalab.engine.log.compaction.cleaner import LogCleaner
+from kafkalab.engine.log.partition import log as log_module
+from kafkalab.engine.log.partition import recovery, retention
+from kafkalab.engine.log.producers.producer_state import ProducerState
 from kafkalab.engine.metadata import snapshot_generator
 from kafkalab.engine.metadata.image_writer import image_records
 from kafkalab.engine.metadata.snapshot_generator import SnapshotGenerator
@@ -41,11 +41,11 @@ from kafkalab.engine.replica.appender import ReplicaAppender
 from kafkalab.engine.replica.delayed_fetch import FetchOperation, FetchWaiters
 from kafkalab.engine.replica.fetch_item import FetchItem
 from kafkalab.engine.replica.isr import Isr, IsrProposal
-from kafkalab.engine.replica.partition import Partition
+from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.replica.partition_reads import HAS_DATA, NOTHING_NEW
 from kafkalab.engine.replica.registered_brokers import RegisteredBrokers
 from kafkalab.engine.replica.tracking import WaitingFetch
-from kafkalab.engine.simulation.run import Outcomes, RunSettings
+from kafkalab.engine.simulation.run import RunOutcomes, RunSettings
 
 Change = tuple[Any, str, Any]
 """(object, name of its attribute, replacement)."""
@@ -73,7 +73,7 @@ class PlantedBug:
     settings: RunSettings = SHORT
 
 
-def findings(outcomes: Outcomes) -> list[str]:
+def findings(outcomes: RunOutcomes) -> list[str]:
     """The checks that failed in a run: invariants, and anomalies in the clients' history."""
     failed = [] if outcomes.failure is None else [outcomes.failure.kind]
     return failed + [anomaly.kind for anomaly in outcomes.anomalies]
@@ -102,15 +102,15 @@ def _ack_before_replication() -> Sequence[Change]:
 
 
 def _truncate_to_high_watermark() -> Sequence[Change]:
-    right = Partition.become_follower
+    right = HostedPartition.become_follower
 
-    def become_follower(self: Partition, registration: Any) -> bool:
+    def become_follower(self: HostedPartition, registration: Any) -> bool:
         is_new = right(self, registration)
         if is_new and self.log.log_end_offset > self.high_watermark:
             self.truncate_to(self.high_watermark)
         return is_new
 
-    return [(Partition, "become_follower", become_follower)]
+    return [(HostedPartition, "become_follower", become_follower)]
 
 
 def _divergence_not_told() -> Sequence[Change]:
@@ -118,9 +118,9 @@ def _divergence_not_told() -> Sequence[Change]:
 
 
 def _high_watermark_moves_back() -> Sequence[Change]:
-    right = Partition.maybe_advance_high_watermark
+    right = HostedPartition.maybe_advance_high_watermark
 
-    def advance(self: Partition, now_ms: float) -> bool:
+    def advance(self: HostedPartition, now_ms: float) -> bool:
         if not self.is_leader or len(self.isr.committed) < self.isr.min_size:
             return False
         ends = [one.log_end_offset for one in self.isr.remotes.values() if one.log_end_offset >= 0]
@@ -130,7 +130,7 @@ def _high_watermark_moves_back() -> Sequence[Change]:
             return True
         return right(self, now_ms)
 
-    return [(Partition, "maybe_advance_high_watermark", advance)]
+    return [(HostedPartition, "maybe_advance_high_watermark", advance)]
 
 
 def _joining_replica_not_waited_for() -> Sequence[Change]:
@@ -153,7 +153,7 @@ def _joins_isr_while_behind() -> Sequence[Change]:
 
 
 def _read_beyond_high_watermark() -> Sequence[Change]:
-    def read(partition: Partition, fetch: FetchOperation, item: FetchItem, max_bytes: int, min_one: bool) -> Any:
+    def read(partition: HostedPartition, fetch: FetchOperation, item: FetchItem, max_bytes: int, min_one: bool) -> Any:
         high_watermark = partition.high_watermark
         if not fetch.is_follower:
             partition.high_watermark = partition.log.log_end_offset
@@ -162,7 +162,7 @@ def _read_beyond_high_watermark() -> Sequence[Change]:
         finally:
             partition.high_watermark = high_watermark
 
-    def note_consumer_fetch(partition: Partition, fetch: FetchOperation, item: FetchItem) -> int:
+    def note_consumer_fetch(partition: HostedPartition, fetch: FetchOperation, item: FetchItem) -> int:
         found = partition_reads.note_consumer_fetch(partition, fetch, item)
         return HAS_DATA if found == NOTHING_NEW and item.fetch_offset < partition.log.log_end_offset else found
 
@@ -170,12 +170,12 @@ def _read_beyond_high_watermark() -> Sequence[Change]:
 
 
 def _high_watermark_beyond_log() -> Sequence[Change]:
-    def follow(self: Partition, leader_high_watermark: int) -> None:
+    def follow(self: HostedPartition, leader_high_watermark: int) -> None:
         if leader_high_watermark > self.high_watermark:
             self.high_watermark = leader_high_watermark
             self.fetches.wake_consumers(leader_high_watermark, self.log)
 
-    return [(Partition, "follow_high_watermark", follow)]
+    return [(HostedPartition, "follow_high_watermark", follow)]
 
 
 def _session_forgets_partition() -> Sequence[Change]:
@@ -347,20 +347,20 @@ def _unclean_elections() -> Sequence[Change]:
 
 
 def _leader_epochs_not_checked() -> Sequence[Change]:
-    right_check = Partition.check_leader_epoch
+    right_check = HostedPartition.check_leader_epoch
 
-    def note(partition: Partition, fetch: FetchOperation, item: FetchItem, now_ms: float) -> int:
+    def note(partition: HostedPartition, fetch: FetchOperation, item: FetchItem, now_ms: float) -> int:
         told, item.current_leader_epoch = item.current_leader_epoch, -1
         try:
             return partition_reads.note_follower_fetch(partition, fetch, item, now_ms)
         finally:
             item.current_leader_epoch = told
 
-    def check(self: Partition, current_leader_epoch: int) -> None:
+    def check(self: HostedPartition, current_leader_epoch: int) -> None:
         right_check(self, -1)
 
     return [
-        (Partition, "check_leader_epoch", check),
+        (HostedPartition, "check_leader_epoch", check),
         (reader, "note_follower_fetch", note),
         (partition_reads, "diverging_epoch", lambda partition, item: None),
     ]

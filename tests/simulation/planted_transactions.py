@@ -9,8 +9,8 @@ from typing import Any, Final
 from kafkalab.engine.coordinator.held import HeldRecords
 from kafkalab.engine.coordinator.transaction import transitions
 from kafkalab.engine.coordinator.transaction.markers import MarkerSender
-from kafkalab.engine.log.log import Log
-from kafkalab.engine.log.producer_snapshots import ProducerSnapshots
+from kafkalab.engine.log.partition.log import Log
+from kafkalab.engine.log.producers.producer_snapshots import ProducerSnapshots
 from kafkalab.engine.simulation.run import RunSettings
 from tests.simulation.planted import Change, PlantedBug, _followers_do_not_know_producers
 

@@ -15,7 +15,7 @@ from kafkalab.cli import commands
 from kafkalab.engine.simulation import nemesis
 from kafkalab.engine.simulation.history import Anomaly
 from kafkalab.engine.simulation.nemesis import ALTERATIONS, KINDS, Episode, Nemesis, plan
-from kafkalab.engine.simulation.run import Outcomes, RunSettings, run_seed
+from kafkalab.engine.simulation.run import RunOutcomes, RunSettings, run_seed
 from kafkalab.engine.simulation.shrink import shrink
 from kafkalab.engine.simulation.timeline import TimelineError, lines, read_timeline, write_timeline
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS
@@ -115,10 +115,10 @@ def _failing_with(*needed: Episode) -> tuple[list[Sequence[Episode]], object]:
     """A function in place of ``run_seed`` that fails if all of these episodes are included; and its calls."""
     tried: list[Sequence[Episode]] = []
 
-    def run(seed: int, settings: RunSettings, episodes: Sequence[Episode] | None = None) -> Outcomes:
+    def run(seed: int, settings: RunSettings, episodes: Sequence[Episode] | None = None) -> RunOutcomes:
         assert episodes is not None
         tried.append(episodes)
-        outcomes = Outcomes(seed, episodes=list(episodes), virtual_ms=100_000.0)
+        outcomes = RunOutcomes(seed, episodes=list(episodes), virtual_ms=100_000.0)
         if all(one in episodes for one in needed):
             outcomes.anomalies = [Anomaly("lost write", "x", 1)]
         return outcomes
@@ -130,7 +130,7 @@ def _failing_with(*needed: Episode) -> tuple[list[Sequence[Episode]], object]:
 def test_a_failing_run_is_reduced_to_the_necessary_faults(needed: tuple[int, ...]) -> None:
     episodes = [Episode("kill", float(number), 1.0, (1,)) for number in range(32)]
     tried, run = _failing_with(*(episodes[number] for number in needed))
-    failed = Outcomes(9, anomalies=[Anomaly("lost write", "x", 1)], episodes=episodes, virtual_ms=100_000.0)
+    failed = RunOutcomes(9, anomalies=[Anomaly("lost write", "x", 1)], episodes=episodes, virtual_ms=100_000.0)
     smallest = shrink(failed, SETTINGS, run=run)  # type: ignore[arg-type]
     assert smallest.episodes == [episodes[number] for number in needed]
     assert len(tried) <= 60
@@ -139,12 +139,12 @@ def test_a_failing_run_is_reduced_to_the_necessary_faults(needed: tuple[int, ...
 def test_shrinking_keeps_the_same_failure() -> None:
     episodes = [Episode("kill", float(number), 1.0, (1,)) for number in range(4)]
 
-    def run(seed: int, settings: RunSettings, some: Sequence[Episode] | None = None) -> Outcomes:
+    def run(seed: int, settings: RunSettings, some: Sequence[Episode] | None = None) -> RunOutcomes:
         assert some is not None
         kind = "lost write" if len(some) == 4 else "duplicate"
-        return Outcomes(seed, episodes=list(some), anomalies=[Anomaly(kind, "x", 1)])
+        return RunOutcomes(seed, episodes=list(some), anomalies=[Anomaly(kind, "x", 1)])
 
-    failed = Outcomes(9, anomalies=[Anomaly("lost write", "x", 1)], episodes=episodes)
+    failed = RunOutcomes(9, anomalies=[Anomaly("lost write", "x", 1)], episodes=episodes)
     assert shrink(failed, SETTINGS, run=run).episodes == episodes
 
 
@@ -183,7 +183,7 @@ def test_the_command_prints_the_failing_seed_its_faults_and_its_timeline(tmp_pat
     episodes = [Episode("kill", 5.0, 10.0, (1,)), Episode("pause", 8.0, 10.0, (2,)), Episode("cut", 9.0, 10.0, (2, 3))]
     _, run = _failing_with(episodes[1])
 
-    def run_with_all(seed: int, settings: RunSettings, some: Sequence[Episode] | None = None) -> Outcomes:
+    def run_with_all(seed: int, settings: RunSettings, some: Sequence[Episode] | None = None) -> RunOutcomes:
         return run(seed, settings, episodes if some is None else some)  # type: ignore[operator,no-any-return]
 
     monkeypatch.setattr(kafkalab.cli.simulate, "run_seed", run_with_all)

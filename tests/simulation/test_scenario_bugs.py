@@ -9,9 +9,9 @@ from unittest.mock import patch
 
 import pytest
 
-from kafkalab.engine.log import producer_state
-from kafkalab.engine.log.directories import LogDirectories
-from kafkalab.engine.replica.partition import Partition
+from kafkalab.engine.log.manager.directories import LogDirectories
+from kafkalab.engine.log.producers import producer_state
+from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.scenarios.catalogue import find
 from kafkalab.scenarios.scenario import Verdict, play
 from kafkalab.scenarios.sim_stage import SimStage
@@ -70,18 +70,18 @@ def replaced(owner: Any, name: str, replacement: Any) -> Iterator[None]:
 
 
 def test_r5_finds_a_leader_that_knows_only_the_epochs_of_its_records() -> None:
-    with replaced(Partition, "end_offset_for_epoch", lambda self, epoch: self.log.end_offset_for_epoch(epoch)):
+    with replaced(HostedPartition, "end_offset_for_epoch", lambda self, epoch: self.log.end_offset_for_epoch(epoch)):
         verdict = unwatched("R5")
     assert verdict.violation is not None and "has no records, so the response is the end of epoch 0" in verdict.violation, verdict.violation
 
 
 def test_r7_finds_a_high_watermark_that_waits_for_the_next_request() -> None:
-    right = Partition.maybe_advance_high_watermark
+    right = HostedPartition.maybe_advance_high_watermark
 
-    def advance(self: Partition, now_ms: float) -> bool:
+    def advance(self: HostedPartition, now_ms: float) -> bool:
         return self.isr.maximal != {self.node_id} and right(self, now_ms)
 
-    with replaced(Partition, "maybe_advance_high_watermark", advance):
+    with replaced(HostedPartition, "maybe_advance_high_watermark", advance):
         verdict = unwatched("R7")
     assert verdict.violation is not None and "acknowledged when broker 2 has left the ISR" in verdict.violation, verdict.violation
 

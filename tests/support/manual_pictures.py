@@ -22,7 +22,7 @@ from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, TOPIC
 from kafkalab.workload import traffic
-from tests.support.whole_program import Condition, Steps, User, use_program
+from tests.support.window.whole_program import Condition, Steps, User, use_program
 
 PICTURES: Final = Path(__file__).parents[2] / "resources" / "manual" / "pictures"
 WIDTH_PX, HEIGHT_PX = 1366, 768

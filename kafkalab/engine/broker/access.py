@@ -12,7 +12,7 @@ from copy import copy
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.common.acls import CLUSTER_NAME, AclOperation, Action, ResourceType, acl_host
+from kafkalab.engine.common.acls import CLUSTER_NAME, AclAction, AclOperation, ResourceType, acl_host
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.protocol.apis import API_SPECS
 
@@ -62,7 +62,7 @@ class Access:
 
         :raises ApiError: while the ACLs are not loaded. The code is Kafka's; clients would take a refusal for final.
         """
-        action = Action(self._principal, self._host, operation, resource_type, name)
+        action = AclAction(self._principal, self._host, operation, resource_type, name)
         denial = self._authorizer.denial(action)
         if denial is None:
             return True
@@ -74,7 +74,7 @@ class Access:
 
     def allows_on_any(self, operation: AclOperation, resource_type: ResourceType) -> bool:
         """Whether the client may do it to at least one resource of the type."""
-        return self._authorizer.allows_on_any(Action(self._principal, self._host, operation, resource_type, ""))
+        return self._authorizer.allows_on_any(AclAction(self._principal, self._host, operation, resource_type, ""))
 
     def sees_topic(self, name: str) -> bool:
         """Whether a topic that the client has not named may appear in a response."""

@@ -18,7 +18,7 @@ from kafkalab.engine.common.time import Clock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.security.failures import HandshakeError, Reason, shown
-from kafkalab.engine.security.mechanism import SaslServer, Step
+from kafkalab.engine.security.mechanism import SaslServer, SaslStep
 from kafkalab.engine.security.oauthbearer import TokenRefused
 
 
@@ -136,7 +136,7 @@ class SaslGate:
         except TokenRefused as refusal:
             # Reported now, because some clients hang up instead of acknowledging.
             self._connection.report(refusal)
-            self._token_refusal, step = refusal, Step(refusal.answer.encode())
+            self._token_refusal, step = refusal, SaslStep(refusal.answer.encode())
         except HandshakeError as error:
             self._fail(ctx, error)
             return
@@ -150,7 +150,7 @@ class SaslGate:
         else:
             ctx.respond({"error_code": Errors.NONE, "error_message": "", "auth_bytes": step.challenge, "session_lifetime": lifetime_ms})
 
-    def _step(self, info: ConnectionInfo, server: SaslServer, message: bytes) -> Step:
+    def _step(self, info: ConnectionInfo, server: SaslServer, message: bytes) -> SaslStep:
         """The mechanism's next step. A further login on a connection must be that of the same user by the same mechanism."""
         if not info.sasl_mechanism:
             return server.step(message)

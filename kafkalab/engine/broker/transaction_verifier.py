@@ -20,11 +20,11 @@ from kafkalab.engine.protocol.apis import ApiKey
 if TYPE_CHECKING:
     from kafkalab.engine.common.config import BrokerConfig
     from kafkalab.engine.common.time import Clock
-    from kafkalab.engine.log.transaction_checks import Verification
+    from kafkalab.engine.log.producers.transaction_checks import Verification
     from kafkalab.engine.protocol.messages import AddPartitionsToTxnRequest, AddPartitionsToTxnResponse
     from kafkalab.engine.protocol.network import Network
     from kafkalab.engine.replica.hosted import PartitionKey
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
 
 PartitionErrors = Mapping["PartitionKey", Errors]
 
@@ -69,7 +69,7 @@ class TransactionVerifier:
         config: BrokerConfig,
         clock: Clock,
         network: Network,
-        partition: Callable[[PartitionKey], Partition | None],
+        partition: Callable[[PartitionKey], HostedPartition | None],
         coordinator_of: Callable[[str], int | None],
     ) -> None:
         self._config = config

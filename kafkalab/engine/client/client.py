@@ -19,7 +19,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Final, Self, TypeVar
 
-from kafkalab.engine.client.connection import Connection
+from kafkalab.engine.client.connection import ClientConnection
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, ConnectionFailed, NotKafka, TimedOut, Unreachable, check
 from kafkalab.engine.client.metadata import ClusterMetadata, PartitionMetadata, TopicMetadata, parse_bootstrap_servers, read_metadata
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
@@ -75,7 +75,7 @@ class KafkaClient:
         self._throttles = Throttles(timeout_s, on_throttle)
         self._is_closed = False
         self._lock = threading.Lock()
-        self._idle: dict[Address, list[Connection]] = {}
+        self._idle: dict[Address, list[ClientConnection]] = {}
         self._failed_at: dict[Address, float] = {}
         self._addresses: dict[int, Address] = {}
         self._topics: dict[str, TopicMetadata] = {}
@@ -244,7 +244,7 @@ class KafkaClient:
             address = broker.address
         return [address]
 
-    def _acquire(self, candidates: Sequence[Address]) -> tuple[Address, Connection]:
+    def _acquire(self, candidates: Sequence[Address]) -> tuple[Address, ClientConnection]:
         failures = []
         for address in candidates:
             with self._lock:
@@ -254,7 +254,7 @@ class KafkaClient:
                         return address, connection
                     connection.close()
             try:
-                return address, Connection(
+                return address, ClientConnection(
                     address, self._client_id, self.request_timeout_s, self.is_cancelled, security=self.security, throttles=self._throttles
                 )
             except Unreachable as e:
@@ -263,7 +263,7 @@ class KafkaClient:
         raise failures[0] if failures else Unreachable(translatable("No broker is running."))
 
     @contextmanager
-    def _connection(self, node_id: int | None) -> Iterator[Connection]:
+    def _connection(self, node_id: int | None) -> Iterator[ClientConnection]:
         if self.is_cancelled():
             raise Cancelled(CANCELLED)
         address, connection = self._acquire(self._candidates(node_id))

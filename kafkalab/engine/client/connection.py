@@ -67,7 +67,7 @@ def _describe(error: Exception, address: str) -> str:
     return text.format(address=address, reason=error)
 
 
-class Connection:
+class ClientConnection:
     """An open connection, for one thread at a time. A request that fails closes it.
 
     :param timeout_s: the wait for each response, unless the call gives another.

@@ -39,7 +39,7 @@ class Committed(NamedTuple):
     metadata: str = ""
 
 
-class Member(NamedTuple):
+class MemberNames(NamedTuple):
     """The names of a group's member."""
 
     member_id: str
@@ -89,10 +89,10 @@ def set_offsets(client: KafkaClient, group: str, offsets: Mapping[TopicPartition
             client.retry(lambda: [checked(one) for one in delete_offsets(client, group, deleted).values()])
 
 
-def members_of(client: KafkaClient, group: str) -> list[Member]:
+def members_of(client: KafkaClient, group: str) -> list[MemberNames]:
     """The members of a group."""
     with _explained(group):
-        return [Member(one.member_id, one.instance_id, one.client_id) for one in describe_group(client, group).members]
+        return [MemberNames(one.member_id, one.instance_id, one.client_id) for one in describe_group(client, group).members]
 
 
 def remove_members(client: KafkaClient, group: str, name: str | None) -> list[str]:

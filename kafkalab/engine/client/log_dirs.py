@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import AlterReplicaLogDirsRequest, DescribeLogDirsResponse
 
 
-class Replica(NamedTuple):
+class TopicPartitionReplica(NamedTuple):
     """A partition on one broker."""
 
     broker: int
@@ -30,8 +30,8 @@ class Replica(NamedTuple):
 class ReplicaDirs(NamedTuple):
     """Where replicas are, and where those that move are going. A replica in an offline directory is in neither."""
 
-    current: dict[Replica, str]
-    future: dict[Replica, str]
+    current: dict[TopicPartitionReplica, str]
+    future: dict[TopicPartitionReplica, str]
 
 
 def describe_log_dirs(
@@ -42,17 +42,17 @@ def describe_log_dirs(
     return tuple(client.retry(lambda: checked(client.send(broker, ApiKey.DESCRIBE_LOG_DIRS, {"topics": topics}))).results)
 
 
-def replica_dirs(client: KafkaClient, replicas: Collection[Replica]) -> ReplicaDirs:
+def replica_dirs(client: KafkaClient, replicas: Collection[TopicPartitionReplica]) -> ReplicaDirs:
     """The directories of replicas."""
     dirs = ReplicaDirs({}, {})
     for broker in {one.broker for one in replicas}:
         for directory in describe_log_dirs(client, broker, [one.partition for one in replicas if one.broker == broker]):
             for partition, log in by_partition(directory.topics).items():
-                (dirs.future if log.is_future_key else dirs.current)[Replica(broker, partition)] = directory.log_dir
+                (dirs.future if log.is_future_key else dirs.current)[TopicPartitionReplica(broker, partition)] = directory.log_dir
     return dirs
 
 
-def move_to_dirs(client: KafkaClient, targets: Mapping[Replica, str]) -> dict[Replica, BrokerError]:
+def move_to_dirs(client: KafkaClient, targets: Mapping[TopicPartitionReplica, str]) -> dict[TopicPartitionReplica, BrokerError]:
     """Start moves, and return the refusals. With REPLICA_NOT_AVAILABLE, the broker remembers the directory for a replica to come."""
     wanted: dict[int, dict[str, list[tuple[TopicPartition, int]]]] = {}
     for (broker, partition), path in targets.items():
@@ -63,5 +63,5 @@ def move_to_dirs(client: KafkaClient, targets: Mapping[Replica, str]) -> dict[Re
         response = client.retry(partial(client.send, broker, ApiKey.ALTER_REPLICA_LOG_DIRS, body))
         for partition, result in by_partition(response.results, "topic_name").items():
             if error := error_of(result):
-                refusals[Replica(broker, partition)] = error
+                refusals[TopicPartitionReplica(broker, partition)] = error
     return refusals

@@ -142,7 +142,7 @@ PLAINTEXT: Final = ClientSecurity({})
 
 
 @dataclass(frozen=True, slots=True)
-class Access:
+class ClusterAccess:
     """How KafkaLab's own clients reach a cluster, and what it can tell the user's."""
 
     bootstrap_servers: str = ""

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.configs import TOPIC_RESOURCE, alter_request
-from kafkalab.engine.client.connection import Connection, preferred_version
+from kafkalab.engine.client.connection import ClientConnection, preferred_version
 from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.client.throttles import Throttles
@@ -63,7 +63,7 @@ def _same(told: str | None, given: str) -> bool:
         return False
 
 
-def _has_configs(connection: Connection, topic: str, configs: Mapping[str, str | None]) -> bool:
+def _has_configs(connection: ClientConnection, topic: str, configs: Mapping[str, str | None]) -> bool:
     """Whether a topic has these settings of its own, according to a broker; None means that it must not have the setting."""
     resource: DescribeConfigsRequest.Resource.Body = {
         "resource_type": TOPIC_RESOURCE,
@@ -107,9 +107,9 @@ class AdminClient:
         for api_key in apis:
             make_ready(api_key, preferred_version(api_key))
 
-    def _connect(self, address: Address, timeout_s: float, throttles: Throttles | None = None) -> Connection:
+    def _connect(self, address: Address, timeout_s: float, throttles: Throttles | None = None) -> ClientConnection:
         answer_timeout_s = min(ANSWER_TIMEOUT_S, timeout_s)
-        return Connection(address, CLIENT_ID, answer_timeout_s, self._gone.is_set, security=self.security, throttles=throttles)
+        return ClientConnection(address, CLIENT_ID, answer_timeout_s, self._gone.is_set, security=self.security, throttles=throttles)
 
     def create_topic(self, name: str, partitions: int, replication_factor: int, configs: Mapping[str, str], *, timeout_s: float) -> None:
         """Create a topic; -1 takes the broker's default for partitions or replication factor.
@@ -128,7 +128,7 @@ class AdminClient:
         }
         body: CreateTopicsRequest.Body = {"topics": [topic], "timeout": int(timeout_s * 1000), "validate_only": False}
 
-        def ask(connection: Connection) -> tuple[int, str | None]:
+        def ask(connection: ClientConnection) -> tuple[int, str | None]:
             result = connection.call(ApiKey.CREATE_TOPICS, body).topics[0]
             return result.error_code, result.error_message
 
@@ -143,7 +143,7 @@ class AdminClient:
         """Whether an existing topic is the one that was to be created."""
         found: list[bool] = []
 
-        def look(connection: Connection) -> tuple[int, str | None]:
+        def look(connection: ClientConnection) -> tuple[int, str | None]:
             topic = connection.call(ApiKey.METADATA, {"topics": [{"name": name}], "allow_auto_topic_creation": False}).topics[0]
             if not topic.error_code:
                 replicas = {len(partition.replica_nodes) for partition in topic.partitions}
@@ -165,7 +165,7 @@ class AdminClient:
             "timeout": int(timeout_s * 1000),
         }
 
-        def ask(connection: Connection) -> tuple[int, str | None]:
+        def ask(connection: ClientConnection) -> tuple[int, str | None]:
             result = connection.call(ApiKey.DELETE_TOPICS, body).responses[0]
             # Kafka's message speaks of a partition that the server does not host.
             message = f"There is no topic {name!r}." if result.error_code in _NO_SUCH_TOPIC else result.error_message
@@ -185,7 +185,7 @@ class AdminClient:
         deadline = time.monotonic() + timeout_s
         body = alter_request(TOPIC_RESOURCE, {name: configs})
 
-        def ask(connection: Connection) -> tuple[int, str | None]:
+        def ask(connection: ClientConnection) -> tuple[int, str | None]:
             result = connection.call(ApiKey.INCREMENTAL_ALTER_CONFIGS, body).responses[0]
             return result.error_code, result.error_message
 
@@ -194,7 +194,7 @@ class AdminClient:
             what, lambda connection: _has_configs(connection, name, configs), timeout_s=round(max(0.1, deadline - time.monotonic()), 1)
         )
 
-    def wait_until_applied(self, what: str, is_applied: Callable[[Connection], bool], *, timeout_s: float) -> None:
+    def wait_until_applied(self, what: str, is_applied: Callable[[ClientConnection], bool], *, timeout_s: float) -> None:
         """Wait until every broker that responds has applied a change of the metadata."""
         deadline = time.monotonic() + timeout_s
         for address in self._addresses():
@@ -203,7 +203,7 @@ class AdminClient:
                     raise HostError(f"{what} was accepted, but within {timeout_s:g} s not all brokers went by it.")
                 self._gone.wait(RETRY_WAIT_S)
 
-    def _has_applied(self, address: Address, is_applied: Callable[[Connection], bool], timeout_s: float) -> bool:
+    def _has_applied(self, address: Address, is_applied: Callable[[ClientConnection], bool], timeout_s: float) -> bool:
         """Whether a broker has applied a change. One that does not respond counts as if it had."""
         try:
             with self._connect(address, timeout_s) as connection:
@@ -228,7 +228,7 @@ class AdminClient:
             "timeout": int(timeout_s * 1000),
         }
 
-        def ask(connection: Connection) -> tuple[int, str | None]:
+        def ask(connection: ClientConnection) -> tuple[int, str | None]:
             answer = connection.call(ApiKey.ELECT_LEADERS, body)
             if answer.error_code:
                 return answer.error_code, None
@@ -255,7 +255,7 @@ class AdminClient:
         def is_taken_back(error: Errors) -> bool:
             return replicas is None and error is Errors.NO_REASSIGNMENT_IN_PROGRESS
 
-        def ask(connection: Connection) -> tuple[int, str | None]:
+        def ask(connection: ClientConnection) -> tuple[int, str | None]:
             answer = connection.call(ApiKey.ALTER_PARTITION_REASSIGNMENTS, body)
             if answer.error_code:
                 return answer.error_code, answer.error_message
@@ -270,7 +270,7 @@ class AdminClient:
         :raises RequestRefused: when the leader refuses.
         """
 
-        def ask(connection: Connection) -> tuple[int, str | None]:
+        def ask(connection: ClientConnection) -> tuple[int, str | None]:
             body: MetadataRequest.Body = {"topics": [{"name": topic}], "allow_auto_topic_creation": False}
             metadata = connection.call(ApiKey.METADATA, body)
             found = metadata.topics[0]
@@ -300,7 +300,7 @@ class AdminClient:
         """
         found: list[Any] = []
 
-        def once(connection: Connection) -> tuple[int, str | None]:
+        def once(connection: ClientConnection) -> tuple[int, str | None]:
             answer = take(connection.call(api_key, body))
             found[:] = [answer]
             return answer.error_code, getattr(answer, "error_message", None)
@@ -311,7 +311,7 @@ class AdminClient:
     def _retry(
         self,
         what: str,
-        ask: Callable[[Connection], tuple[int, str | None]],
+        ask: Callable[[ClientConnection], tuple[int, str | None]],
         timeout_s: float,
         *,
         final: Collection[Errors] = (),

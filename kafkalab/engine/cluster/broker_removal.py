@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any, Final
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.errors import HostError, RequestRefused
 from kafkalab.engine.cluster.evacuation import Levels, Moves, partitions_on, plan_evacuation
-from kafkalab.engine.cluster.layout import BROKER
-from kafkalab.engine.cluster.node_supervisor import NodeSupervisor, RunState, seconds_left
+from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor, RunState, seconds_left
+from kafkalab.engine.cluster.plan.layout import BROKER
 from kafkalab.engine.cluster.snapshot import active_controller
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable

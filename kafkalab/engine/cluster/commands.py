@@ -34,10 +34,10 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
 
 if TYPE_CHECKING:
-    from kafkalab.engine.cluster.clocks import ClockControl
-    from kafkalab.engine.cluster.disk_faults import DiskControl
-    from kafkalab.engine.cluster.link_faults import LinkControl
-    from kafkalab.engine.cluster.node_supervisor import NodeSupervisor
+    from kafkalab.engine.cluster.nodes.clocks import ClockControl
+    from kafkalab.engine.cluster.nodes.disk_faults import DiskControl
+    from kafkalab.engine.cluster.nodes.link_faults import LinkControl
+    from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor
     from kafkalab.engine.cluster.snapshot import ClusterSnapshot, TopicSnapshot
 
 _log = logging.getLogger(__name__)

@@ -21,19 +21,27 @@ from random import Random, SystemRandom
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.login import ADMIN
-from kafkalab.engine.client.security import Access
-from kafkalab.engine.cluster.absent_brokers import find_absent_brokers
+from kafkalab.engine.client.security import ClusterAccess
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.broker_removal import BrokerRemoval
-from kafkalab.engine.cluster.clocks import ClockControl
 from kafkalab.engine.cluster.command import BY_YOU
 from kafkalab.engine.cluster.commands import ClusterCommands
-from kafkalab.engine.cluster.disk_faults import DiskControl
+from kafkalab.engine.cluster.data_folder.absent_brokers import find_absent_brokers
+from kafkalab.engine.cluster.data_folder.kafka_folder import find_kafka_node, keeping_records, tell_of_kafka_node
+from kafkalab.engine.cluster.data_folder.own_files import delete_node_files
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, RequestRefused
 from kafkalab.engine.cluster.event_log import EventLog
 from kafkalab.engine.cluster.health import why_never_ready, why_out_of_service, why_unhealthy
-from kafkalab.engine.cluster.kafka_folder import find_kafka_node, keeping_records, tell_of_kafka_node
-from kafkalab.engine.cluster.layout import (
+from kafkalab.engine.cluster.new_topics import create_missing
+from kafkalab.engine.cluster.nodes.clocks import ClockControl
+from kafkalab.engine.cluster.nodes.disk_faults import DiskControl
+from kafkalab.engine.cluster.nodes.link_faults import LinkControl
+from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor, RunState, seconds_left, wall_ms
+from kafkalab.engine.cluster.nodes.process_runner import ProcessRunner
+from kafkalab.engine.cluster.nodes.runner import RunnerFactory
+from kafkalab.engine.cluster.nodes.starvation import watch_for_starvation
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.plan.layout import (
     BROKER,
     CONTROLLER,
     ClusterPlan,
@@ -44,27 +52,19 @@ from kafkalab.engine.cluster.layout import (
     with_rack,
     without_node,
 )
-from kafkalab.engine.cluster.link_faults import LinkControl
-from kafkalab.engine.cluster.new_topics import create_missing
-from kafkalab.engine.cluster.node_supervisor import NodeSupervisor, RunState, seconds_left, wall_ms
-from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.own_files import delete_node_files
-from kafkalab.engine.cluster.ports import accepts_connections
-from kafkalab.engine.cluster.process_runner import ProcessRunner
+from kafkalab.engine.cluster.plan.ports import accepts_connections
+from kafkalab.engine.cluster.plan.reach import reach_of, warning_of_reach
+from kafkalab.engine.cluster.plan.settings import node_settings
 from kafkalab.engine.cluster.quorum_admin import QuorumAdmin
-from kafkalab.engine.cluster.reach import reach_of, warning_of_reach
-from kafkalab.engine.cluster.runner import RunnerFactory
 from kafkalab.engine.cluster.secure.folder import FOLDER_NAME, unmark_secure
 from kafkalab.engine.cluster.secure.users import set_passwords
-from kafkalab.engine.cluster.settings import node_settings
 from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
-from kafkalab.engine.cluster.starvation import watch_for_starvation
 from kafkalab.engine.common.config import ConfigError, settings_without_effect, warning_of
 from kafkalab.engine.common.endpoints import LOOPBACK, Address, ListenerReach, address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.missing_parts import explain_missing
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.log.dir_lock import WINDOW, DirLock, DirLocked
+from kafkalab.engine.log.disk.dir_lock import WINDOW, DirLock, DirLocked
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.server.node_runner import NodeRunner
@@ -301,9 +301,9 @@ class ClusterHost(ClusterCommands):
         return ",".join(address_text(*node.own_address) for node in self._planned().brokers if node.own_address is not None)
 
     @property
-    def access(self) -> Access:
+    def access(self) -> ClusterAccess:
         """How KafkaLab's own clients connect, and which files the user's need."""
-        return Access(self.bootstrap_servers) if self._security is None else self._security.access(self.own_bootstrap_servers)
+        return ClusterAccess(self.bootstrap_servers) if self._security is None else self._security.access(self.own_bootstrap_servers)
 
     def client_config(self, user: str = ADMIN) -> dict[str, str]:
         """The settings for a client on librdkafka, such as confluent-kafka: the address and, in a secure cluster, a user's login.

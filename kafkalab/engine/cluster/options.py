@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import Final, Literal
 
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.layout import check_cluster_id, check_options
-from kafkalab.engine.cluster.listeners import ListenerPlans, plan_listeners
 from kafkalab.engine.cluster.new_topics import NewTopic
+from kafkalab.engine.cluster.plan.layout import check_cluster_id, check_options
+from kafkalab.engine.cluster.plan.listeners import ListenerPlans, plan_listeners
 from kafkalab.engine.cluster.secure.folder import is_marked_secure
 from kafkalab.engine.common.config.providers import fill_variables
 

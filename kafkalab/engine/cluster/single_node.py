@@ -13,8 +13,8 @@ from random import SystemRandom
 from typing import Final
 
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.layout import BROKER, CONTROLLER
-from kafkalab.engine.cluster.listeners import (
+from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER
+from kafkalab.engine.cluster.plan.listeners import (
     BETWEEN_BROKERS,
     DEFAULT_PORT,
     LISTENER_KEYS,
@@ -33,14 +33,14 @@ from kafkalab.engine.cluster.listeners import (
     protocols_of,
     with_controller_prefix,
 )
-from kafkalab.engine.cluster.ports import PORT_MAX, free_ports
-from kafkalab.engine.cluster.settings import OWNED_KEYS
+from kafkalab.engine.cluster.plan.ports import PORT_MAX, free_ports
+from kafkalab.engine.cluster.plan.settings import OWNED_KEYS
 from kafkalab.engine.common.config import BrokerConfig, ConfigError, refuse_promises_of_safety
 from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, Address, Endpoint
 from kafkalab.engine.common.ids import ZERO_UUID
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, MetaProperties
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.server.node_spec import NodeSpec
 
 VOTERS: Final = "controller.quorum.voters"

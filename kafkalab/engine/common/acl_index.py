@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Generic, TypeVar
 
-from kafkalab.engine.common.acls import WILDCARD, Acl, AclFilter, Action, PatternType, Permission, ResourceType
+from kafkalab.engine.common.acls import WILDCARD, Acl, AclAction, AclFilter, PatternType, Permission, ResourceType
 
 Id = TypeVar("Id")
 
@@ -48,7 +48,7 @@ class AclIndex(Generic[Id]):
             if entries := self._by_pattern.get((resource_type, *pattern)):
                 yield from entries.values()
 
-    def deciding(self, action: Action) -> Acl | None:
+    def deciding(self, action: AclAction) -> Acl | None:
         """An entry that denies the action, or else one that allows it."""
         allowing = None
         for acl in self.of_resource(action.resource_type, action.resource_name):

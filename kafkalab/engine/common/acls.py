@@ -101,7 +101,7 @@ def acl_host(host: str) -> str:
     return str(address.ipv4_mapped or ":".join(f"{int(group, 16):x}" for group in address.exploded.split(":")))
 
 
-class Action(NamedTuple):
+class AclAction(NamedTuple):
     """What a client wants to do."""
 
     principal: str

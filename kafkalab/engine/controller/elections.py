@@ -14,7 +14,7 @@ from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.controller.levels import metadata_version_of
-from kafkalab.engine.controller.partition_change import AS_IT_IS, Circumstances, Election, Target, partition_change
+from kafkalab.engine.controller.partition_change import AS_IT_IS, Circumstances, Election, PartitionTarget, partition_change
 from kafkalab.engine.metadata.image import CONFIG_BROKER, MetadataImage, PartitionRegistration, TopicImage
 from kafkalab.engine.protocol.metadata_records import (
     DIRECTORY_MIGRATING,
@@ -108,7 +108,7 @@ class PartitionElections:
         self,
         topic: TopicImage,
         partition_id: int,
-        target: Target = AS_IT_IS,
+        target: PartitionTarget = AS_IT_IS,
         election: Election = Election.ONLINE,
         *,
         is_acceptable: Callable[[int], bool] | None = None,
@@ -168,7 +168,7 @@ class PartitionElections:
                 record = self.change(
                     topic,
                     partition_id,
-                    Target(isr=_but(partition.isr, broker_id), unclean_broker=unclean_broker),
+                    PartitionTarget(isr=_but(partition.isr, broker_id), unclean_broker=unclean_broker),
                     election,
                     is_acceptable=self.may_lead(partition, but=broker_id),
                     min_isr=min_isr,
@@ -208,7 +208,7 @@ class PartitionElections:
         return self.change(
             topic,
             partition_id,
-            Target(isr=_but(partition.isr, broker_id) if is_offline else None, directories={broker_id: directory}),
+            PartitionTarget(isr=_but(partition.isr, broker_id) if is_offline else None, directories={broker_id: directory}),
             self.election_for(topic.name),
             is_acceptable=self.may_lead(partition._replace(directories=directories)),
         )

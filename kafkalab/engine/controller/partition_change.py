@@ -58,7 +58,7 @@ class Circumstances(NamedTuple):
     """The directory for a new replica on a broker."""
 
 
-class Target(NamedTuple):
+class PartitionTarget(NamedTuple):
     """The requested changes of a partition; None keeps a value."""
 
     isr: tuple[int, ...] | None = None
@@ -72,7 +72,7 @@ class Target(NamedTuple):
     """A broker that restarted after an unclean shutdown, and may have lost records."""
 
 
-AS_IT_IS: Final = Target()
+AS_IT_IS: Final = PartitionTarget()
 
 
 def completed(
@@ -99,7 +99,7 @@ def partition_change(
     partition_id: int,
     partition: PartitionRegistration,
     given: Circumstances,
-    target: Target = AS_IT_IS,
+    target: PartitionTarget = AS_IT_IS,
     election: Election = Election.ONLINE,
 ) -> PartitionChangeRecord | None:
     """The record that changes a partition to its target, including a new leader if necessary; None when nothing
@@ -110,7 +110,7 @@ def partition_change(
 class _Change:
     """The computation of one partition change."""
 
-    def __init__(self, partition: PartitionRegistration, given: Circumstances, target: Target, election: Election) -> None:
+    def __init__(self, partition: PartitionRegistration, given: Circumstances, target: PartitionTarget, election: Election) -> None:
         self._partition = partition
         self._given = given
         self._target = target

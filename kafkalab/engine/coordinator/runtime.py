@@ -26,7 +26,7 @@ from kafkalab.engine.coordinator.loading import Decode, LogReplay, ReadableLog
 from kafkalab.engine.coordinator.result import Result
 from kafkalab.engine.coordinator.shard import CoordinatorShard, ShardContext
 from kafkalab.engine.coordinator.writes import WritableLog
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.protocol.primitives import DecodeError
 from kafkalab.engine.telemetry.events import CoordinatorStalled
 from kafkalab.engine.telemetry.hub import TelemetrySink

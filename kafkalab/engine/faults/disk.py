@@ -1,7 +1,7 @@
 """Injected disk faults: which directory has which fault, and the system's error for it.
 
 Only the rules are here. The code that reads and writes files checks them before each step
-(:mod:`kafkalab.engine.log.faulty_storage`), so that errors are raised where real ones would be.
+(:mod:`kafkalab.engine.log.disk.faulty_storage`), so that errors are raised where real ones would be.
 """
 
 from __future__ import annotations

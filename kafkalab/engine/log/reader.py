@@ -20,7 +20,8 @@ from typing import BinaryIO, Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.checkpoint import (
+from kafkalab.engine.log.disk.storage import FileStorage, StorageError
+from kafkalab.engine.log.files.checkpoint import (
     CLEANER_OFFSET_FILE,
     HIGH_WATERMARK_FILE,
     LEADER_EPOCH_FILE,
@@ -29,22 +30,21 @@ from kafkalab.engine.log.checkpoint import (
     read_leader_epochs,
     read_offsets,
 )
-from kafkalab.engine.log.clean_shutdown import CLEAN_SHUTDOWN_FILE as CLEAN_SHUTDOWN_FILE
-from kafkalab.engine.log.clean_shutdown import NO_BROKER_EPOCH, parse_broker_epoch
-from kafkalab.engine.log.directory_names import DELETE_SUFFIX, FUTURE_SUFFIX, STRAY_SUFFIX
-from kafkalab.engine.log.directory_names import parse_partition_name as parse_partition_name
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, MetaProperties
-from kafkalab.engine.log.partition_metadata import PARTITION_METADATA_FILE, read_topic_id
-from kafkalab.engine.log.producer_entry import ProducerEntry
-from kafkalab.engine.log.producer_state import CorruptProducerSnapshot, ProducerState
-from kafkalab.engine.log.segment import (
+from kafkalab.engine.log.files.clean_shutdown import CLEAN_SHUTDOWN_FILE as CLEAN_SHUTDOWN_FILE
+from kafkalab.engine.log.files.clean_shutdown import NO_BROKER_EPOCH, parse_broker_epoch
+from kafkalab.engine.log.files.directory_names import DELETE_SUFFIX, FUTURE_SUFFIX, STRAY_SUFFIX
+from kafkalab.engine.log.files.directory_names import parse_partition_name as parse_partition_name
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
+from kafkalab.engine.log.files.partition_metadata import PARTITION_METADATA_FILE, read_topic_id
+from kafkalab.engine.log.producers.producer_entry import ProducerEntry
+from kafkalab.engine.log.producers.producer_state import CorruptProducerSnapshot, ProducerState
+from kafkalab.engine.log.segments.segment import (
     INDEX_SUFFIX,
     LOG_SUFFIX,
     TIME_INDEX_SUFFIX,
     TRANSACTION_INDEX_SUFFIX,
     segment_file_name,
 )
-from kafkalab.engine.log.storage import FileStorage, StorageError
 from kafkalab.engine.record.batch import (
     BATCH_LENGTH_MIN,
     HEADER_BYTES,

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE
-from kafkalab.engine.log.storage import Storage, StorageError
+from kafkalab.engine.log.disk.storage import Storage, StorageError
 from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord, MetadataRecord, decode_record, encode_record
 from kafkalab.engine.protocol.primitives import DecodeError
 from kafkalab.engine.raft.snapshot_records import SnapshotContent, snapshot_bytes

@@ -191,7 +191,7 @@ class PartitionRacks:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TopicMetadata:
+class SubscribedTopicMetadata:
     """A topic that the group subscribes to."""
 
     topic_id: uuid.UUID = _f("uuid")
@@ -204,7 +204,7 @@ class TopicMetadata:
 class ConsumerGroupPartitionMetadataValue(RecordValue):
     """The topics that the group subscribes to."""
 
-    topics: tuple[TopicMetadata, ...] = _f("[]entity", (), of=TopicMetadata)
+    topics: tuple[SubscribedTopicMetadata, ...] = _f("[]entity", (), of=SubscribedTopicMetadata)
 
 
 class ConsumerGroupMemberMetadataKey(GroupMemberRecordKey):

@@ -17,7 +17,7 @@ from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.time import Clock
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.raft.addresses import AddressBook
 from kafkalab.engine.raft.election_timeouts import ElectionTimeouts
 from kafkalab.engine.raft.quorum_state_store import ElectionState, QuorumStateStore

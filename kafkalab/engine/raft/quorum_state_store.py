@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, Final, Protocol
 
 from kafkalab.engine.common.ids import ZERO_UUID, uuid_from_text, uuid_to_text
-from kafkalab.engine.log.storage import Storage, StorageError
+from kafkalab.engine.log.disk.storage import Storage, StorageError
 
 QUORUM_STATE_FILE: Final = "quorum-state"
 _SIZE_BYTES_MAX: Final = 1_000_000

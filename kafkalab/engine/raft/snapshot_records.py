@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.raft.snapshot_store import SnapshotFile, SnapshotId, SnapshotStore
 from kafkalab.engine.record.batch import HEADER_BYTES, LENGTH_FIELD_END, Record, build_batch, read_header, records_of, validate
 from kafkalab.engine.record.control import ControlType, decode_key, encode_key

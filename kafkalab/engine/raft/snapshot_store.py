@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.log.storage import DataFile, Storage, StorageError
+from kafkalab.engine.log.disk.storage import DataFile, Storage, StorageError
 
 log = logging.getLogger(__name__)
 

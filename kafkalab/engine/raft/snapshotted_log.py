@@ -15,7 +15,7 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.raft.metadata_log import Appended, ReplicaLog
 from kafkalab.engine.raft.snapshot_records import ControlRecord, CorruptMetadataSnapshot, SnapshotReader, SnapshotWriter
 from kafkalab.engine.raft.snapshot_store import SnapshotFile, SnapshotId, SnapshotStore

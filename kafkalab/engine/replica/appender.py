@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.log.validator import InvalidRecords, NotOneBatch
+from kafkalab.engine.log.partition.validator import InvalidRecords, NotOneBatch
 from kafkalab.engine.record.batch import iter_headers
 from kafkalab.engine.replica.delayed_produce import DelayedProduce, ProduceResult
 from kafkalab.engine.replica.hosted import DISK_ERRORS, HostedReplicas, PartitionKey
@@ -15,8 +15,8 @@ from kafkalab.engine.replica.refusals import RefusalLog
 if TYPE_CHECKING:
     from kafkalab.engine.common.ids import TopicPartition
     from kafkalab.engine.common.time import Clock
-    from kafkalab.engine.log.append_gate import AppendGate
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.log.manager.append_gate import AppendGate
+    from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.replica.tracking import WaitingFetch
 
 INTERNAL_READ_BYTES: Final = 1_048_576
@@ -79,7 +79,7 @@ class ReplicaAppender:
         transaction_version: int | None,
     ) -> None:
         results: list[ProduceResult] = []
-        waiting: list[tuple[Partition, ProduceResult]] | None = None
+        waiting: list[tuple[HostedPartition, ProduceResult]] | None = None
         to_wake: list[WaitingFetch] = []
         now_ms = self._clock.now_ms()
         is_client = client_id is not None

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
 
 WAIT_MS: Final = 20.0
 """How long a follower's fetch waits while new partitions are missing in it."""
@@ -26,9 +26,9 @@ class AwaitedFollowers:
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
-        self._awaited: dict[int, tuple[set[Partition], float]] = {}
+        self._awaited: dict[int, tuple[set[HostedPartition], float]] = {}
 
-    def expect(self, led: Iterable[Partition]) -> set[int]:
+    def expect(self, led: Iterable[HostedPartition]) -> set[int]:
         """New leader epochs begin for these partitions; returns the followers that must fetch them."""
         due_ms = self._clock.now_ms() + AWAITED_MAX_MS
         followers: set[int] = set()
@@ -41,7 +41,7 @@ class AwaitedFollowers:
                     followers.add(replica.broker_id)
         return followers
 
-    def arrived(self, broker_id: int, partition: Partition) -> None:
+    def arrived(self, broker_id: int, partition: HostedPartition) -> None:
         """A follower has fetched for the first time in this leader epoch."""
         awaited = self._awaited.get(broker_id)
         if awaited is not None:

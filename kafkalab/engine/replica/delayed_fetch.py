@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 
-from kafkalab.engine.log.region import NO_REGIONS
+from kafkalab.engine.log.disk.region import NO_REGIONS
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.time import Timer
-    from kafkalab.engine.log.log import Log
+    from kafkalab.engine.log.partition.log import Log
     from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
     from kafkalab.engine.replica.quota import ReplicationQuota
     from kafkalab.engine.replica.tracking import FollowerTracker, TrackedItems, WaitingFetch

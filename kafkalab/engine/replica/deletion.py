@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 from kafkalab.engine.common.errors import ApiError, Errors
 
 if TYPE_CHECKING:
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
 
 
-def delete_records(partition: Partition, offset: int) -> tuple[int, int]:
+def delete_records(partition: HostedPartition, offset: int) -> tuple[int, int]:
     """Delete the records before ``offset``, -1 for the high watermark; returns that offset and the low watermark.
 
     :raises ApiError: if the request is refused.
@@ -40,7 +40,7 @@ def delete_records(partition: Partition, offset: int) -> tuple[int, int]:
     return offset, low_watermark(partition)
 
 
-def low_watermark(partition: Partition) -> int:
+def low_watermark(partition: HostedPartition) -> int:
     """The least log start offset among the live replicas; -1 while a replica's offset is not known."""
     offset = partition.log.log_start_offset
     if partition.future_log is not None:
@@ -52,7 +52,7 @@ def low_watermark(partition: Partition) -> int:
     return offset
 
 
-def maybe_settle_deletions(partition: Partition) -> None:
+def maybe_settle_deletions(partition: HostedPartition) -> None:
     """Complete the DeleteRecords requests that the low watermark has reached."""
     if partition.deletions.results:
         partition.deletions.settle(low_watermark(partition))

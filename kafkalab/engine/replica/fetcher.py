@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Final, Protocol
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import ZERO_UUID
-from kafkalab.engine.log.validator import UnexpectedOffset
+from kafkalab.engine.log.partition.validator import UnexpectedOffset
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.replica.fetch_session import INITIAL_EPOCH, NO_SESSION
 from kafkalab.engine.replica.fetch_session_handler import FetchSessionHandler, PartitionId
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock, Timer
     from kafkalab.engine.protocol.messages import FetchRequest, FetchResponse, ListOffsetsRequest, ListOffsetsResponse
     from kafkalab.engine.protocol.network import Network
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.replica.quota import ReplicationQuota
 
 log = logging.getLogger(__name__)
@@ -57,13 +57,13 @@ class FetcherHost(Protocol):
     def broker_epoch(self) -> int:
         """The epoch of this broker's registration, -1 while it is not registered."""
 
-    def truncated(self, partition: Partition, from_offset: int, cause: str) -> None:
+    def truncated(self, partition: HostedPartition, from_offset: int, cause: str) -> None:
         """A log was truncated because it differed from the leader's."""
 
-    def hold_append(self, partition: Partition, then: Callable[[], None]) -> bool:
+    def hold_append(self, partition: HostedPartition, then: Callable[[], None]) -> bool:
         """Return whether appends to a partition must wait for the disk. If so, ``then`` is called when they can continue."""
 
-    def storage_failed(self, partition: Partition, error: Exception) -> None:
+    def storage_failed(self, partition: HostedPartition, error: Exception) -> None:
         """A log could not be written."""
 
 
@@ -88,7 +88,7 @@ class _Copy:
 
     __slots__ = ("failures", "fetch_offset", "is_delayed", "is_in_sync", "is_requested", "leader_epoch", "partition", "timer")
 
-    def __init__(self, partition: Partition) -> None:
+    def __init__(self, partition: HostedPartition) -> None:
         self.partition = partition
         self.leader_epoch = partition.leader_epoch
         self.fetch_offset = partition.log.log_end_offset
@@ -138,7 +138,7 @@ class ReplicaFetcher:
 
     # --- partitions ----------------------------------------------------------------------------
 
-    def add(self, partition: Partition) -> None:
+    def add(self, partition: HostedPartition) -> None:
         """Start to copy a partition from its log end offset, or start again in a new leader epoch."""
         key = (partition.topic_id, partition.topic_partition.partition)
         old = self._copies.get(key)
@@ -154,11 +154,11 @@ class ReplicaFetcher:
             # In the next turn of the event loop, with all partitions of the same metadata change.
             self._start = self._clock.call_later(0.0, self._begin)
 
-    def partitions(self) -> list[Partition]:
+    def partitions(self) -> list[HostedPartition]:
         """The partitions that are copied."""
         return [copy.partition for copy in self._copies.values()]
 
-    def remove(self, partition: Partition) -> None:
+    def remove(self, partition: HostedPartition) -> None:
         """Stop copying a partition. A response that is on its way is not applied to it."""
         key = (partition.topic_id, partition.topic_partition.partition)
         copy = self._copies.pop(key, None)

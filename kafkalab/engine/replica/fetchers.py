@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.ids import TopicPartition
     from kafkalab.engine.common.time import Clock
     from kafkalab.engine.protocol.network import Network
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.replica.quota import ReplicationQuota
 
 
@@ -45,7 +45,7 @@ class ReplicaFetchers:
     def _key(self, leader_id: int, tp: TopicPartition) -> tuple[int, int]:
         return leader_id, 0 if self._count == 1 else (crc32(tp.topic.encode()) + tp.partition) % self._count
 
-    def copy(self, partition: Partition) -> None:
+    def copy(self, partition: HostedPartition) -> None:
         """Start to copy a partition from its leader, or start again in a new leader epoch."""
         key = self._key(partition.leader_id, partition.topic_partition)
         fetcher = self._fetchers.get(key)
@@ -61,7 +61,7 @@ class ReplicaFetchers:
             )
         fetcher.add(partition)
 
-    def stop(self, partition: Partition, leader_id: int) -> None:
+    def stop(self, partition: HostedPartition, leader_id: int) -> None:
         """Stop copying a partition from that broker."""
         fetcher = self._fetchers.get(self._key(leader_id, partition.topic_partition))
         if fetcher is not None:

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 from kafkalab.engine.record.batch import HEADER_BYTES, before_epoch_after, read_header, validate
 
 if TYPE_CHECKING:
-    from kafkalab.engine.log.log import AppendInfo
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.log.partition.log import AppendInfo
+    from kafkalab.engine.replica.partition import HostedPartition
 
 
-def append_as_follower(partition: Partition, data: bytes | memoryview, leader_high_watermark: int, leader_epoch: int) -> AppendInfo:
+def append_as_follower(partition: HostedPartition, data: bytes | memoryview, leader_high_watermark: int, leader_epoch: int) -> AppendInfo:
     """Append what the leader of that epoch has sent, and follow its high watermark.
 
     Batches of a later epoch are left out, with everything after them: they have replaced what the leader was
@@ -33,7 +33,7 @@ def append_as_follower(partition: Partition, data: bytes | memoryview, leader_hi
     return info
 
 
-def follow_log_start_offset(partition: Partition, leader_log_start_offset: int) -> bool:
+def follow_log_start_offset(partition: HostedPartition, leader_log_start_offset: int) -> bool:
     """Delete the records that the leader has deleted; returns whether there were any."""
     offset = min(leader_log_start_offset, partition.high_watermark)
     if offset <= partition.log.log_start_offset:

@@ -6,12 +6,12 @@ import logging
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.ids import TopicPartition
-    from kafkalab.engine.log.manager import LogManager
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.log.manager.manager import LogManager
+    from kafkalab.engine.replica.partition import HostedPartition
 
 log = logging.getLogger(__name__)
 
@@ -34,7 +34,7 @@ class HighWatermarkCheckpoint:
         """The high watermark for a replica that is opened."""
         return self._offline.pop(tp, self._written.get(tp, 0))
 
-    def keep(self, partition: Partition) -> None:
+    def keep(self, partition: HostedPartition) -> None:
         """Remember the high watermark of a replica whose files have failed."""
         self._offline[partition.topic_partition] = partition.high_watermark
 
@@ -42,7 +42,7 @@ class HighWatermarkCheckpoint:
         """The replica is deleted."""
         self._offline.pop(tp, None)
 
-    def write(self, partitions: Iterable[Partition]) -> None:
+    def write(self, partitions: Iterable[HostedPartition]) -> None:
         """Write the high watermarks of all replicas, if any has changed."""
         marks = dict(self._offline)
         marks.update((partition.topic_partition, partition.high_watermark) for partition in partitions)

@@ -15,15 +15,15 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE, METADATA_VERSION_FEATURE
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.metadata.image import CONFIG_TOPIC, MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.metadata_records import DIRECTORY_LOST
 from kafkalab.engine.replica.assignments import DirectoryAssignments
 from kafkalab.engine.replica.deletion import maybe_settle_deletions
 from kafkalab.engine.replica.fetchers import ReplicaFetchers
 from kafkalab.engine.replica.levels import ReplicaLevels
-from kafkalab.engine.replica.moves import ReplicaMoves
-from kafkalab.engine.replica.partition import Partition, PartitionHost
+from kafkalab.engine.replica.moves import LogDirMoves
+from kafkalab.engine.replica.partition import HostedPartition, PartitionHost
 from kafkalab.engine.replica.quota import ReplicationQuotas
 from kafkalab.engine.replica.reopening import Reopening
 
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from kafkalab.engine.common.time import Clock, Timer
-    from kafkalab.engine.log.manager import LogManager
+    from kafkalab.engine.log.manager.manager import LogManager
     from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
     from kafkalab.engine.replica.high_watermarks import HighWatermarkCheckpoint
     from kafkalab.engine.replica.registered_brokers import RegisteredBrokers
@@ -74,12 +74,12 @@ class HostedReplicas:
         log_manager: LogManager,
         fetchers: ReplicaFetchers,
         assignments: DirectoryAssignments,
-        moves: ReplicaMoves,
+        moves: LogDirMoves,
         levels: ReplicaLevels,
         quotas: ReplicationQuotas,
         high_watermarks: HighWatermarkCheckpoint,
         is_caught_up: Callable[[MetadataImage], bool],
-        on_became_leader: Callable[[Collection[Partition]], None],
+        on_became_leader: Callable[[Collection[HostedPartition]], None],
     ) -> None:
         """
         :param host: for the partitions.
@@ -106,7 +106,7 @@ class HostedReplicas:
         """Empty until metadata is caught up."""
         self.is_applied = False
         """Whether metadata has been applied since the start."""
-        self.partitions: dict[PartitionKey, Partition] = {}
+        self.partitions: dict[PartitionKey, HostedPartition] = {}
         """The open replicas. Other parts of the broker keep a reference to this dict."""
         self._offline: dict[PartitionKey, uuid.UUID | None] = {}
         """Assigned replicas whose logs cannot be used, with the topic id if it is known."""
@@ -165,7 +165,7 @@ class HostedReplicas:
         self.image = self._brokers.image = image
         now_ms = self._clock.now_ms()
         resigned: list[TopicPartition] = []
-        led: list[Partition] = []
+        led: list[HostedPartition] = []
         if not self.is_applied:
             self.is_applied = True
             delta = image.as_delta()
@@ -194,7 +194,7 @@ class HostedReplicas:
         self._open_some(led)
         self._tell_listeners(led, resigned)
 
-    def _open_some(self, led: list[Partition]) -> None:
+    def _open_some(self, led: list[HostedPartition]) -> None:
         for topic_id, index in list(islice(self._unopened, OPENED_PER_TURN_MAX)):
             del self._unopened[topic_id, index]
             topic = self.image.topics_by_id.get(topic_id)
@@ -206,13 +206,13 @@ class HostedReplicas:
 
     def _take_turn(self) -> None:
         self._next_turn = None
-        led: list[Partition] = []
+        led: list[HostedPartition] = []
         self._open_some(led)
         self._tell_listeners(led, ())
         if not self._unopened and self.on_opened is not None:
             self.on_opened()
 
-    def _tell_listeners(self, led: Collection[Partition], resigned: Collection[TopicPartition]) -> None:
+    def _tell_listeners(self, led: Collection[HostedPartition], resigned: Collection[TopicPartition]) -> None:
         self._on_became_leader(led)
         for tp in resigned:
             for listener in self._listeners:
@@ -253,7 +253,7 @@ class HostedReplicas:
         index: int,
         registration: PartitionRegistration,
         now_ms: float,
-        led: list[Partition],
+        led: list[HostedPartition],
         resigned: list[TopicPartition],
     ) -> None:
         key = (topic.name, index)
@@ -293,7 +293,7 @@ class HostedReplicas:
             if registration.leader >= 0:
                 self._fetchers.copy(partition)
 
-    def _open(self, topic: TopicImage, index: int, registration: PartitionRegistration) -> Partition:
+    def _open(self, topic: TopicImage, index: int, registration: PartitionRegistration) -> HostedPartition:
         tp = TopicPartition(topic.name, index)
         log_config = LogConfig.from_map(self.image.topic_config(topic.name), self._log_defaults)
         replica_log = self._log_manager.get(tp)
@@ -310,7 +310,7 @@ class HostedReplicas:
             # Without a topic id the log could later be taken for that of another topic of the same name.
             self._log_manager.assign_topic_id(replica_log, topic.topic_id)
         replica_log.config = log_config
-        return Partition(tp, topic.topic_id, self.node_id, replica_log, self._host, high_watermark=self._high_watermarks.take(tp))
+        return HostedPartition(tp, topic.topic_id, self.node_id, replica_log, self._host, high_watermark=self._high_watermarks.take(tp))
 
     def _remove_replica(self, topic_id: uuid.UUID, key: PartitionKey, resigned: list[TopicPartition]) -> None:
         was_offline = self._offline.pop(key, None) == topic_id
@@ -389,7 +389,7 @@ class HostedReplicas:
 
     # --- disks that fail -------------------------------------------------------------------------
 
-    def storage_failed(self, partition: Partition, error: Exception) -> None:
+    def storage_failed(self, partition: HostedPartition, error: Exception) -> None:
         """A log could not be read or written."""
         log.error("broker %d: the log of %s cannot be used: %s", self.node_id, partition.topic_partition, error)
         if isinstance(error, DISK_ERRORS):
@@ -411,7 +411,7 @@ class HostedReplicas:
             self._take_offline(partition)
         self._tell_listeners((), resigned)
 
-    def _take_offline(self, partition: Partition) -> None:
+    def _take_offline(self, partition: HostedPartition) -> None:
         self._offline[partition.topic_partition] = partition.topic_id
         self._fetchers.stop(partition, partition.leader_id)
         self._levels.forget(partition)
@@ -459,11 +459,11 @@ class HostedReplicas:
             self._reopening.later(key)
             return
         del self._offline[key]
-        led: list[Partition] = []
+        led: list[HostedPartition] = []
         self._place_replica(topic, key[1], registration, self._clock.now_ms(), led, [])
         self._tell_listeners(led, ())
 
-    def _report_lost(self, partition: Partition, directory: Path) -> None:
+    def _report_lost(self, partition: HostedPartition, directory: Path) -> None:
         """Report to the controller that a replica was in a failed directory, so that it elects another leader."""
         replica = (partition.topic_id, partition.topic_partition.partition)
         directory_id = self._log_manager.directories.id_of(directory)
@@ -473,7 +473,7 @@ class HostedReplicas:
         else:
             self._assignments.report(replica, directory_id)
 
-    def _report_directory(self, partition: Partition, registration: PartitionRegistration) -> None:
+    def _report_directory(self, partition: HostedPartition, registration: PartitionRegistration) -> None:
         """Report a replica's directory to the controller if the metadata names another one."""
         directory_id = self._log_manager.directories.id_of(partition.log.log_dir)
         if directory_id is not None and partition.future_log is None and registration.directory_of(self.node_id) != directory_id:

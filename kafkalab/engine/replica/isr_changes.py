@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import AlterPartitionRequest, AlterPartitionResponse
     from kafkalab.engine.replica.controller_sender import ControllerSender
     from kafkalab.engine.replica.isr import IsrProposal
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
 
 log = logging.getLogger(__name__)
 
@@ -50,12 +50,12 @@ class IsrChanges:
         self._clock = clock
         self._channel = channel
         self._broker_epoch = broker_epoch
-        self._waiting: dict[Partition, IsrProposal] = {}
-        self._in_flight: dict[Partition, IsrProposal] = {}
+        self._waiting: dict[HostedPartition, IsrProposal] = {}
+        self._in_flight: dict[HostedPartition, IsrProposal] = {}
         self._timer: Timer | None = None
         self._is_closed = False
 
-    def propose(self, partition: Partition, proposal: IsrProposal) -> None:
+    def propose(self, partition: HostedPartition, proposal: IsrProposal) -> None:
         """Send a proposal with the next request."""
         self._waiting[partition] = proposal
         # Sent in the next turn of the event loop, together with what else is proposed in this one.
@@ -107,7 +107,7 @@ class IsrChanges:
         if self._is_closed:
             return
         batch, self._in_flight = self._in_flight, {}
-        again: dict[Partition, IsrProposal] = {}
+        again: dict[HostedPartition, IsrProposal] = {}
         if response is None or response.error_code != Errors.NONE:
             if response is not None:
                 log.info("the controller refuses ISR changes: %s", Errors.name_of(response.error_code))

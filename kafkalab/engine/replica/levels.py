@@ -22,8 +22,8 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from kafkalab.engine.common.time import Clock, Timer
-    from kafkalab.engine.log.log import Log
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.log.partition.log import Log
+    from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.telemetry.hub import TelemetrySink
 
 
@@ -34,13 +34,13 @@ class ReplicaLevels:
         self._node_id = node_id
         self._clock = clock
         self._sink = sink
-        self._changed: list[Partition] = []
+        self._changed: list[HostedPartition] = []
         self._timer: Timer | None = None
-        self._segments_changed: dict[Partition, None] = {}
+        self._segments_changed: dict[HostedPartition, None] = {}
         self._segments_timer: Timer | None = None
         self._counts = RecordCounts()
 
-    def mark(self, partition: Partition) -> None:
+    def mark(self, partition: HostedPartition) -> None:
         """Include the partition in the next sample."""
         if partition.is_changed:
             return
@@ -94,7 +94,7 @@ class ReplicaLevels:
             if empty is None and partition.is_leader and self._counts.is_exhausted:
                 self.mark(partition)
 
-    def forget(self, partition: Partition) -> None:
+    def forget(self, partition: HostedPartition) -> None:
         """The replica is deleted or offline."""
         if partition.is_changed:
             self._changed.remove(partition)

@@ -9,7 +9,7 @@ from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.ids import TopicPartition
-    from kafkalab.engine.log.manager import LogManager
+    from kafkalab.engine.log.manager.manager import LogManager
 
 
 class ReplicaInfo(NamedTuple):

@@ -28,7 +28,7 @@ from kafkalab.engine.replica.hosted import DISK_ERRORS, HostedReplicas, Leadersh
 from kafkalab.engine.replica.isr_changes import IsrChanges
 from kafkalab.engine.replica.levels import ReplicaLevels
 from kafkalab.engine.replica.log_dirs import LogDirInfo, describe_log_dirs
-from kafkalab.engine.replica.moves import ReplicaMoves
+from kafkalab.engine.replica.moves import LogDirMoves
 from kafkalab.engine.replica.offsets import FoundOffset, find_offset
 from kafkalab.engine.replica.quota import ReplicationQuotas
 from kafkalab.engine.replica.reader import ReplicaReader
@@ -40,11 +40,11 @@ if TYPE_CHECKING:
 
     from kafkalab.engine.common.random_source import Random
     from kafkalab.engine.common.time import Clock, Timer
-    from kafkalab.engine.log.manager import LogManager
+    from kafkalab.engine.log.manager.manager import LogManager
     from kafkalab.engine.protocol.network import Network
     from kafkalab.engine.replica.controller_sender import ControllerSender
     from kafkalab.engine.replica.isr import IsrProposal
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.telemetry.hub import TelemetrySink
 
 log = logging.getLogger(__name__)
@@ -102,7 +102,7 @@ class ReplicaManager:
         )
         self._isr_changes = IsrChanges(node_id=node_id, clock=clock, channel=controller_channel, broker_epoch=self.broker_epoch)
         self._assignments = DirectoryAssignments(node_id=node_id, clock=clock, channel=controller_channel, broker_epoch=self.broker_epoch)
-        self._moves = ReplicaMoves(
+        self._moves = LogDirMoves(
             clock=clock, log_manager=log_manager, assignments=self._assignments, on_moved=self.mark_changed, quota=self.quotas.moves
         )
         self._levels = ReplicaLevels(node_id=node_id, clock=clock, sink=sink)
@@ -189,7 +189,7 @@ class ReplicaManager:
             return
         self._hosted.apply(delta, image)
 
-    def _became_leader(self, partitions: Collection[Partition]) -> None:
+    def _became_leader(self, partitions: Collection[HostedPartition]) -> None:
         self.reader.became_leader(partitions)
 
     @property
@@ -212,11 +212,11 @@ class ReplicaManager:
         epoch = self.brokers.epoch_of(self.node_id)
         return -1 if epoch is None else epoch
 
-    def propose_isr(self, partition: Partition, proposal: IsrProposal) -> None:
+    def propose_isr(self, partition: HostedPartition, proposal: IsrProposal) -> None:
         """Ask the controller for another ISR."""
         self._isr_changes.propose(partition, proposal)
 
-    def mark_changed(self, partition: Partition) -> None:
+    def mark_changed(self, partition: HostedPartition) -> None:
         """Include the partition in the next telemetry sample."""
         self._levels.mark(partition)
 
@@ -226,7 +226,7 @@ class ReplicaManager:
             partition.fetches.mark_dirty()
             self.mark_changed(partition)
 
-    def first_write_acknowledged(self, partition: Partition, offset: int, client_id: str) -> None:
+    def first_write_acknowledged(self, partition: HostedPartition, offset: int, client_id: str) -> None:
         """A new leader has acknowledged its first produce request."""
         topic, index = partition.topic_partition
         self._sink.emit(
@@ -241,11 +241,11 @@ class ReplicaManager:
             )
         )
 
-    def follower_arrived(self, broker_id: int, partition: Partition) -> None:
+    def follower_arrived(self, broker_id: int, partition: HostedPartition) -> None:
         """A follower has fetched for the first time in this leader epoch."""
         self._awaited.arrived(broker_id, partition)
 
-    def truncated(self, partition: Partition, from_offset: int, cause: str) -> None:
+    def truncated(self, partition: HostedPartition, from_offset: int, cause: str) -> None:
         """A log was truncated because it differed from the leader's."""
         topic, index = partition.topic_partition
         self._sink.emit(
@@ -260,11 +260,11 @@ class ReplicaManager:
             )
         )
 
-    def hold_append(self, partition: Partition, then: Callable[[], None]) -> bool:
+    def hold_append(self, partition: HostedPartition, then: Callable[[], None]) -> bool:
         """Return whether appends to a partition must wait for the disk. If so, ``then`` is called when they can continue."""
         return self._log_manager.append_gate.hold((partition.log,), then)
 
-    def storage_failed(self, partition: Partition, error: Exception) -> None:
+    def storage_failed(self, partition: HostedPartition, error: Exception) -> None:
         """A log could not be written."""
         self._hosted.storage_failed(partition, error)
 
@@ -302,15 +302,15 @@ class ReplicaManager:
 
     # --- hosted partitions -----------------------------------------------------------------------
 
-    def partition(self, tp: PartitionKey) -> Partition | None:
+    def partition(self, tp: PartitionKey) -> HostedPartition | None:
         """A hosted partition, None if this broker does not have it."""
         return self._partitions.get(tp)
 
-    def partitions(self) -> Iterable[Partition]:
+    def partitions(self) -> Iterable[HostedPartition]:
         """All hosted partitions."""
         return self._partitions.values()
 
-    def partition_or_raise(self, tp: PartitionKey) -> Partition:
+    def partition_or_raise(self, tp: PartitionKey) -> HostedPartition:
         """A hosted partition.
 
         :raises ApiError: if this broker does not have it.
@@ -341,7 +341,7 @@ class ReplicaManager:
         before this returns.
         """
         results: list[DeletionResult] = []
-        waiting: list[tuple[Partition, DeletionResult]] = []
+        waiting: list[tuple[HostedPartition, DeletionResult]] = []
         for key, wanted in entries:
             try:
                 if self._hosted.image.partition(*key) is None:

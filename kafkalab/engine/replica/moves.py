@@ -14,15 +14,15 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.record.batch import read_header
 from kafkalab.engine.replica.assignments import DirectoryAssignments
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock, Timer
-    from kafkalab.engine.log.log import Log
-    from kafkalab.engine.log.manager import LogManager
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.log.manager.manager import LogManager
+    from kafkalab.engine.log.partition.log import Log
+    from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.replica.quota import ReplicationQuota
 
 log = logging.getLogger(__name__)
@@ -41,7 +41,7 @@ class _Move:
         """The controller has recorded the new directory."""
 
 
-class ReplicaMoves:
+class LogDirMoves:
     """The moves of one broker."""
 
     def __init__(
@@ -50,7 +50,7 @@ class ReplicaMoves:
         clock: Clock,
         log_manager: LogManager,
         assignments: DirectoryAssignments,
-        on_moved: Callable[[Partition], None],
+        on_moved: Callable[[HostedPartition], None],
         quota: ReplicationQuota,
     ) -> None:
         self._clock = clock
@@ -58,13 +58,13 @@ class ReplicaMoves:
         self._assignments = assignments
         self._on_moved = on_moved
         self._quota = quota
-        self._moves: dict[Partition, _Move] = {}
+        self._moves: dict[HostedPartition, _Move] = {}
         self._is_closed = False
 
     def __len__(self) -> int:
         return len(self._moves)
 
-    def start(self, partition: Partition, directory: Path) -> None:
+    def start(self, partition: HostedPartition, directory: Path) -> None:
         """Start to move a replica to another directory, unless it is there or is being moved there.
 
         :raises StorageError: if the copy cannot be created.
@@ -77,7 +77,7 @@ class ReplicaMoves:
         if partition.log.log_dir != directory:
             self._begin(partition, self._log_manager.create_future(partition.topic_partition, directory))
 
-    def resume(self, partition: Partition) -> None:
+    def resume(self, partition: HostedPartition) -> None:
         """Continue a copy that was found at the start, if there is one."""
         copy = self._log_manager.future(partition.topic_partition)
         if copy is None or partition in self._moves:
@@ -89,7 +89,7 @@ class ReplicaMoves:
             return
         self._begin(partition, copy)
 
-    def cancel(self, partition: Partition, *, drop: bool = False) -> None:
+    def cancel(self, partition: HostedPartition, *, drop: bool = False) -> None:
         """End a replica's move; with ``drop`` its copy is deleted.
 
         :raises ApiError: if the copy cannot be deleted.
@@ -118,20 +118,20 @@ class ReplicaMoves:
 
     # --- copying ------------------------------------------------------------------------------------
 
-    def _begin(self, partition: Partition, copy: Log) -> None:
+    def _begin(self, partition: HostedPartition, copy: Log) -> None:
         log.info("%s is moving to %s", partition.topic_partition, copy.log_dir)
         move = self._moves[partition] = _Move(copy)
         partition.future_log = copy
         self._arm(partition, move)
 
-    def _arm(self, partition: Partition, move: _Move) -> None:
+    def _arm(self, partition: HostedPartition, move: _Move) -> None:
         # At the rate that replica.alter.log.dirs.io.max.bytes.per.second allows.
         move.timer = self._clock.call_later(self._quota.wait_ms(), partial(self._step, partition, move))
 
-    def _is_current(self, partition: Partition, move: _Move) -> bool:
+    def _is_current(self, partition: HostedPartition, move: _Move) -> bool:
         return not self._is_closed and self._moves.get(partition) is move
 
-    def _step(self, partition: Partition, move: _Move) -> None:
+    def _step(self, partition: HostedPartition, move: _Move) -> None:
         move.timer = None
         if self._log_manager.append_gate.hold((move.copy,), partial(self._go_on, partition, move)):
             return
@@ -147,7 +147,7 @@ class ReplicaMoves:
             log.error("%s cannot be moved to %s: %s", partition.topic_partition, move.copy.log_dir, error)
             self.cancel(partition)
 
-    def _go_on(self, partition: Partition, move: _Move) -> None:
+    def _go_on(self, partition: HostedPartition, move: _Move) -> None:
         if self._is_current(partition, move):
             self._arm(partition, move)
 
@@ -169,7 +169,7 @@ class ReplicaMoves:
         self._quota.record(len(batches))
         return True
 
-    def _flushed(self, partition: Partition, move: _Move, refusal: ApiError | None) -> None:
+    def _flushed(self, partition: HostedPartition, move: _Move, refusal: ApiError | None) -> None:
         if refusal is not None or not self._is_current(partition, move):
             # The log manager handles the error.
             return
@@ -180,13 +180,13 @@ class ReplicaMoves:
             replica = (partition.topic_id, partition.topic_partition.partition)
             self._assignments.report(replica, directory_id, partial(self._recorded, partition, move))
 
-    def _recorded(self, partition: Partition, move: _Move) -> None:
+    def _recorded(self, partition: HostedPartition, move: _Move) -> None:
         if self._is_current(partition, move):
             move.is_recorded = True
             # Copy what was appended meanwhile. The turn that finds nothing left lets the copy replace the replica.
             self._step(partition, move)
 
-    def _promote(self, partition: Partition, move: _Move) -> None:
+    def _promote(self, partition: HostedPartition, move: _Move) -> None:
         assert move.copy.log_end_offset == partition.log.log_end_offset, "only a complete copy replaces its replica"
         # Records that were deleted during the move must not come back.
         move.copy.increment_log_start_offset(partition.log.log_start_offset)

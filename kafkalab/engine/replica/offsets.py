@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from kafkalab.engine.common.errors import ApiError, Errors
 
 if TYPE_CHECKING:
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
 
 READ_COMMITTED: Final = 1
 """0 is READ_UNCOMMITTED; other values are invalid."""
@@ -34,7 +34,7 @@ class FoundOffset(NamedTuple):
 NOT_FOUND: Final = FoundOffset()
 
 
-def find_offset(partition: Partition, timestamp: int, *, is_consumer: bool, read_committed: bool = False) -> FoundOffset:
+def find_offset(partition: HostedPartition, timestamp: int, *, is_consumer: bool, read_committed: bool = False) -> FoundOffset:
     """The offset for a special value, or the first one at or after a timestamp.
 
     Consumers see the log up to the high watermark, with READ_COMMITTED up to the last stable offset. Followers and debugging
@@ -80,7 +80,7 @@ def reads_committed(isolation_level: int) -> bool:
     return isolation_level == READ_COMMITTED
 
 
-def _not_available(partition: Partition) -> ApiError:
+def _not_available(partition: HostedPartition) -> ApiError:
     return ApiError(
         Errors.OFFSET_NOT_AVAILABLE,
         f"Failed to fetch offsets for partition {partition.topic_partition} with leader epoch {partition.leader_epoch} as this "

@@ -29,7 +29,7 @@ from kafkalab.engine.replica.isr import Isr, IsrProposal
 from kafkalab.engine.replica.remote import UNKNOWN_OFFSET, RemoteReplica
 
 if TYPE_CHECKING:
-    from kafkalab.engine.log.log import AppendInfo, Log
+    from kafkalab.engine.log.partition.log import AppendInfo, Log
     from kafkalab.engine.metadata.image import PartitionRegistration
     from kafkalab.engine.replica.registered_brokers import RegisteredBrokers
     from kafkalab.engine.replica.tracking import WaitingFetch
@@ -43,20 +43,20 @@ class PartitionHost(Protocol):
     brokers: RegisteredBrokers
     lag_time_max_ms: float
 
-    def propose_isr(self, partition: Partition, proposal: IsrProposal) -> None:
+    def propose_isr(self, partition: HostedPartition, proposal: IsrProposal) -> None:
         """Ask the controller for another ISR."""
 
-    def mark_changed(self, partition: Partition) -> None:
+    def mark_changed(self, partition: HostedPartition) -> None:
         """The partition's offsets or its role have changed."""
 
-    def first_write_acknowledged(self, partition: Partition, offset: int, client_id: str) -> None:
+    def first_write_acknowledged(self, partition: HostedPartition, offset: int, client_id: str) -> None:
         """A new leader has acknowledged its first produce request."""
 
-    def follower_arrived(self, broker_id: int, partition: Partition) -> None:
+    def follower_arrived(self, broker_id: int, partition: HostedPartition) -> None:
         """A follower has fetched for the first time in this leader epoch."""
 
 
-class Partition:
+class HostedPartition:
     """A partition that this broker leads or follows."""
 
     __slots__ = (

@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.replica.deletion import maybe_settle_deletions
-from kafkalab.engine.replica.partition import NO_EPOCH, Partition
+from kafkalab.engine.replica.partition import NO_EPOCH, HostedPartition
 from kafkalab.engine.replica.remote import UNKNOWN_OFFSET
 from kafkalab.engine.replica.selector import nearest_by_rack
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from kafkalab.engine.log.region import FileRegion
+    from kafkalab.engine.log.disk.region import FileRegion
     from kafkalab.engine.protocol.messages import FetchResponse
     from kafkalab.engine.replica.delayed_fetch import FetchOperation
     from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
@@ -25,7 +25,7 @@ MUST_ANSWER: Final = 2
 """An error, a diverging log or another replica to read from: no reason to wait."""
 
 
-def note_follower_fetch(partition: Partition, fetch: FetchOperation, item: FetchItem, now_ms: float) -> int:
+def note_follower_fetch(partition: HostedPartition, fetch: FetchOperation, item: FetchItem, now_ms: float) -> int:
     """Take over a follower's position from its fetch; returns what the fetch will find."""
     if (item.current_leader_epoch != partition.leader_epoch and item.current_leader_epoch >= 0) or not partition.is_leader:
         return MUST_ANSWER
@@ -59,7 +59,7 @@ def note_follower_fetch(partition: Partition, fetch: FetchOperation, item: Fetch
     return HAS_DATA if offset < log.log_end_offset else NOTHING_NEW
 
 
-def note_consumer_fetch(partition: Partition, fetch: FetchOperation, item: FetchItem) -> int:
+def note_consumer_fetch(partition: HostedPartition, fetch: FetchOperation, item: FetchItem) -> int:
     """Return what a consumer's fetch will find."""
     if item.current_leader_epoch != partition.leader_epoch and item.current_leader_epoch >= 0:
         return MUST_ANSWER
@@ -81,7 +81,7 @@ def note_consumer_fetch(partition: Partition, fetch: FetchOperation, item: Fetch
     return HAS_DATA
 
 
-def preferred_replica(partition: Partition, rack: str, offset: int) -> int | None:
+def preferred_replica(partition: HostedPartition, rack: str, offset: int) -> int | None:
     """The follower that a consumer in that rack should read from, None for the leader (KIP-392)."""
     candidates = [
         replica
@@ -91,7 +91,7 @@ def preferred_replica(partition: Partition, rack: str, offset: int) -> int | Non
     return nearest_by_rack(partition.brokers.image.brokers, partition.node_id, rack, candidates)
 
 
-def diverging_epoch(partition: Partition, item: FetchItem) -> tuple[int, int] | None:
+def diverging_epoch(partition: HostedPartition, item: FetchItem) -> tuple[int, int] | None:
     """Where the fetcher's log diverges from this one: the last common epoch and its end offset here, None if it does not.
 
     (-1, -1) means that the epoch of the fetcher's last record is not known here.
@@ -104,7 +104,7 @@ def diverging_epoch(partition: Partition, item: FetchItem) -> tuple[int, int] | 
     return None
 
 
-def read(partition: Partition, fetch: FetchOperation, item: FetchItem, max_bytes: int, min_one: bool) -> PartitionResponse | None:
+def read(partition: HostedPartition, fetch: FetchOperation, item: FetchItem, max_bytes: int, min_one: bool) -> PartitionResponse | None:
     """The partition's part of a fetch response; None if an incremental response can leave it out.
 
     :param min_one: return at least one batch, even if it is larger than ``max_bytes``.
@@ -175,7 +175,7 @@ def read(partition: Partition, fetch: FetchOperation, item: FetchItem, max_bytes
     }
 
 
-def _without_records(partition: Partition, fields: PartitionResponse) -> PartitionResponse:
+def _without_records(partition: HostedPartition, fields: PartitionResponse) -> PartitionResponse:
     """A response that names another place to read from: an earlier offset, or another replica."""
     high_watermark = partition.high_watermark
     return {
@@ -190,7 +190,7 @@ def _without_records(partition: Partition, fields: PartitionResponse) -> Partiti
     }
 
 
-def _is_throttled(partition: Partition, fetch: FetchOperation) -> bool:
+def _is_throttled(partition: HostedPartition, fetch: FetchOperation) -> bool:
     """Whether the leader's replication quota is used up. ISR members are not throttled, or they would leave the ISR."""
     quota = fetch.quota
     return (

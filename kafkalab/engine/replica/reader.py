@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock
     from kafkalab.engine.replica.delayed_fetch import FetchOperation
     from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
-    from kafkalab.engine.replica.partition import Partition
+    from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.replica.tracking import FollowerTracker
 
 
@@ -122,7 +122,7 @@ class ReplicaReader:
             fetch.timer.cancel()
             fetch.timer = None
 
-    def became_leader(self, partitions: Collection[Partition]) -> None:
+    def became_leader(self, partitions: Collection[HostedPartition]) -> None:
         """Answer the followers' fetches that wait without these partitions, which this broker leads from now on."""
         for broker_id in self._awaited.expect(partitions):
             for fetch in list(self._parked.get(broker_id, ())):

@@ -13,8 +13,8 @@ from kafkalab.engine.record.batch import HEADER_BYTES
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.ids import TopicPartition
-    from kafkalab.engine.log.log import Log
-    from kafkalab.engine.log.segment import Segment
+    from kafkalab.engine.log.partition.log import Log
+    from kafkalab.engine.log.segments.segment import Segment
 
 BATCHES_PER_SAMPLE_MAX: Final = 5_000
 """For all logs of a broker together. The node serves no request while it reads."""

@@ -7,7 +7,7 @@ import re
 from collections import Counter
 from typing import Final
 
-from kafkalab.engine.common.acls import Action
+from kafkalab.engine.common.acls import AclAction
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.security.authorizer import Denial
 from kafkalab.engine.telemetry.hub import TelemetrySink
@@ -36,7 +36,7 @@ class Audit:
         self._key = key
         self._clock = clock
         self._sink = sink
-        self._refusals: dict[Action, Refusal] = {}
+        self._refusals: dict[AclAction, Refusal] = {}
         """In the order of their last occurrence."""
         self._kept_of: Counter[str] = Counter()
         self._omitted = 0
@@ -44,7 +44,7 @@ class Audit:
         self._is_report_due = False
         self._has_warned = False
 
-    def refused(self, action: Action, denial: Denial, api: str, client_id: str) -> None:
+    def refused(self, action: AclAction, denial: Denial, api: str, client_id: str) -> None:
         """Record one refusal."""
         if len(action.resource_name) > NAME_KEPT_MAX:
             action = action._replace(resource_name=action.resource_name[:NAME_KEPT_MAX])

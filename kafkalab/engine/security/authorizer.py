@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.acl_index import AclIndex
-from kafkalab.engine.common.acls import Acl, Action, PatternType, Permission
+from kafkalab.engine.common.acls import Acl, AclAction, PatternType, Permission
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.telemetry.refusals import NAME_KEPT_MAX, Cause
@@ -40,7 +40,7 @@ class Authorizer:
         self._is_caught_up = is_caught_up
         self._is_loaded = False
         self.index: AclIndex[uuid.UUID] = AclIndex()
-        self._decisions: dict[Action, Denial | None] = {}
+        self._decisions: dict[AclAction, Denial | None] = {}
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Take over the entries that were created and deleted."""
@@ -55,7 +55,7 @@ class Authorizer:
         """Whether the principal is in ``super.users``."""
         return principal in self._super_users
 
-    def denial(self, action: Action) -> Denial | None:
+    def denial(self, action: AclAction) -> Denial | None:
         """Why the action is refused; None if it is allowed."""
         if action.principal in self._super_users:
             return None
@@ -73,7 +73,7 @@ class Authorizer:
             self._decisions[action] = denial
         return denial
 
-    def allows_on_any(self, action: Action) -> bool:
+    def allows_on_any(self, action: AclAction) -> bool:
         """Whether the action is allowed on some resource of its type, whatever the name (KIP-679)."""
         # No pattern but the wildcard matches the empty name. A prefix is tried with a name that no literal entry has.
         names = (
@@ -83,7 +83,7 @@ class Authorizer:
         )
         return any(self.denial(action._replace(resource_name=name)) is None for name in ("", *names))
 
-    def _decide(self, action: Action) -> Denial | None:
+    def _decide(self, action: AclAction) -> Denial | None:
         if (acl := self.index.deciding(action)) is not None:
             return None if acl.permission_type is Permission.ALLOW else Denial("denied", acl)
         if any(self.index.of_resource(action.resource_type, action.resource_name)):

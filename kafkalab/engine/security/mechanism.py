@@ -25,7 +25,7 @@ class SaslClient(Protocol):
         """
 
 
-class Step(NamedTuple):
+class SaslStep(NamedTuple):
     """The server's reaction to a message."""
 
     challenge: bytes
@@ -38,7 +38,7 @@ class Step(NamedTuple):
 class SaslServer(Protocol):
     """The server's half of one login."""
 
-    def step(self, message: bytes) -> Step:
+    def step(self, message: bytes) -> SaslStep:
         """Check the client's next message.
 
         :raises HandshakeError: when the login has failed.

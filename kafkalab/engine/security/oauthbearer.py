@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from typing import Final
 
 from kafkalab.engine.security.failures import HandshakeError, Reason
-from kafkalab.engine.security.mechanism import OAUTHBEARER, Step, check_authorization_id, malformed, unescape_name
+from kafkalab.engine.security.mechanism import OAUTHBEARER, SaslStep, check_authorization_id, malformed, unescape_name
 from kafkalab.engine.security.principal import USER, Principal
 
 _FIRST: Final = re.compile(r"n,(?:a=(?P<as>[^,]*))?,\x01(?P<pairs>(?>(?:[A-Za-z]+=[^\x01]+\x01)*))\x01")
@@ -45,10 +45,10 @@ class OAuthBearerServer:
     def __init__(self, validate: Validate) -> None:
         self._validate = validate
 
-    def step(self, message: bytes) -> Step:
+    def step(self, message: bytes) -> SaslStep:
         first = _FIRST.fullmatch(message.decode(errors="replace"))
         if first is None or (bearer := _BEARER.search(first["pairs"])) is None:
             raise malformed(OAUTHBEARER)
         user, expires_ms = self._validate(bearer[1])
         check_authorization_id(unescape_name(first["as"] or ""), user)
-        return Step(b"", Principal(USER, user), expires_ms)
+        return SaslStep(b"", Principal(USER, user), expires_ms)

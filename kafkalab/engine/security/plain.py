@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.engine.security.failures import HandshakeError, Reason, shown
-from kafkalab.engine.security.mechanism import PLAIN, Step, check_authorization_id, malformed
+from kafkalab.engine.security.mechanism import PLAIN, SaslStep, check_authorization_id, malformed
 from kafkalab.engine.security.principal import USER, Principal
 
 _INVALID: Final = "Authentication failed: Invalid username or password"
@@ -33,7 +33,7 @@ class PlainServer:
         self._options = options
         self._source = source
 
-    def step(self, message: bytes) -> Step:
+    def step(self, message: bytes) -> SaslStep:
         parts = message.split(b"\0", 3)
         if len(parts) != 3:
             raise malformed(PLAIN, f"Invalid SASL/PLAIN response: expected 3 tokens, got {len(parts)}")
@@ -50,4 +50,4 @@ class PlainServer:
             detail = f"The password of user {name} is wrong. Give the client the value of user_{name} in {self._source}."
             raise HandshakeError(Reason.WRONG_PASSWORD, detail, user=user, answer=_INVALID)
         check_authorization_id(authorization_id, user)
-        return Step(b"", Principal(USER, user))
+        return SaslStep(b"", Principal(USER, user))

@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MAX, ITERATIONS_MIN, SCRAM_MECHANISMS
 from kafkalab.engine.protocol.metadata_records import UserScramCredentialRecord
 from kafkalab.engine.security.failures import HandshakeError, Reason, shown
-from kafkalab.engine.security.mechanism import Step, check_authorization_id, escape_name, malformed, unescape_name
+from kafkalab.engine.security.mechanism import SaslStep, check_authorization_id, escape_name, malformed, unescape_name
 from kafkalab.engine.security.principal import Principal
 
 MESSAGE_BYTES_MAX: Final = 65_536
@@ -98,12 +98,12 @@ class ScramServer:
         self._account: Account | None = None
         self._exchange = ""
 
-    def step(self, message: bytes) -> Step:
+    def step(self, message: bytes) -> SaslStep:
         if self._account is None:
             return self._offer(_parse(_CLIENT_FIRST, message))
         return self._verify(self._account, _parse(_CLIENT_FINAL, message))
 
-    def _offer(self, first: re.Match[str]) -> Step:
+    def _offer(self, first: re.Match[str]) -> SaslStep:
         name = unescape_name(first["name"])
         self._account = self._find_account(self._mechanism, name, _TOKEN_EXTENSION in first["more"].lower().split(","))
         check_authorization_id(unescape_name(first["as"] or ""), name)
@@ -111,9 +111,9 @@ class ScramServer:
         self._nonce = first["nonce"] + self._nonce
         offer = f"r={self._nonce},s={b64encode(credential.salt).decode()},i={credential.iterations}"
         self._exchange = f"{first['bare']},{offer}"
-        return Step(offer.encode())
+        return SaslStep(offer.encode())
 
-    def _verify(self, account: Account, final: re.Match[str]) -> Step:
+    def _verify(self, account: Account, final: re.Match[str]) -> SaslStep:
         credential, principal, expires_ms = account
         if final["nonce"] != self._nonce:
             hint = " Old releases of librdkafka do that, and Kafka 4 refuses them: update the client."
@@ -130,4 +130,4 @@ class ScramServer:
             else:
                 detail = f"The {self._mechanism} password of user {name} is wrong. Correct it in the client, or set a new one."
             raise HandshakeError(Reason.WRONG_PASSWORD, detail, user=principal.name)
-        return Step(b"v=" + b64encode(hmac.digest(credential.server_key, exchange, digest)), principal, expires_ms)
+        return SaslStep(b"v=" + b64encode(hmac.digest(credential.server_key, exchange, digest)), principal, expires_ms)

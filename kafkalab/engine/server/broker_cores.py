@@ -13,7 +13,7 @@ from kafkalab.engine.broker.error_numbers import explain
 from kafkalab.engine.broker.handlers import BROKER_HANDLERS, handlers_of
 from kafkalab.engine.broker.lifecycle import BrokerLifecycle
 from kafkalab.engine.broker.producer_ids import ProducerIds
-from kafkalab.engine.broker.quotas.accounts import Accounts
+from kafkalab.engine.broker.quotas.accounts import QuotaAccounts
 from kafkalab.engine.broker.quotas.throttling import Throttling
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.services import BrokerServices
@@ -23,8 +23,8 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC, TopicPartition, own_incarnation_id
 from kafkalab.engine.coordinator.group import GroupCoordinator
 from kafkalab.engine.coordinator.transaction import TransactionCoordinator
-from kafkalab.engine.log.cleaner import CleanerConfig
-from kafkalab.engine.log.manager import LogManager
+from kafkalab.engine.log.compaction.cleaner import CleanerConfig
+from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import served
 from kafkalab.engine.protocol.codec import decode_response_in_place
@@ -145,7 +145,7 @@ class BrokerCores:
             forward=forward,
             explain=partial(explain, services),
         )
-        self._throttling = Throttling(router, Accounts(config, image), clock, on_controller=False)
+        self._throttling = Throttling(router, QuotaAccounts(config, image), clock, on_controller=False)
         first, *others = spec.broker_endpoints
         connections.add_listener(first, router, 0)
         for number, endpoint in enumerate(others, 2):

@@ -22,7 +22,7 @@ from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.time import Clock, Timer
-from kafkalab.engine.log.region import FileRegion
+from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.faulty_links import party_of, party_of_first_bytes
@@ -67,20 +67,20 @@ class ConnectionOwner(Protocol):
     clock: Clock
     max_request_bytes: int
 
-    def connected(self, connection: Connection) -> None:
+    def connected(self, connection: ServerConnection) -> None:
         """The transport is open."""
 
-    def active(self, connection: Connection) -> None:
+    def active(self, connection: ServerConnection) -> None:
         """Bytes were received or sent."""
 
-    def disconnected(self, connection: Connection) -> None:
+    def disconnected(self, connection: ServerConnection) -> None:
         """The transport is closed."""
 
-    def bad_input(self, connection: Connection, reason: str, detail: str) -> None:
+    def bad_input(self, connection: ServerConnection, reason: str, detail: str) -> None:
         """The connection is about to be closed because of invalid bytes."""
 
 
-class Connection(asyncio.Protocol):
+class ServerConnection(asyncio.Protocol):
     """The protocol of one accepted connection, and the channel for its responses."""
 
     def __init__(self, listener: ConnectionOwner, connection_id: int) -> None:

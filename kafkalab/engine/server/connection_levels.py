@@ -8,7 +8,7 @@ from typing import Final
 
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.protocol.apis import API_SPECS
-from kafkalab.engine.server.connection import Connection
+from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.node_network import NodeNetwork
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.levels import (
@@ -49,20 +49,20 @@ class LevelSampler:
         self._sink = sink
         self._record_bytes = record_bytes
         self._networks = networks
-        self._dirty: list[Connection] = []
+        self._dirty: list[ServerConnection] = []
         self._armed = False
         self._gone = [0, 0, 0, 0, 0]
-        self._live: set[Connection] = set()
+        self._live: set[ServerConnection] = set()
         self._closed = False
         self._closed_counts = {False: 0, True: 0}  # by whether the connections had errors
         self.bad_input: Counter[str] = Counter()
 
-    def opened(self, connection: Connection) -> None:
+    def opened(self, connection: ServerConnection) -> None:
         """Begin to sample an accepted connection."""
         self._live.add(connection)
         self.touched(connection)
 
-    def touched(self, connection: Connection) -> None:
+    def touched(self, connection: ServerConnection) -> None:
         """Sample this connection soon: its counters have changed."""
         if not connection.is_dirty:
             connection.is_dirty = True
@@ -73,7 +73,7 @@ class LevelSampler:
         """Sample soon: the counters of a connection to another node have changed."""
         self._arm()
 
-    def closed(self, connection: Connection) -> None:
+    def closed(self, connection: ServerConnection) -> None:
         """Stop sampling a closed connection. Its counters remain part of the node's totals."""
         self._live.discard(connection)
         for i, value in enumerate(self._counters(connection)):
@@ -86,7 +86,7 @@ class LevelSampler:
             self._report_closed(connection)
             self._arm()
 
-    def _report_closed(self, connection: Connection) -> None:
+    def _report_closed(self, connection: ServerConnection) -> None:
         stats = connection.info.stats
         if not self._sink.keeps_levels or connection.is_peer or connection.client_id.startswith(OWN_CLIENT_PREFIXES):
             return
@@ -105,7 +105,7 @@ class LevelSampler:
         self._closed = True
 
     @staticmethod
-    def _counters(connection: Connection) -> tuple[int, int, int, int, int]:
+    def _counters(connection: ServerConnection) -> tuple[int, int, int, int, int]:
         stats = connection.info.stats
         if connection.is_peer:
             return 0, 0, stats.bytes_in, stats.bytes_out, stats.requests
@@ -142,7 +142,7 @@ class LevelSampler:
         )
         self._sink.level(NodeKey(self._node_id), level)
 
-    def _level(self, connection: Connection) -> ConnectionLevel:
+    def _level(self, connection: ServerConnection) -> ConnectionLevel:
         info = connection.info
         stats = info.stats
         errors = stats.trail.errors

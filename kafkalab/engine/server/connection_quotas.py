@@ -37,7 +37,7 @@ LOCALHOST: Final = "localhost"
 UNLIMITED: Final = 2**31 - 1
 
 
-class GatedConnection(Protocol):
+class CountedConnection(Protocol):
     """An accepted connection, as its gate sees it."""
 
     info: ConnectionInfo
@@ -95,15 +95,15 @@ class Gate:
 
     def __init__(self, quotas: ConnectionQuotas, listener_name: str) -> None:
         self.listener_name = listener_name
-        self.inside: dict[GatedConnection, None] = {}
+        self.inside: dict[CountedConnection, None] = {}
         self.rate = quotas.new_rate()
         self._quotas = quotas
-        self._waiting: dict[GatedConnection, None] = {}
+        self._waiting: dict[CountedConnection, None] = {}
         self._due_ms: float | None = None
         """When the rates admit the next connection; None while it has not been counted."""
         self._has_told = False
 
-    def arrive(self, connection: GatedConnection) -> None:
+    def arrive(self, connection: CountedConnection) -> None:
         """Admit an accepted connection, let it wait, or refuse it."""
         if len(self._waiting) >= self._quotas.waiting_max:
             connection.close(REFUSED, f"{len(self._waiting)} connections wait to be let in (socket.listen.backlog.size)")
@@ -112,7 +112,7 @@ class Gate:
         self._waiting[connection] = None
         self.let_in()
 
-    def leave(self, connection: GatedConnection) -> None:
+    def leave(self, connection: CountedConnection) -> None:
         """Forget a connection that is closed or about to be."""
         self._waiting.pop(connection, None)
         if connection in self.inside:
@@ -263,7 +263,7 @@ class ConnectionQuotas:
             return f"{len(gate.inside)} are open there ({key})"
         return None
 
-    def allows(self, gate: Gate, connection: GatedConnection, now_ms: float) -> bool:
+    def allows(self, gate: Gate, connection: CountedConnection, now_ms: float) -> bool:
         """Whether the client's address may have one more connection. If not, the connection is closed now or after a delay."""
         host = connection.info.client_host
         if _is_of_quorum(gate):

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from kafkalab.engine.broker.controller_registrar import ControllerRegistrar
 from kafkalab.engine.broker.handlers import handlers_of
-from kafkalab.engine.broker.quotas.accounts import Accounts
+from kafkalab.engine.broker.quotas.accounts import QuotaAccounts
 from kafkalab.engine.broker.quotas.throttling import Throttling
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.services import ControllerServices
@@ -75,7 +75,7 @@ class ControllerCores:
             authorizer=authorizer,
         )
         services.router = Router(services, handlers_of(services), served(on_controller=True), node_id=spec.node_id, clock=clock, sink=sink)
-        loader.add_publisher(Throttling(services.router, Accounts(config, image), clock, on_controller=True))
+        loader.add_publisher(Throttling(services.router, QuotaAccounts(config, image), clock, on_controller=True))
         endpoint = spec.controller_endpoint
         assert endpoint is not None
         connections.add_listener(endpoint, services.router, 1)

@@ -14,7 +14,7 @@ import threading
 import time
 from typing import Final
 
-from kafkalab.engine.log.open_files import OPEN_FILES_MAX, OpenFilesBudget
+from kafkalab.engine.log.disk.open_files import OPEN_FILES_MAX, OpenFilesBudget
 
 DATA_FILES_SHARE: Final = 4
 """Data files may take a quarter of the descriptors. The rest is for connections, which cannot be closed to make room."""

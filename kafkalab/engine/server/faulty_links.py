@@ -33,7 +33,7 @@ from typing import Any, Final, Protocol, cast
 from kafkalab.engine.broker.peers import PEER
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.faults.network import CLIENTS, GIVEN_UP, SYN_FIRST_MS, Chance, LinkFault, LinkFaults, LinkQueue, giving_up_ms
-from kafkalab.engine.log.region import FileRegion
+from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol.apis import ApiKey
 
 log = logging.getLogger(__name__)

@@ -16,7 +16,7 @@ from collections.abc import Sequence
 from typing import Any, Final, Protocol
 
 from kafkalab.engine.broker.context import ConnectionStats
-from kafkalab.engine.log.region import FileRegion
+from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol.codec import Chunk
 
 CALL_BYTES_MAX: Final = 1_048_576

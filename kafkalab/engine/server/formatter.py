@@ -25,8 +25,8 @@ from kafkalab.engine.common.features import (
 )
 from kafkalab.engine.common.ids import METADATA_PARTITION, random_uuid
 from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS, MetadataVersion, metadata_version
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, MetaProperties
-from kafkalab.engine.log.storage import Storage, StorageError
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.metadata.bootstrap import BOOTSTRAP_FILE, bootstrap_file_content
 from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord, MetadataRecord, UserScramCredentialRecord
 from kafkalab.engine.raft.snapshot_records import snapshot_bytes
@@ -40,7 +40,7 @@ SCRAM_SINCE: Final = 11
 BOOTSTRAP_SNAPSHOT: Final = SnapshotId(epoch=0, end_offset=0)
 
 
-class FormatError(Exception):
+class StorageFormatError(Exception):
     """The directories cannot be formatted with these options; the message is for the user."""
 
 
@@ -82,13 +82,13 @@ class Formatter:
         records = self._bootstrap_records(release, levels)
         found, broken = self._look(storage, tell)
         if found and not self.ignore_formatted:
-            raise FormatError(
+            raise StorageFormatError(
                 f"Log directory {next(iter(found))} is already formatted. "
                 "Use --ignore-formatted to ignore this directory and format the others."
             )
         empty = [path for path in sorted(set(self.directories)) if path not in found and path not in broken]
         if not empty and not found:
-            raise FormatError("No available log directories to format.")
+            raise StorageFormatError("No available log directories to format.")
         if not empty:
             tell("All of the log directories are already formatted.")
             return
@@ -99,7 +99,7 @@ class Formatter:
             try:
                 self._write(storage, path, kind, records, levels[KRAFT_VERSION_FEATURE], rng=rng, wall_ms=wall_ms)
             except OSError as error:
-                raise FormatError(f"Error while writing meta.properties file {path}: {error.strerror or error}") from error
+                raise StorageFormatError(f"Error while writing meta.properties file {path}: {error.strerror or error}") from error
 
     # --- what will be written ------------------------------------------------------------------
 
@@ -108,11 +108,11 @@ class Formatter:
         if METADATA_VERSION_FEATURE in levels:
             if self.release is not None:
                 message = f"Use --release-version instead of --feature {METADATA_VERSION_FEATURE}=X to avoid ambiguity."
-                raise FormatError(message)
+                raise StorageFormatError(message)
             release = metadata_version(levels[METADATA_VERSION_FEATURE])
             if release is None:
                 lowest, newest = METADATA_VERSIONS[0].level, METADATA_VERSIONS[-1].level
-                raise FormatError(
+                raise StorageFormatError(
                     f"No MetadataVersion with feature level {levels[METADATA_VERSION_FEATURE]}. "
                     f"Valid feature levels are from {lowest} to {newest}."
                 )
@@ -120,7 +120,7 @@ class Formatter:
             release = self.release or METADATA_VERSIONS[-1]
         for name in levels:
             if name != METADATA_VERSION_FEATURE and name not in FEATURE_ORDER:
-                raise FormatError(f"Unsupported feature: {name}. Supported features are: {', '.join(sorted(FEATURE_ORDER))}")
+                raise StorageFormatError(f"Unsupported feature: {name}. Supported features are: {', '.join(sorted(FEATURE_ORDER))}")
         levels[METADATA_VERSION_FEATURE] = release.level
         for name in FEATURE_ORDER:
             if name == KRAFT_VERSION_FEATURE:
@@ -132,21 +132,21 @@ class Formatter:
                 continue
             low, high = SUPPORTED_FEATURES[name]
             if not low <= level <= high:
-                raise FormatError(f"No feature:{name} with feature level {level}")
+                raise StorageFormatError(f"No feature:{name} with feature level {level}")
             unmet = unmet_dependency(name, level, levels)
             if unmet is not None:
-                raise FormatError(unmet)
+                raise StorageFormatError(unmet)
         return release, levels
 
     def _kraft_version(self, asked: int | None) -> int:
         flags = "--standalone, --initial-controllers, or --no-initial-controllers"
         if asked == 0 and self.has_dynamic_quorum:
-            raise FormatError(
+            raise StorageFormatError(
                 f"Cannot set kraft.version to 0 if controller.quorum.voters is empty and one of the flags {flags} is used. "
                 "For dynamic controllers support, try removing the --feature flag for kraft.version."
             )
         if asked and not self.has_dynamic_quorum:
-            raise FormatError(
+            raise StorageFormatError(
                 f"Cannot set kraft.version to {asked} unless controller.quorum.voters is empty and one of the flags {flags} is used. "
                 f"For dynamic controllers support, try using one of {flags} and removing controller.quorum.voters."
             )
@@ -160,7 +160,7 @@ class Formatter:
         if self.scram and release.level < SCRAM_SINCE:
             since = metadata_version(SCRAM_SINCE)
             assert since is not None, "the level is in the table"
-            raise FormatError(f"SCRAM is only supported in {METADATA_VERSION_FEATURE} {since.name} or later.")
+            raise StorageFormatError(f"SCRAM is only supported in {METADATA_VERSION_FEATURE} {since.name} or later.")
         return [*records, *self.scram]
 
     def _type_of(self, path: Path) -> DirectoryType:
@@ -189,16 +189,16 @@ class Formatter:
         for path, meta in found.items():
             file = path / META_PROPERTIES_FILE
             if meta.cluster_id != self.cluster_id:
-                raise FormatError(f"Invalid cluster.id in: {file}. Expected {self.cluster_id}, but read {meta.cluster_id}")
+                raise StorageFormatError(f"Invalid cluster.id in: {file}. Expected {self.cluster_id}, but read {meta.cluster_id}")
             if meta.node_id != self.node_id:
-                raise FormatError(
+                raise StorageFormatError(
                     f"Stored node id {meta.node_id} doesn't match previous node id {self.node_id} in {file}. "
                     "If you moved your data, make sure your configured node id matches. If you intend to create a new node, "
                     "you should remove all data in your data directories."
                 )
             other = ids.setdefault(meta.directory_id, path)
             if other != path:
-                raise FormatError(f"Duplicate directory ID {meta.directory_id} found. It was the ID of {other}, but also of {path}")
+                raise StorageFormatError(f"Duplicate directory ID {meta.directory_id} found. It was the ID of {other}, but also of {path}")
         return found, broken
 
     def _write(

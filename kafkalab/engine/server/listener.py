@@ -14,7 +14,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.security.failure_log import FailureLog
 from kafkalab.engine.security.failures import HandshakeError, Reason
 from kafkalab.engine.server.acceptor import Acceptor
-from kafkalab.engine.server.connection import Connection
+from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.connection_levels import LevelSampler
 from kafkalab.engine.server.connection_quotas import Gate
 from kafkalab.engine.server.faulty_links import NodeLinks
@@ -51,7 +51,7 @@ class Listener:
         first_connection_id: int = 1,
         links: NodeLinks | None = None,
         has_room: Callable[[], bool] | None = None,
-        new_protocol: Callable[[Listener, int], asyncio.Protocol] = Connection,
+        new_protocol: Callable[[Listener, int], asyncio.Protocol] = ServerConnection,
     ) -> None:
         """
         :param gate: limits the number of connections.
@@ -70,7 +70,7 @@ class Listener:
         self._sampler = sampler
         self._max_idle_ms = max_idle_ms
         # A dict keeps the order in which they were accepted: what is done to all must be reproducible.
-        self._connections: dict[Connection, None] = {}
+        self._connections: dict[ServerConnection, None] = {}
         self._gate = gate
         self._server: asyncio.Server | None = None
         self._acceptor: Acceptor | None = None
@@ -133,7 +133,7 @@ class Listener:
         self._next_id += 1
         return self._new_protocol(self, connection_id)
 
-    def connected(self, connection: Connection) -> None:
+    def connected(self, connection: ServerConnection) -> None:
         """Take in a connection that was accepted."""
         self._connections[connection] = None
         self._sampler.opened(connection)
@@ -148,11 +148,11 @@ class Listener:
             self._links.attach(connection, is_new=True)
 
     @property
-    def connections(self) -> Collection[Connection]:
+    def connections(self) -> Collection[ServerConnection]:
         """The live connections."""
         return self._connections
 
-    def disconnected(self, connection: Connection) -> None:
+    def disconnected(self, connection: ServerConnection) -> None:
         """Forget a closed connection."""
         self._connections.pop(connection, None)
         self._gate.leave(connection)
@@ -163,7 +163,7 @@ class Listener:
         if connection.info.when_closed is not None:
             connection.info.when_closed()
 
-    def active(self, connection: Connection) -> None:
+    def active(self, connection: ServerConnection) -> None:
         """Note that bytes were received or sent."""
         connection.last_active_ms = self.clock.now_ms()
         if not connection.is_dirty:
@@ -185,7 +185,7 @@ class Listener:
             wait_ms = max(IDLE_LOOK_MIN_MS, oldest_ms + self._max_idle_ms - now_ms)
             self._idle_timer = self.clock.call_later(wait_ms, self._close_idle)
 
-    def bad_input(self, connection: Connection, reason: str, detail: str) -> None:
+    def bad_input(self, connection: ServerConnection, reason: str, detail: str) -> None:
         """Count and report why a connection is about to be closed."""
         info = connection.info
         peer = f"{info.client_host}:{info.client_port}"
@@ -195,11 +195,11 @@ class Listener:
             return
         self._sink.emit(BadInput(at_ms=self.clock.wall_ms(), node_id=self._node_id, peer=peer, reason=reason, detail=detail))
 
-    def handshake_failed(self, connection: Connection, error: HandshakeError) -> None:
+    def handshake_failed(self, connection: ServerConnection, error: HandshakeError) -> None:
         """Report why a client has not got in."""
         self._failures.report(error, (connection.info.client_host, connection.info.client_port), connection.client_id)
 
-    def _wrong_protocol(self, connection: Connection, reason: Reason, what: str) -> None:
+    def _wrong_protocol(self, connection: ServerConnection, reason: Reason, what: str) -> None:
         remedy = f"Set security.protocol={connection.info.security_protocol.name} in the client, or use the port of another listener."
         self.handshake_failed(connection, HandshakeError(reason, f"{what} {remedy}"))
 

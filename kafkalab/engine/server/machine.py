@@ -22,10 +22,10 @@ from typing import Final, Protocol
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.common.topic_names import ANY_FILE_NAME, LENGTH_MAX, FileNames
 from kafkalab.engine.faults.disk import DiskFault
-from kafkalab.engine.log.dir_lock import DirLock
-from kafkalab.engine.log.faulty_storage import FaultyStorage
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE
-from kafkalab.engine.log.storage import Storage
+from kafkalab.engine.log.disk.dir_lock import DirLock
+from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 from kafkalab.engine.raft.quorum_state_store import FileQuorumStateStore, QuorumStateStore
 from kafkalab.engine.server.descriptors import descriptors_of_process
 from kafkalab.engine.server.disk_worker import DiskWorker
@@ -84,7 +84,7 @@ class Machine:
     storage: MachineStorage
     disk_worker: Worker
     lock: Callable[[Path], Lock]
-    """Locks a directory; raises :class:`~kafkalab.engine.log.dir_lock.DirLocked` when another process has the lock."""
+    """Locks a directory; raises :class:`~kafkalab.engine.log.disk.dir_lock.DirLocked` when another process has the lock."""
     quorum_state_store: Callable[[Path, Collection[int]], QuorumStateStore]
     """Makes the store from the metadata log's directory and the ids of the voters."""
     pid: int

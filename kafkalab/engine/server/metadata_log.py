@@ -11,8 +11,8 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.log import Log
-from kafkalab.engine.log.storage import Storage, StorageError
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.raft.quorum_state_store import FileQuorumStateStore, QuorumStateError
 from kafkalab.engine.raft.snapshot_store import SnapshotStore
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog

@@ -18,10 +18,10 @@ from kafkalab.engine.coordinator.group import GroupCoordinator
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.dir_lock import DirLocked
-from kafkalab.engine.log.log import Log
-from kafkalab.engine.log.manager import LogManager
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.dir_lock import DirLocked
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.manager.manager import LogManager
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.metadata.bootstrap import read_bootstrap_file
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.metadata.loader import MetadataLoader
@@ -53,7 +53,7 @@ GIVE_WAY_MS_MAX: Final = 2_000.0
 GIVE_WAY_STEP_MS: Final = 50.0
 
 
-class Node:
+class KafkaNode:
     """A broker, a controller, or both. All calls come from the thread of its event loop."""
 
     def __init__(

@@ -11,7 +11,7 @@ from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Endpoint
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.security.protocols import SecurityProtocol, protocol_of
 from kafkalab.engine.server.bind_addresses import bind_addresses
-from kafkalab.engine.server.connection import Connection
+from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.connection_levels import LevelSampler
 from kafkalab.engine.server.connection_quotas import ConnectionQuotas
 from kafkalab.engine.server.faulty_links import NodeLinks, Subject
@@ -103,7 +103,7 @@ class NodeConnections:
             first_connection_id=number * CONNECTION_IDS_OF_A_LISTENER + 1,
             links=self.links,
             has_room=context.machine.has_room_for_connection,
-            new_protocol=Connection if security is None else security.accept,
+            new_protocol=ServerConnection if security is None else security.accept,
         )
 
     async def bind(self) -> None:

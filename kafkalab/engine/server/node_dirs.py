@@ -12,9 +12,9 @@ from pathlib import Path
 from random import Random
 
 from kafkalab.engine.common.ids import random_uuid
-from kafkalab.engine.log.dir_lock import DirLock
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, MetaProperties
-from kafkalab.engine.log.storage import Storage, StorageError
+from kafkalab.engine.log.disk.dir_lock import DirLock
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.server.machine import Lock
 
 log = logging.getLogger(__name__)

@@ -13,7 +13,7 @@ from typing import Any, Final
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
-from kafkalab.engine.server.node import Node
+from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
@@ -48,12 +48,12 @@ class NodeRunner:
         self.failure: str | None = None
         self._sink = sink
         self._loop = new_event_loop()
-        self._node: Node | None = None
+        self._node: KafkaNode | None = None
         self._ready: Future[None] = Future()
         self._awake = threading.Event()
         self._awake.set()
         self._dying = False
-        self._early_commands: list[Callable[[Node], None]] = []
+        self._early_commands: list[Callable[[KafkaNode], None]] = []
         """Commands that came before the node was made."""
         self._torn_tail_bytes: int | None = None
         self._ended = threading.Event()
@@ -122,7 +122,7 @@ class NodeRunner:
         """Set how far the node's wall clock is ahead of this machine's, and wait until that is in effect."""
         self._carry_out(lambda node: node.set_clock_offset(offset_ms))
 
-    def visit(self, function: Callable[[Node], Any], timeout: float) -> Any:
+    def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call a function with the running node, in the node's thread, and return its result.
 
         :raises TimeoutError: when the node is paused or has ended.
@@ -136,7 +136,7 @@ class NodeRunner:
         self._post(call)
         return done.result(timeout)
 
-    def _carry_out(self, command: Callable[[Node], None]) -> None:
+    def _carry_out(self, command: Callable[[KafkaNode], None]) -> None:
         """Run a command in the node's thread, and wait for it. A paused node is not waited for: it runs the command when resumed."""
         done: Future[None] = Future()
 
@@ -218,7 +218,7 @@ class NodeRunner:
 
     async def _boot(self) -> None:
         try:
-            self._node = Node(self.spec, self._sink, self._loop, self._give_up)
+            self._node = KafkaNode(self.spec, self._sink, self._loop, self._give_up)
             for command in self._early_commands:
                 command(self._node)
             await self._node.start()

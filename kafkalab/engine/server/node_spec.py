@@ -9,7 +9,7 @@ from pathlib import Path
 from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENER, Address, Endpoint
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
-from kafkalab.engine.log.meta_properties import log_directories
+from kafkalab.engine.log.files.meta_properties import log_directories
 
 
 class NodeFailed(Exception):

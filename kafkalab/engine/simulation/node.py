@@ -11,10 +11,10 @@ from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.faults.disk import DiskFault
-from kafkalab.engine.log.log import Log
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.raft.quorum_state_store import ElectionState
 from kafkalab.engine.server.machine import Machine
-from kafkalab.engine.server.node import Node
+from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.server.node_runner import GOODBYE_SHARE
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.simulation.loop import SimLoop
@@ -58,7 +58,7 @@ class SimNode:
         self.offset_ms = 0
         self.storage = MemoryStorage(Random(rng.getrandbits(64)), self._wall_ms)
         self.lives = 0
-        self.node: Node | None = None
+        self.node: KafkaNode | None = None
         """The node of the current life; None while it is down."""
         self.loop: SimLoop | None = None
         self.failure: str | None = None
@@ -114,11 +114,11 @@ class SimNode:
         loop.run(self._boot, (loop, machine))
 
     def _boot(self, loop: SimLoop, machine: Machine) -> None:
-        node = self.node = Node(self.spec, self._sink, loop.as_asyncio, self._give_up, machine)
+        node = self.node = KafkaNode(self.spec, self._sink, loop.as_asyncio, self._give_up, machine)
         task = loop.create_task(self._start(node))
         task.set_name(f"start of node {self.node_id}")
 
-    async def _start(self, node: Node) -> None:
+    async def _start(self, node: KafkaNode) -> None:
         try:
             await node.start()
         except NodeFailed as e:

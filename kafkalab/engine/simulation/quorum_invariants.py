@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalab.engine.log.log import Log
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.metadata.image_writer import image_records
 from kafkalab.engine.metadata.loader import MetadataLoader

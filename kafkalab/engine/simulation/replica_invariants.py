@@ -8,7 +8,7 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicIdPartition
 from kafkalab.engine.metadata.image import MetadataImage, PartitionRegistration
 from kafkalab.engine.replica.manager import ReplicaManager
-from kafkalab.engine.replica.partition import Partition
+from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.simulation.cluster import SimCluster
 from kafkalab.engine.simulation.committed import CommittedLog, CompactedLog
 from kafkalab.engine.simulation.node import SimNode
@@ -24,7 +24,7 @@ class SeenReplica:
 
     __slots__ = ("epoch", "high_watermark", "is_checked", "is_leader", "isr", "key", "log_end", "name", "partition_epoch", "proposal")
 
-    def __init__(self, partition: Partition) -> None:
+    def __init__(self, partition: HostedPartition) -> None:
         self.key = (partition.topic_id, partition.topic_partition[1])
         self.name = f"{partition.topic_partition} on broker {partition.node_id}"
         self.is_checked = False
@@ -38,7 +38,7 @@ class SeenReplica:
         self.proposal: object = None
 
 
-SeenReplicas = dict[Partition, SeenReplica]
+SeenReplicas = dict[HostedPartition, SeenReplica]
 """By the replica objects of a node, which creates new ones after a restart. The order is never used."""
 
 
@@ -134,7 +134,7 @@ class ReplicaInvariants:
         if committed is not None and end_offset > committed.end_offset and not self._unclean:
             self._fail("uncommitted read", f"{consumer} read {topic}-{index} up to {end_offset}; committed is {committed.end_offset}")
 
-    def _is_of_the_past(self, sim: SimNode, partition: Partition, key: TopicIdPartition) -> bool:
+    def _is_of_the_past(self, sim: SimNode, partition: HostedPartition, key: TopicIdPartition) -> bool:
         """Whether a replica still has the log from before the last unclean election.
 
         It may differ from the new leader's log until it joins the ISR.
@@ -144,7 +144,7 @@ class ReplicaInvariants:
             not partition.is_leader and (registration is None or sim.node_id not in registration.isr)
         )
 
-    def _check_partition(self, sim: SimNode, partition: Partition, key: TopicIdPartition, last: SeenReplica) -> bool:
+    def _check_partition(self, sim: SimNode, partition: HostedPartition, key: TopicIdPartition, last: SeenReplica) -> bool:
         """Check a replica; False if it has to wait for another look, even if it does not change."""
         if self._anew and key in self._anew and self._is_of_the_past(sim, partition, key):
             return False
@@ -217,7 +217,9 @@ class ReplicaInvariants:
         if problem is not None:
             self._fail("logs differ", f"{name} {problem}")
 
-    def _check_new_leader(self, sim: SimNode, partition: Partition, key: TopicIdPartition, committed: CommittedLog, name: str) -> None:
+    def _check_new_leader(
+        self, sim: SimNode, partition: HostedPartition, key: TopicIdPartition, committed: CommittedLog, name: str
+    ) -> None:
         epoch = partition.leader_epoch
         known = self._leaders.setdefault((key, epoch), sim.node_id)
         if known != sim.node_id:
@@ -229,7 +231,7 @@ class ReplicaInvariants:
         self._compare(committed, partition.log, committed.start_offset, end_offset, f"{name}, which leads epoch {epoch},")
 
     def _committed_more(
-        self, sim: SimNode, partition: Partition, key: TopicIdPartition, committed: CommittedLog, name: str, epoch: int
+        self, sim: SimNode, partition: HostedPartition, key: TopicIdPartition, committed: CommittedLog, name: str, epoch: int
     ) -> None:
         """A leader has committed more than any before it. All replicas that may become leader must have as much."""
         problem = committed.extend(partition.log, partition.high_watermark)
@@ -251,7 +253,7 @@ class ReplicaInvariants:
                     f"{replica.log.log_end_offset} and is in ISR {registration.isr} or ELR {registration.eligible_leader_replicas}",
                 )
 
-    def replica(self, other: SimNode, tp: tuple[str, int]) -> Partition | None:
+    def replica(self, other: SimNode, tp: tuple[str, int]) -> HostedPartition | None:
         """A broker's replica; None before the broker has registered in its current life."""
         node = other.node
         if node is None or node.replica_manager is None:
@@ -261,7 +263,7 @@ class ReplicaInvariants:
             return None
         return node.replica_manager.partition(tp)
 
-    def _check_isr_of_leader(self, partition: Partition, key: TopicIdPartition, name: str) -> None:
+    def _check_isr_of_leader(self, partition: HostedPartition, key: TopicIdPartition, name: str) -> None:
         registration = self.registrations.get(key)
         if registration is None or registration.partition_epoch != partition.partition_epoch:
             return
@@ -272,7 +274,7 @@ class ReplicaInvariants:
                 f"in partition epoch {registration.partition_epoch}",
             )
 
-    def check_waited_for(self, partition: Partition, registration: PartitionRegistration, name: str) -> None:
+    def check_waited_for(self, partition: HostedPartition, registration: PartitionRegistration, name: str) -> None:
         if partition.leader_epoch == registration.leader_epoch and not partition.isr.maximal.issuperset(registration.isr):
             self._fail(
                 "isr not waited for",

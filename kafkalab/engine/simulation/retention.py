@@ -6,7 +6,7 @@ import uuid
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicIdPartition
-from kafkalab.engine.log.retention import Cause
+from kafkalab.engine.log.partition.retention import Cause
 from kafkalab.engine.simulation.cluster import SimCluster
 from kafkalab.engine.simulation.committed import CommittedLog
 from kafkalab.engine.telemetry.events import SegmentsDeleted

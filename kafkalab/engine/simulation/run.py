@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Final
 
-from kafkalab.engine.cluster.collector import collecting_rarely
+from kafkalab.engine.cluster.processes.collector import collecting_rarely
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.simulation.clients import SimConsumer, SimMember, SimProducer, SimTransactor
 from kafkalab.engine.simulation.environment import SimulationFailed
@@ -74,7 +74,7 @@ class RunSettings:
 
 
 @dataclass(slots=True)
-class Outcomes:
+class RunOutcomes:
     """The result of a run."""
 
     seed: int
@@ -146,7 +146,7 @@ def settings_of_seed(rng: Random) -> dict[str, str]:
 
 
 @collecting_rarely()
-def run_seed(seed: int, settings: RunSettings = RunSettings(), episodes: Sequence[Episode] | None = None) -> Outcomes:
+def run_seed(seed: int, settings: RunSettings = RunSettings(), episodes: Sequence[Episode] | None = None) -> RunOutcomes:
     """Run a seed.
 
     :param episodes: the faults, instead of those from the seed; everything else stays the same.
@@ -169,7 +169,7 @@ def run_seed(seed: int, settings: RunSettings = RunSettings(), episodes: Sequenc
     )
     invariants = Invariants(world)
     history = History()
-    outcomes = Outcomes(seed)
+    outcomes = RunOutcomes(seed)
     for_ms = settings.minutes * 60_000.0
     planned = _plan(seed, settings, world, for_ms)
     outcomes.episodes = list(planned if episodes is None else episodes)
@@ -220,7 +220,7 @@ def _plan(seed: int, settings: RunSettings, world: SimWorld, for_ms: float) -> l
 def _run(
     world: SimWorld,
     history: History,
-    outcomes: Outcomes,
+    outcomes: RunOutcomes,
     settings: RunSettings,
     rng: Random,
     for_ms: float,

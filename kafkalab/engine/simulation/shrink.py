@@ -6,19 +6,19 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from kafkalab.engine.simulation.nemesis import Episode
-from kafkalab.engine.simulation.run import Outcomes, RunSettings, run_seed
+from kafkalab.engine.simulation.run import RunOutcomes, RunSettings, run_seed
 
 TRIES_MAX: Final = 60
 
 
 def shrink(
-    failed: Outcomes,
+    failed: RunOutcomes,
     settings: RunSettings,
     *,
     tries_max: int = TRIES_MAX,
     tell: Callable[[str], None] = lambda what: None,
-    run: Callable[[int, RunSettings, Sequence[Episode] | None], Outcomes] = run_seed,
-) -> Outcomes:
+    run: Callable[[int, RunSettings, Sequence[Episode] | None], RunOutcomes] = run_seed,
+) -> RunOutcomes:
     """Remove episodes as long as the run fails in the same way (delta debugging); returns the smallest failing run that
     was found.
 

@@ -17,7 +17,7 @@ from random import Random
 from typing import Final
 
 from kafkalab.engine.faults.disk import DiskFault, DiskFaults, disk_full
-from kafkalab.engine.log.storage import Background, DataFile, Done, sync_now
+from kafkalab.engine.log.disk.storage import Background, DataFile, Done, sync_now
 
 DISK_BYTES: Final = 1 << 40
 GARBAGE_PROBABILITY: Final = 0.2

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.simulation.nemesis import Episode
-from kafkalab.engine.simulation.run import Outcomes, RunSettings
+from kafkalab.engine.simulation.run import RunOutcomes, RunSettings
 from kafkalab.engine.telemetry import events as event_types
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
@@ -40,7 +40,7 @@ class RecordedRun(NamedTuple):
     events: list[tuple[float, Event]]
 
 
-def write_timeline(path: Path, outcomes: Outcomes, settings: RunSettings) -> None:
+def write_timeline(path: Path, outcomes: RunOutcomes, settings: RunSettings) -> None:
     """Write a run to a file.
 
     :raises OSError: when it cannot be written.

@@ -17,7 +17,7 @@ from kafkalab.engine.cluster.command import CLIENTS_NAME, Party
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, MetaProperties
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.metadata.image import CONFIG_TOPIC
 from kafkalab.engine.simulation.admin import SimAdmin
 from kafkalab.engine.simulation.cluster import SimCluster

@@ -48,7 +48,7 @@ class NullSink:
         """Discard it."""
 
 
-class Reader:
+class HubSubscription:
     """One consumer of the hub, with its own queue. It is drained by one thread."""
 
     def __init__(self, hub: TelemetryHub, events_kept_max: int) -> None:
@@ -99,7 +99,7 @@ class TelemetryHub:
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._levels: dict[LevelKey, Level] = {}
-        self._readers: set[Reader] = set()
+        self._readers: set[HubSubscription] = set()
         self.on_event: Callable[[Event], None] = lambda event: None
         """Called with each event before readers get it, in the thread that reports it. For the log."""
 
@@ -158,9 +158,9 @@ class TelemetryHub:
                 if reader._waiting and (reader.wakes_for_counters or not are_counters):
                     reader._news.notify()
 
-    def open_reader(self, events_kept_max: int = EVENTS_KEPT_MAX) -> Reader:
+    def open_reader(self, events_kept_max: int = EVENTS_KEPT_MAX) -> HubSubscription:
         """Open a reader. All current levels count as changed; events are queued from now on."""
-        reader = Reader(self, events_kept_max)
+        reader = HubSubscription(self, events_kept_max)
         with self._lock:
             reader._changed.update(self._levels)
             self._readers.add(reader)

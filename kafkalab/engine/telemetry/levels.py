@@ -297,7 +297,7 @@ class AppliedQuota(NamedTuple):
     entity: tuple[tuple[str, str | None], ...]  # for whom it was set: (type, name), where None names the default
 
 
-class Throttled(NamedTuple):
+class ConnectionThrottle(NamedTuple):
     """How a connection was throttled."""
 
     times: int = 0
@@ -306,12 +306,12 @@ class Throttled(NamedTuple):
     last_ms: int = 0  # the last throttle time
     at_ms: float = 0.0  # when that began
 
-    def after(self, quota: str, throttle_ms: int, now_ms: float) -> Throttled:
+    def after(self, quota: str, throttle_ms: int, now_ms: float) -> ConnectionThrottle:
         """With one more throttled response."""
-        return Throttled(self.times + 1, self.total_ms + throttle_ms, quota, throttle_ms, now_ms)
+        return ConnectionThrottle(self.times + 1, self.total_ms + throttle_ms, quota, throttle_ms, now_ms)
 
 
-NEVER_THROTTLED: Final = Throttled()
+NEVER_THROTTLED: Final = ConnectionThrottle()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -345,7 +345,7 @@ class ConnectionLevel:
     principal: str = ""  # such as "User:alice"
     security: str = ""  # the protocol, and the mechanism of the login: "SASL_SSL, SCRAM-SHA-256"
     quotas: tuple[AppliedQuota, ...] = ()
-    throttled: Throttled = NEVER_THROTTLED
+    throttled: ConnectionThrottle = NEVER_THROTTLED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

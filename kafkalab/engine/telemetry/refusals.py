@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final, Literal, NamedTuple
 
-from kafkalab.engine.common.acls import Acl, Action
+from kafkalab.engine.common.acls import Acl, AclAction
 
 NAME_KEPT_MAX: Final = 300
 """Names of resources and clients are cut to this length. No topic has a name this long."""
@@ -17,7 +17,7 @@ entries yet."""
 class Refusal(NamedTuple):
     """All refusals of one action by one node. Cause, API and client id are those of the last one."""
 
-    action: Action
+    action: AclAction
     cause: Cause
     acl: Acl | None  # the entry that denies it
     api: str

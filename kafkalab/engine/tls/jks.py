@@ -29,14 +29,14 @@ class WrongPassword(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class KeyStoreEntry:
     """A trusted certificate, or a protected key with its chain; all in DER."""
 
     chain: tuple[bytes, ...]
     protected_key: bytes | None = None
 
 
-def read_entries(data: bytes, password: str | None) -> list[Entry]:
+def read_entries(data: bytes, password: str | None) -> list[KeyStoreEntry]:
     """The entries of a file. Without a password its digest is not checked, as in Java.
 
     :raises ValueError: when the file is damaged.
@@ -58,10 +58,10 @@ def read_entries(data: bytes, password: str | None) -> list[Entry]:
         tag = number(4)
         _take(stream, number(2) + 8)  # the alias and the time of creation
         if tag == _TRUSTED_ENTRY:
-            entries.append(Entry((certificate(),)))
+            entries.append(KeyStoreEntry((certificate(),)))
         elif tag == _KEY_ENTRY:
             key = _take(stream, number(4))
-            entries.append(Entry(tuple(certificate() for _ in range(number(4))), key))
+            entries.append(KeyStoreEntry(tuple(certificate() for _ in range(number(4))), key))
         else:
             raise ValueError("unknown kind of entry")
     content, digest = data[: stream.tell()], _take(stream, _DIGEST_SIZE)

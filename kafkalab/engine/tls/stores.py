@@ -235,7 +235,7 @@ class _Store:
         has_quotes = password != password.strip("\"'")
         return self.error(f"{setting} is wrong" + (". Quotes around it count as part of it" if has_quotes else ""))
 
-    def _jks(self) -> list[jks.Entry]:
+    def _jks(self) -> list[jks.KeyStoreEntry]:
         try:
             return jks.read_entries(self._data, self._password)
         except jks.WrongPassword:

@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple, Self
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json, read_json_at, write_json
 from kafkalab.records.files import tables
-from kafkalab.records.files.options import ImportOptions, Layout, Matter, Refusal, at_line
+from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, at_line
 from kafkalab.records.formats import FormatError
 from kafkalab.records.text_files import encoding_of
 
@@ -65,7 +65,7 @@ class EntryReader:
     def entries(self) -> Iterator[Entry]:
         """As the options say, else by the content, and where that leaves doubt by the name."""
         options, lines = self._options, self._lines()
-        if options.layout is Layout.LINES:
+        if options.layout is RowLayout.LINES:
             return _plain(lines)
         filled = self._read_head(lines)
         lines, first, suffix = chain(self.head, lines), filled[0], self._path.suffix.lower()
@@ -76,7 +76,7 @@ class EntryReader:
             self.is_json = True
             return _json_lines(lines) if is_one_a_line else self._json_documents(lines)
         must_be_table = options.describes_table or suffix in TABLE_SUFFIXES
-        may_be_table = options.layout is not Layout.AUTO and suffix not in JSON_SUFFIXES and tables.is_likely_table(self.head)
+        may_be_table = options.layout is not RowLayout.AUTO and suffix not in JSON_SUFFIXES and tables.is_likely_table(self.head)
         if first and (must_be_table or may_be_table or tables.has_record_header(self.head)):
             self.table = tables.find_table(self.head, options)
             return (Entry(line, cells, None) for line, cells in tables.rows(lines, self.table))
@@ -114,7 +114,9 @@ class EntryReader:
                     yield line
         except UnicodeError:
             message = translatable("{name} is not text in {encoding}. Choose the encoding in which it was saved.")
-            raise Refusal(Matter.ENCODING, message.format(name=name, encoding=self._file.encoding.upper().removesuffix("-SIG"))) from None
+            raise FileRefusal(
+                Matter.ENCODING, message.format(name=name, encoding=self._file.encoding.upper().removesuffix("-SIG"))
+            ) from None
 
     def _json_documents(self, lines: Iterator[str]) -> Iterator[Entry]:
         """The items of an array, or documents of several lines each, as jq prints them."""

@@ -22,8 +22,8 @@ from kafkalab.engine.record.batch import SEQUENCE_MAX, BinaryName
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.files import formulas, spreadsheets
-from kafkalab.records.formats import Format, FormatChoice, FormatError, Kind, decode_or_guess, open_format
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.formats import Format, FormatChoice, FormatError, FormatKind, decode_or_guess, open_format
+from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.writing.producer import NewRecord
 
 COLUMNS: Final = (
@@ -51,7 +51,7 @@ Row = dict[str, Any]
 
 
 def export_records(
-    records: Iterable[TopicRecord], path: Path, choices: Mapping[str, FormatChoice], cancel: threading.Event, *, replaces: bool = True
+    records: Iterable[ListedRecord], path: Path, choices: Mapping[str, FormatChoice], cancel: threading.Event, *, replaces: bool = True
 ) -> int:
     """Write CSV if the name ends so, else JSON Lines, and return the number of records.
 
@@ -112,7 +112,7 @@ def row_of_new(record: NewRecord, formats: Mapping[str, Format]) -> Row:
     return _put_content({name: number for name, number in place.items() if number is not None}, record, formats)
 
 
-def row_of(record: TopicRecord, formats: Mapping[str, Format]) -> Row:
+def row_of(record: ListedRecord, formats: Mapping[str, Format]) -> Row:
     row: Row = {"topic": record.topic, "partition": record.partition, "offset": record.offset, "timestamp": record.timestamp_ms}
     _put_content(row, record, formats)
     if (batch := record.batch) is not None:
@@ -127,7 +127,7 @@ def row_of(record: TopicRecord, formats: Mapping[str, Format]) -> Row:
     return row
 
 
-def _put_content(row: Row, record: TopicRecord | NewRecord, formats: Mapping[str, Format]) -> Row:
+def _put_content(row: Row, record: ListedRecord | NewRecord, formats: Mapping[str, Format]) -> Row:
     _put(row, "key", record.key, formats.get("key"))
     _put(row, "value", record.value, formats.get("value"))
     row["headers"] = [
@@ -143,11 +143,11 @@ def _put(row: Row, part: str, content: bytes | None, chosen: Format | None) -> R
         return row
     if text is None:
         row[part], row[f"{part}_encoding"] = base64.b64encode(content).decode(), "base64"
-    if chosen is not None and (text is None or chosen.choice.kind not in (Kind.AUTO, Kind.TEXT, Kind.JSON)):
+    if chosen is not None and (text is None or chosen.choice.kind not in (FormatKind.AUTO, FormatKind.TEXT, FormatKind.JSON)):
         decoded = decode_or_guess(chosen, content)
         # Data that cannot be encoded again from its text, such as Protobuf without a schema, has hex as its format.
-        is_read_only = decoded.choice.kind is Kind.HEX and not isinstance(decoded.data, str) and not decoded.problem
-        if is_read_only or decoded.choice.kind not in (Kind.HEX, Kind.TEXT, Kind.JSON):
+        is_read_only = decoded.choice.kind is FormatKind.HEX and not isinstance(decoded.data, str) and not decoded.problem
+        if is_read_only or decoded.choice.kind not in (FormatKind.HEX, FormatKind.TEXT, FormatKind.JSON):
             try:
                 row[f"{part}_decoded"] = read_json(decoded.text, allow_nan=False)
             except JsonError:

@@ -13,7 +13,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import header_name
 from kafkalab.records.exact_json import read_json, write_json
 from kafkalab.records.files.exporting import COLUMNS
-from kafkalab.records.files.options import Matter, Refusal
+from kafkalab.records.files.options import FileRefusal, Matter
 from kafkalab.records.files.spreadsheets import QUOTED
 from kafkalab.records.formats import Format, FormatError
 from kafkalab.records.formats.plain import HEX, TEXT
@@ -118,7 +118,7 @@ def partition_in(fields: Mapping[str, Any]) -> int | None:
         return None
     whole = _WHOLE.fullmatch(text)
     if whole is None or not 0 <= int(whole[1]) < 2**31:
-        raise Refusal(Matter.PARTITIONS, translatable("“{text}” is not the number of a partition.").format(text=brief(text, 40)))
+        raise FileRefusal(Matter.PARTITIONS, translatable("“{text}” is not the number of a partition.").format(text=brief(text, 40)))
     return int(whole[1])
 
 
@@ -142,7 +142,7 @@ def timestamp_in(fields: Mapping[str, Any]) -> int | None:
     except ValueError:
         pass  # The message of parse_time proposes relative times, which mean nothing in a file.
     message = translatable("“{text}” is not a timestamp. Write milliseconds or 2026-03-01T13:50:07Z, or do not keep the timestamps.")
-    raise Refusal(Matter.TIMESTAMPS, message.format(text=brief(text, 40)))
+    raise FileRefusal(Matter.TIMESTAMPS, message.format(text=brief(text, 40)))
 
 
 def lacks_zone(timestamp: Any) -> bool:

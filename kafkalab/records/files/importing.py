@@ -18,15 +18,15 @@ from kafkalab.records.files.cells import CellTypes
 from kafkalab.records.files.entries import Entry, EntryReader
 from kafkalab.records.files.fields import content_of, field_sources, headers_of, lacks_zone, partition_in, timestamp_in
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import ImportOptions, Layout, Matter, Refusal, Survey, at_line
+from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, Survey, at_line
 from kafkalab.records.files.origins import BOOKKEEPING, Origin, origin_of, restore
-from kafkalab.records.formats import Decoded, Format, FormatError, Kind, open_format
+from kafkalab.records.formats import Decoded, Format, FormatError, FormatKind, open_format
 from kafkalab.records.formats.plain import TEXT
 from kafkalab.records.formats.schema import brief
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records
 
-__all__ = ["ImportOptions", "Layout", "RecordFile", "Survey"]
+__all__ = ["ImportOptions", "RowLayout", "RecordFile", "Survey"]
 
 PREVIEW_RECORDS: Final = 20
 _LISTED_MAX: Final = 5
@@ -73,7 +73,7 @@ class RecordFile:
         self.options = options
         self.survey = Survey(options.layout)
         self.formats = {"key": open_format(options.key_format), "value": open_format(options.value_format)}
-        self._encoded = [part for part, chosen in self.formats.items() if chosen.choice.kind not in (Kind.TEXT, Kind.AUTO)]
+        self._encoded = [part for part, chosen in self.formats.items() if chosen.choice.kind not in (FormatKind.TEXT, FormatKind.AUTO)]
         self._header_format: Format = TEXT
         self._is_decided = False
         self._column_names: list[str] = []
@@ -96,7 +96,7 @@ class RecordFile:
                 try:
                     if limits.check(record):
                         self._mark(_COMPRESSED, last.line)
-                except Refusal as error:
+                except FileRefusal as error:
                     raise at_line(last.line, error) from None
                 survey.count += 1
                 if survey.count <= PREVIEW_RECORDS:
@@ -140,7 +140,7 @@ class RecordFile:
     def _decide(self, tick: Callable[[], None]) -> None:
         if self._is_decided:
             return
-        survey, is_open = self.survey, self.options.layout is Layout.AUTO
+        survey, is_open = self.survey, self.options.layout is RowLayout.AUTO
         with self._opened() as reader:
             entries = self._watched(reader.entries(), tick)
             if reader.has_raw_bytes:
@@ -155,15 +155,15 @@ class RecordFile:
                 layouts.decide_for_json(entries, survey)
             elif is_open:
                 layouts.decide_for_text(entries, reader.head, survey)
-            elif survey.layout is Layout.RECORDS:
+            elif survey.layout is RowLayout.RECORDS:
                 for _ in entries:
                     pass
             elif not reader.is_json:
-                survey.layout = Layout.LINES
-        if survey.layout is not Layout.RECORDS:
+                survey.layout = RowLayout.LINES
+        if survey.layout is not RowLayout.RECORDS:
             survey.origin, self._is_sorted_first = "", False
-        if self.options.key_field and survey.layout is not Layout.VALUES:
-            raise Refusal(Matter.LAYOUT, translatable("A key can be taken from a field only if each object or row is a value."))
+        if self.options.key_field and survey.layout is not RowLayout.VALUES:
+            raise FileRefusal(Matter.LAYOUT, translatable("A key can be taken from a field only if each object or row is a value."))
         self._is_decided = True
 
     def _watched(self, entries: Iterable[Entry], tick: Callable[[], None]) -> Iterator[Entry]:
@@ -180,7 +180,7 @@ class RecordFile:
             yield entry
 
     def _read(self) -> Generator[tuple[Entry, NewRecord], None, None]:
-        convert = self._record if self.survey.layout is Layout.RECORDS else self._value
+        convert = self._record if self.survey.layout is RowLayout.RECORDS else self._value
         with self._opened() as reader:
             entries = reader.entries()
             if reader.table is not None:
@@ -206,7 +206,7 @@ class RecordFile:
             if restore(origin, written, fields, self._encoded):
                 self._mark(Matter.REWRITTEN_JSON, entry.line)
         if "value" not in fields:
-            raise Refusal(Matter.LAYOUT, translatable("The record has no field “value”. Add it, or import the content as values."))
+            raise FileRefusal(Matter.LAYOUT, translatable("The record has no field “value”. Add it, or import the content as values."))
         if self.survey.is_table:
             self._read_cells(fields, entry.line)
         if isinstance(topic := fields.get("topic"), str) and len(self._topics) <= _LISTED_MAX:
@@ -240,7 +240,7 @@ class RecordFile:
         key = None
         if name := self.options.key_field:
             if not isinstance(written, dict) or name not in written:
-                raise Refusal(Matter.KEY, translatable("There is no field “{name}” to take the key from.").format(name=name))
+                raise FileRefusal(Matter.KEY, translatable("There is no field “{name}” to take the key from.").format(name=name))
             key = None if is_table and not written[name] else content_of(written[name], "", self.formats["key"])
         try:
             return NewRecord(key, self.formats["value"].encode(entry.as_value()))
@@ -248,7 +248,7 @@ class RecordFile:
             if is_table and (columns := self._wanted_as_text(written)):
                 text = translatable("The schema needs text where the row has numbers or booleans. Make these text columns: {names}.")
                 names = ", ".join(brief(column, 60) for column in columns)
-                raise Refusal(Matter.MIXED_COLUMNS, text.format(names=names)) from None
+                raise FileRefusal(Matter.MIXED_COLUMNS, text.format(names=names)) from None
             raise
 
     def _wanted_as_text(self, row: dict[str, str]) -> list[str]:
@@ -287,11 +287,11 @@ class RecordFile:
         survey = self.survey
         if survey.ignored_fields:
             text = translatable("These fields are left out: {names}.").format(names=_listed(sorted(survey.ignored_fields)))
-            if self.options.layout is Layout.AUTO:
+            if self.options.layout is RowLayout.AUTO:
                 survey.doubts.append((Matter.LAYOUT, text))
             else:
                 survey.notes.append(text)
-        if survey.is_table and survey.layout is Layout.VALUES:
+        if survey.is_table and survey.layout is RowLayout.VALUES:
             unnamed = (f"column_{number}" for number, name in enumerate(self._column_names, 1) if not name)
             if unknown := self.options.text_columns.difference(self._column_names, unnamed, ("*", "")):
                 text = translatable("The table does not have these text columns: {names}.")

@@ -12,7 +12,7 @@ from kafkalab.records.exact_json import JsonError, read_json
 from kafkalab.records.files import tables
 from kafkalab.records.files.entries import Entry
 from kafkalab.records.files.fields import describes_record, field_name
-from kafkalab.records.files.options import ImportOptions, Layout, Matter, Refusal, Survey
+from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, Survey
 from kafkalab.records.files.origins import origin_of, refuse_lossy_table
 
 _BY_POSITION: Final = {1: ["value"], 2: ["key", "value"]}
@@ -24,19 +24,19 @@ _RESEMBLES: Final = translatable(
 def decide_for_table(table: tables.Table, options: ImportOptions, survey: Survey) -> None:
     """A table without names gets those of a key and a value if it is read as records."""
     is_unnamed = not table.header_row and not options.column_names
-    if options.layout is Layout.AUTO:
+    if options.layout is RowLayout.AUTO:
         if is_unnamed and len(table.names) == 2:
-            survey.layout = Layout.RECORDS
+            survey.layout = RowLayout.RECORDS
             survey.doubts.append((Matter.LAYOUT, translatable("The two columns are taken as key and value.")))
         else:
-            survey.layout = Layout.RECORDS if describes_record([name for name in table.names if name]) else Layout.VALUES
-            if survey.layout is Layout.VALUES and _resembles_record(tuple(table.names)):
+            survey.layout = RowLayout.RECORDS if describes_record([name for name in table.names if name]) else RowLayout.VALUES
+            if survey.layout is RowLayout.VALUES and _resembles_record(tuple(table.names)):
                 survey.doubts.append((Matter.LAYOUT, _RESEMBLES))
-    if survey.layout is Layout.RECORDS:
+    if survey.layout is RowLayout.RECORDS:
         refuse_lossy_table(table.names)
         if is_unnamed and table.names:
             if len(table.names) not in _BY_POSITION:
-                raise Refusal(Matter.HEADER, translatable("Name the columns, like key, value, timestamp."))
+                raise FileRefusal(Matter.HEADER, translatable("Name the columns, like key, value, timestamp."))
             table.names = _BY_POSITION[len(table.names)]
 
 
@@ -56,8 +56,8 @@ def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
         else:
             other_line = other_line or line
             wrapping_line = wrapping_line or (line if _wraps_records(data) else 0)
-    survey.layout = Layout.RECORDS if records and 2 * (records + resembling) >= count else Layout.VALUES
-    if survey.layout is Layout.RECORDS:
+    survey.layout = RowLayout.RECORDS if records and 2 * (records + resembling) >= count else RowLayout.VALUES
+    if survey.layout is RowLayout.RECORDS:
         doubt = translatable("The objects have only a field “value”, whose content is taken as the value.") if has_only_values else ""
     elif records:
         message = translatable("Line {line} looks like a record with key and value, but line {other} does not. Each entry is taken whole.")
@@ -71,7 +71,7 @@ def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
 
 
 def decide_for_text(entries: Iterable[Entry], head: Sequence[str], survey: Survey) -> None:
-    survey.layout = Layout.LINES
+    survey.layout = RowLayout.LINES
     for line, _, text in entries:
         if text and text.lstrip().startswith("{"):
             with suppress(JsonError):

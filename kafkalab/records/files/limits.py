@@ -12,7 +12,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
 from kafkalab.engine.record.compression import CODEC_BY_NAME, Codec
-from kafkalab.records.files.options import Matter, Refusal
+from kafkalab.records.files.options import FileRefusal, Matter
 from kafkalab.records.formats import FormatError
 from kafkalab.records.record import size_of_headers
 from kafkalab.records.times import format_time
@@ -65,9 +65,9 @@ class Limits:
             text = translatable(
                 "The file names partition {partition}, which {topic} does not have. Turn off Keep partitions, or add partitions."
             )
-            raise Refusal(Matter.PARTITIONS, text.format(partition=record.partition, topic=self.topic))
+            raise FileRefusal(Matter.PARTITIONS, text.format(partition=record.partition, topic=self.topic))
         if record.key is None and self.needs_keys:
-            raise Refusal(
+            raise FileRefusal(
                 Matter.KEY, translatable("The record has no key, which the compacted topic {topic} needs.").format(topic=self.topic)
             )
         # -1 is Kafka's "no timestamp", which passes.
@@ -77,7 +77,7 @@ class Limits:
                     text = translatable(
                         "The topic's {setting} does not allow the timestamp {time}. Change it, or do not keep the timestamps."
                     )
-                    raise Refusal(Matter.TIMESTAMPS, text.format(setting=name, time=format_time(timestamp_ms)))
+                    raise FileRefusal(Matter.TIMESTAMPS, text.format(setting=name, time=format_time(timestamp_ms)))
         return self.batch_bytes_max is not None and self._check_size(record, self.batch_bytes_max)
 
     def _check_size(self, record: NewRecord, limit: int) -> bool:
@@ -92,5 +92,5 @@ class Limits:
                 text = translatable("The record takes {size} bytes, and the topic's max.message.bytes is {limit}. Raise it, or compress.")
             else:
                 text = translatable("The record takes {size} bytes, and max.message.bytes is {limit} unless the topic sets it.")
-            raise Refusal(Matter.SIZE, text.format(size=f"{size:,}", limit=f"{limit:,}"))
+            raise FileRefusal(Matter.SIZE, text.format(size=f"{size:,}", limit=f"{limit:,}"))
         return sizes[Codec.NONE] > limit

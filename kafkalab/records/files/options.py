@@ -15,7 +15,7 @@ from kafkalab.records.writing.producer import NewRecord
 NO_HEADER: Final = 0
 
 
-class Layout(StrEnum):
+class RowLayout(StrEnum):
     """What a JSON document or a row stands for."""
 
     AUTO = "auto"
@@ -28,7 +28,7 @@ class Layout(StrEnum):
 @dataclass(frozen=True, slots=True)
 class ImportOptions:
     path: Path
-    layout: Layout = Layout.AUTO
+    layout: RowLayout = RowLayout.AUTO
     encoding: str = "utf-8"
     """For a file without a byte order mark."""
     key_field: str = ""
@@ -76,7 +76,7 @@ class Matter(StrEnum):
     REWRITTEN_JSON = "rewritten-json"
 
 
-class Refusal(FormatError):
+class FileRefusal(FormatError):
     """A mistake that another choice of the user may remove."""
 
     def __init__(self, matter: Matter, message: str) -> None:
@@ -86,14 +86,14 @@ class Refusal(FormatError):
 
 def at_line(line: int, reason: object) -> FormatError:
     message = translatable("Line {line}: {reason}").format(line=line, reason=reason)
-    return Refusal(reason.matter, message) if isinstance(reason, Refusal) else FormatError(message)
+    return FileRefusal(reason.matter, message) if isinstance(reason, FileRefusal) else FormatError(message)
 
 
 @dataclass(slots=True)
 class Survey:
     """What a file holds, and how it is read."""
 
-    layout: Layout
+    layout: RowLayout
     origin: str = ""
     """The other program that has exported the file."""
     delimiter: str = ""
@@ -127,11 +127,11 @@ class Survey:
             sentences.append(_DELIMITED.get(self.delimiter) or translatable("The delimiter is “{sign}”.").format(sign=self.delimiter))
             has_header = translatable("The header is in line {line}.").format(line=self.header_row)
             sentences.append(has_header if self.header_row else translatable("There is no header."))
-        if self.layout is Layout.RECORDS:
+        if self.layout is RowLayout.RECORDS:
             sentences.append(translatable("The file has records with key and value."))
-        elif self.layout is Layout.LINES:
+        elif self.layout is RowLayout.LINES:
             sentences.append(translatable("Each line is a value."))
-        elif self.layout is Layout.VALUES:
+        elif self.layout is RowLayout.VALUES:
             rows = translatable("Each row becomes a JSON object, which is the value.")
             sentences.append(rows if self.is_table else translatable("Each JSON document is a value."))
         return sentences

@@ -13,7 +13,7 @@ from typing import Any, Final, TypeGuard
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json, write_json
-from kafkalab.records.files.options import Matter, Refusal
+from kafkalab.records.files.options import FileRefusal, Matter
 from kafkalab.records.formats import FormatError
 from kafkalab.records.formats.schema import brief
 
@@ -97,7 +97,7 @@ def _lost(origin: Origin) -> FormatError:
 
 def _decoded(origin: Origin, encoding: str) -> FormatError:
     message = translatable("{program} has decoded this record from {encoding}. Choose the format to write it in, or export its raw bytes.")
-    return Refusal(Matter.FORMAT, message.format(program=origin, encoding=brief(encoding, 40)))
+    return FileRefusal(Matter.FORMAT, message.format(program=origin, encoding=brief(encoding, 40)))
 
 
 def _unwrap_console(fields: dict[str, Any], encoded: Collection[str]) -> bool:

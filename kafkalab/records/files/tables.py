@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.files.fields import describes_record
-from kafkalab.records.files.options import NO_HEADER, ImportOptions, Matter, Refusal, at_line
+from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, at_line
 from kafkalab.records.formats.schema import brief
 
 if TYPE_CHECKING:
@@ -79,7 +79,7 @@ def find_table(head: Sequence[str], options: ImportOptions) -> Table:
         _find_delimiter(table, head, skipped, prefers_tab=options.path.suffix.lower() == ".tsv")
     sample = _sample(head, table.delimiter, skipped)
     if options.header_row and (not sample or sample[0].line != options.header_row):
-        raise Refusal(Matter.HEADER, translatable("Line {line} is no header: it is empty, or too far down.").format(line=skipped + 1))
+        raise FileRefusal(Matter.HEADER, translatable("Line {line} is no header: it is empty, or too far down.").format(line=skipped + 1))
     if not sample:
         # Reading the rows tells what is wrong with the first one, if there is one.
         return table
@@ -111,7 +111,7 @@ def rows(lines: Iterator[str], table: Table) -> Iterator[tuple[int, dict[str, st
                     message = translatable(
                         "The row has {found} cells, the table {expected}. Check the delimiter, the quotes, and that the file is complete."
                     )
-                    raise at_line(line, Refusal(Matter.DELIMITER, message.format(found=len(cells), expected=width)))
+                    raise at_line(line, FileRefusal(Matter.DELIMITER, message.format(found=len(cells), expected=width)))
                 yield line, {column: cell for column, name, cell in zip(columns, names, cells, strict=False) if name or cell}
             line = table.skipped_lines + reader.line_num + 1
     except csv.Error:
@@ -251,4 +251,4 @@ def _name_columns(table: Table, width: int, given: Sequence[str]) -> None:
     table.names = names
     if twice := [name for name, count in Counter(names).items() if name and count > 1]:
         message = translatable("Two columns have the name “{name}”. One row must name the columns, or the table has no header.")
-        raise at_line(table.skipped_lines + 1, Refusal(Matter.HEADER, message.format(name=brief(twice[0], 40))))
+        raise at_line(table.skipped_lines + 1, FileRefusal(Matter.HEADER, message.format(name=brief(twice[0], 40))))

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind, RegistryAddress, automatic
+from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind, RegistryAddress, automatic
 from kafkalab.records.formats.opening import decode_or_guess, open_format
 from kafkalab.records.formats.plain import guess
 
 __all__ = [
     "FormatChoice",
-    "Kind",
+    "FormatKind",
     "RegistryAddress",
     "automatic",
     "open_format",

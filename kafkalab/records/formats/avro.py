@@ -12,7 +12,7 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.avro_parsing import parse_schema
-from kafkalab.records.formats.avro_types import VALUE_CHARACTERS, Bytes, LimitError, NoExampleError, Sink, Sketch, Source
+from kafkalab.records.formats.avro_types import VALUE_CHARACTERS, AvroSource, Bytes, LimitError, NoExampleError, Sink, Sketch
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.plain import parse_json
 from kafkalab.records.formats.schema import SCHEMA_BYTES_MAX, Reading, Schema, brief, file_text, invalid_schema, no_example
@@ -36,15 +36,15 @@ class AvroSchema(Schema):
         if is_framed and isinstance(self._type, Bytes):
             data, problem = self._type.shown(payload), ""
         else:
-            source = Source(payload)
+            source = AvroSource(payload)
             data, problem = self._read(source, 1)[0], source.problem
         return Reading(data, write_json(data), problem=problem)
 
     def read_many(self, payload: bytes, count: int) -> list[Any]:
         """Records that follow each other, as in a block of a container file."""
-        return self._read(Source(payload), count)
+        return self._read(AvroSource(payload), count)
 
-    def _read(self, source: Source, count: int) -> list[Any]:
+    def _read(self, source: AvroSource, count: int) -> list[Any]:
         try:
             source.spend(count * VALUE_CHARACTERS)
             records = [self._type.read(source) for _ in range(count)]

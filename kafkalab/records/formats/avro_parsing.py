@@ -42,7 +42,7 @@ class _Builder:
         self._defined_in: dict[str, _Scope] = {}
         self._built: dict[int, AvroType] = {}
         """By the identity of their definitions."""
-        self._unfinished: list[tuple[avro_types.Record, dict[str, Any], _Scope]] = []
+        self._unfinished: list[tuple[avro_types.AvroRecord, dict[str, Any], _Scope]] = []
 
     def build(self, document: Any) -> AvroType:
         scope = _scope_of(document)
@@ -99,12 +99,12 @@ class _Builder:
                 _attribute(schema, "size", int, lambda size: 0 <= size < 2**31)
                 built = avro_types.Fixed(name, schema)
             else:
-                built = avro_types.Record(name)
+                built = avro_types.AvroRecord(name)
                 self._unfinished.append((built, schema, scope._replace(namespace=name.rpartition(".")[0])))
             self._built[id(schema)] = built
         return self._built[id(schema)]
 
-    def _add_fields(self, record: avro_types.Record, schema: dict[str, Any], scope: _Scope) -> None:
+    def _add_fields(self, record: avro_types.AvroRecord, schema: dict[str, Any], scope: _Scope) -> None:
         for field in _attribute(schema, "fields", list, lambda fields: all(isinstance(one, dict) for one in fields)):
             name = _attribute(field, "name", str)
             if name in record.fields:

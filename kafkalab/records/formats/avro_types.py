@@ -51,7 +51,7 @@ class Allowance:
             raise LimitError
 
 
-class Source(Allowance):
+class AvroSource(Allowance):
     """The bytes being read. Its allowance is in characters of JSON."""
 
     def __init__(self, payload: bytes) -> None:
@@ -131,7 +131,7 @@ class AvroType(ABC):
     """Names the branch of a union, as in Avro's JSON encoding."""
 
     @abstractmethod
-    def read(self, source: Source) -> Any: ...
+    def read(self, source: AvroSource) -> Any: ...
 
     @abstractmethod
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -162,7 +162,7 @@ class _Scalar(AvroType):
 
 
 class _Null(_Scalar):
-    def read(self, source: Source) -> None:
+    def read(self, source: AvroSource) -> None:
         return None
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -174,7 +174,7 @@ class _Null(_Scalar):
 
 
 class _Boolean(_Scalar):
-    def read(self, source: Source) -> bool:
+    def read(self, source: AvroSource) -> bool:
         return source.take(1) != b"\0"
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -189,7 +189,7 @@ class _Boolean(_Scalar):
 class _Integer(_Scalar):
     """An int or a long, which may stand for a date or a time."""
 
-    def read(self, source: Source) -> int | str:
+    def read(self, source: AvroSource) -> int | str:
         return self._shown(source.long())
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -216,7 +216,7 @@ class _Floating(_Scalar):
         super().__init__(name, schema)
         self._layout = struct.Struct("<f" if name == "float" else "<d")
 
-    def read(self, source: Source) -> float:
+    def read(self, source: AvroSource) -> float:
         return self._shown(source.take(self._layout.size))
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -253,7 +253,7 @@ class _Floating(_Scalar):
 
 
 class _String(_Scalar):
-    def read(self, source: Source) -> str:
+    def read(self, source: AvroSource) -> str:
         return source.text()
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -289,7 +289,7 @@ class _Binary(_Scalar):
             raise self._mismatch(data, path, f"decimal({self._schema.get('precision', '…')}, {self._schema.get('scale', 0)})")
         raise self._mismatch(data, path, "" if self._size is None else f"fixed({self._size})")
 
-    def read(self, source: Source) -> Any:
+    def read(self, source: AvroSource) -> Any:
         data = self.shown(source.take(source.size() if self._size is None else self._size))
         source.spend(len(data))
         return data
@@ -332,7 +332,7 @@ class Enum(AvroType):
         self.name, self._symbols = name, symbols
         self._positions = {symbol: position for position, symbol in enumerate(symbols)}
 
-    def read(self, source: Source) -> str:
+    def read(self, source: AvroSource) -> str:
         symbol = self._symbols[source.size()]
         source.spend(len(symbol))
         return symbol
@@ -358,7 +358,7 @@ class Array(AvroType):
     def __init__(self, items: AvroType) -> None:
         self._items = items
 
-    def read(self, source: Source) -> list[Any]:
+    def read(self, source: AvroSource) -> list[Any]:
         return [self._items.read(source) for _ in source.items()]
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -386,7 +386,7 @@ class Map(AvroType):
     def __init__(self, values: AvroType) -> None:
         self._values = values
 
-    def read(self, source: Source) -> dict[str, Any]:
+    def read(self, source: AvroSource) -> dict[str, Any]:
         return {source.text(): self._values.read(source) for _ in source.items()}
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -407,7 +407,7 @@ class Map(AvroType):
         return {"type": "map", "values": self._values.canonical(defined)}
 
 
-class Record(AvroType):
+class AvroRecord(AvroType):
     def __init__(self, name: str) -> None:
         self.name = name
         self.fields: dict[str, AvroType] = {}
@@ -418,7 +418,7 @@ class Record(AvroType):
         self.fields[name] = kind
         self._characters += len(name) + VALUE_CHARACTERS
 
-    def read(self, source: Source) -> dict[str, Any]:
+    def read(self, source: AvroSource) -> dict[str, Any]:
         source.spend(self._characters)
         return {name: field.read(source) for name, field in self.fields.items()}
 
@@ -466,7 +466,7 @@ class Union(AvroType):
         self._is_choice = sum(branch.name != "null" for branch in branches) > 1
         self.name = " | ".join(branch.name for branch in branches) or "[]"
 
-    def read(self, source: Source) -> Any:
+    def read(self, source: AvroSource) -> Any:
         branch = self._branches[source.size()]
         return self._shown(branch, branch.read(source), source)
 

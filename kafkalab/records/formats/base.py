@@ -12,7 +12,7 @@ class FormatError(ValueError):
     """Bytes or text do not fit a format, or its schema cannot be had. The message is for the user."""
 
 
-class Kind(StrEnum):
+class FormatKind(StrEnum):
     """The values are stored in the user's settings."""
 
     AUTO = "auto"
@@ -32,11 +32,11 @@ class Kind(StrEnum):
 
     @property
     def is_read_only(self) -> bool:
-        return self in (Kind.PROTOBUF_FIELDS, Kind.AVRO_CONTAINER)
+        return self in (FormatKind.PROTOBUF_FIELDS, FormatKind.AVRO_CONTAINER)
 
     @property
     def needs_file(self) -> bool:
-        return self in (Kind.AVRO, Kind.PROTOBUF, Kind.JSON_SCHEMA)
+        return self in (FormatKind.AVRO, FormatKind.PROTOBUF, FormatKind.JSON_SCHEMA)
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ class RegistryAddress:
 class FormatChoice:
     """All that is needed to open a format, in any thread or process."""
 
-    kind: Kind = Kind.AUTO
+    kind: FormatKind = FormatKind.AUTO
     schema_file: str = ""
     message: str = ""
     """The full name of a Protobuf message. Empty: the first one of the schema."""
@@ -65,7 +65,7 @@ class FormatChoice:
     @property
     def may_block(self) -> bool:
         """Whether decoding or encoding may read a file or ask a registry."""
-        return self.kind.needs_file or (self.registry is not None and self.kind in (Kind.AUTO, Kind.REGISTRY))
+        return self.kind.needs_file or (self.registry is not None and self.kind in (FormatKind.AUTO, FormatKind.REGISTRY))
 
 
 def automatic(registry: RegistryAddress | None, topic: str, part: str) -> FormatChoice:

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final, Protocol, cast
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.formats.base import FormatError, Kind
+from kafkalab.records.formats.base import FormatError, FormatKind
 from kafkalab.records.formats.plain import parse_json
 from kafkalab.records.formats.schema import Schema, file_text, without_comments
 
@@ -16,33 +16,33 @@ _AVRO_TYPES: Final = ("record", "enum", "fixed", "map", "int", "long", "float", 
 _JSON_SCHEMA_KEYWORDS: Final = {"$schema", "$ref", "type", "properties", "required", "enum", "oneOf", "anyOf", "allOf"}
 
 
-class Language(Protocol):
+class SchemaLanguage(Protocol):
     def from_file(self, path: Path) -> Schema: ...
 
     def from_registry(self, text: str, references: Mapping[str, str]) -> Schema: ...
 
 
-def language_of(kind: Kind) -> Language:
-    module = {Kind.AVRO: "avro", Kind.PROTOBUF: "protobuf", Kind.JSON_SCHEMA: "json_schema"}[kind]
-    return cast(Language, importlib.import_module(f"{__package__}.{module}"))
+def language_of(kind: FormatKind) -> SchemaLanguage:
+    module = {FormatKind.AVRO: "avro", FormatKind.PROTOBUF: "protobuf", FormatKind.JSON_SCHEMA: "json_schema"}[kind]
+    return cast(SchemaLanguage, importlib.import_module(f"{__package__}.{module}"))
 
 
-def kind_of_file(path: Path) -> Kind:
+def kind_of_file(path: Path) -> FormatKind:
     """The language of a schema file, by its name and else by its content."""
     suffix = path.suffix.lower()
     if suffix == ".avsc":
-        return Kind.AVRO
+        return FormatKind.AVRO
     if suffix == ".proto":
-        return Kind.PROTOBUF
+        return FormatKind.PROTOBUF
     text = file_text(path, "replace")
     is_binary, text = "\x12" in text, without_comments(text)
     # A descriptor set begins with the byte of a line break and then a length, which can be the byte of a brace.
     is_json = text.lstrip().startswith(("{", "[", '"')) and not is_binary
     if suffix != ".json" and not is_json:
-        return Kind.PROTOBUF
+        return FormatKind.PROTOBUF
     document = parse_json(text)
     if not isinstance(document, dict) or document.get("type") in _AVRO_TYPES:
-        return Kind.AVRO
+        return FormatKind.AVRO
     if _JSON_SCHEMA_KEYWORDS.isdisjoint(document):
         raise FormatError(translatable("{name} is JSON, but neither an Avro schema nor a JSON Schema.").format(name=path.name))
-    return Kind.JSON_SCHEMA
+    return FormatKind.JSON_SCHEMA

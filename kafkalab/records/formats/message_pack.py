@@ -12,12 +12,12 @@ import msgpack
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.exact_json import write_json
-from kafkalab.records.formats.base import Decoded, FormatChoice, FormatError, Kind
+from kafkalab.records.formats.base import Decoded, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.plain import HEX, PARSED_BYTES_MAX, parse_json
 from kafkalab.records.formats.schema import brief
 
 DEPTH_MAX: Final = 100
-_CHOICE: Final = FormatChoice(Kind.MESSAGE_PACK)
+_CHOICE: Final = FormatChoice(FormatKind.MESSAGE_PACK)
 _EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
 _TELLING_TEXT_LENGTH: Final = 4
 

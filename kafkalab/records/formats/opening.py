@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind
+from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of, framed, named_message
 from kafkalab.records.formats.languages import language_of
 from kafkalab.records.formats.plain import PLAIN_FORMATS, TEXT
@@ -76,7 +76,7 @@ class FileFormat(SchemaFormat):
         try:
             read = schema.read(content, self.choice.message, is_framed=False)
         except FormatError:
-            is_avro, found = self.choice.kind is Kind.AVRO, frame_of(content)
+            is_avro, found = self.choice.kind is FormatKind.AVRO, frame_of(content)
             if is_avro and content.startswith(CONTAINER_MAGIC):
                 return CONTAINER.decode(content)
             if found is None or (found.framing is Framing.SINGLE_OBJECT and not is_avro):
@@ -130,7 +130,7 @@ class AutoFormat(Format):
 
     def __init__(self, choice: FormatChoice) -> None:
         super().__init__(choice)
-        self._framed = RegistryFormat(replace(choice, kind=Kind.REGISTRY))
+        self._framed = RegistryFormat(replace(choice, kind=FormatKind.REGISTRY))
 
     def decode(self, content: bytes) -> Decoded:
         found = frame_of(content)
@@ -138,7 +138,7 @@ class AutoFormat(Format):
             return recognise(content)
         decoded = decode_or_guess(self._framed, content)
         # Most 64-bit integers begin with a zero byte too.
-        return decoded._replace(problem="") if decoded.choice.kind is Kind.INT64 else decoded
+        return decoded._replace(problem="") if decoded.choice.kind is FormatKind.INT64 else decoded
 
     def encode(self, text: str) -> bytes:
         return TEXT.encode(text)
@@ -148,7 +148,7 @@ def open_format(choice: FormatChoice) -> Format:
     """Neither blocks nor fails: a schema is loaded when it is first needed."""
     if choice.kind.needs_file:
         return FileFormat(choice)
-    if choice.kind is Kind.REGISTRY:
+    if choice.kind is FormatKind.REGISTRY:
         return RegistryFormat(choice)
     return PLAIN_FORMATS.get(choice.kind) or SCHEMALESS_FORMATS.get(choice.kind) or AutoFormat(choice)
 

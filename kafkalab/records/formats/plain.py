@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json
-from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind
+from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
 
 PARSED_BYTES_MAX: Final = 2_000_000
 """Larger JSON is guessed to be text: the parser holds the interpreter's lock, which would stall the window."""
@@ -61,7 +61,7 @@ class JsonFormat(Format):
 class IntegerFormat(Format):
     """Signed and big-endian, as Kafka's ShortSerializer, IntegerSerializer and LongSerializer write."""
 
-    def __init__(self, kind: Kind, size_bytes: int) -> None:
+    def __init__(self, kind: FormatKind, size_bytes: int) -> None:
         super().__init__(FormatChoice(kind))
         self._size_bytes = size_bytes
 
@@ -92,10 +92,10 @@ class HexFormat(Format):
             raise FormatError(translatable("Write two hexadecimal digits for each byte, like 00 ff 1a.")) from None
 
 
-TEXT: Final = TextFormat(FormatChoice(Kind.TEXT))
-JSON: Final = JsonFormat(FormatChoice(Kind.JSON))
-HEX: Final = HexFormat(FormatChoice(Kind.HEX))
-_INTEGERS: Final = {size: IntegerFormat(kind, size) for kind, size in ((Kind.INT16, 2), (Kind.INT32, 4), (Kind.INT64, 8))}
+TEXT: Final = TextFormat(FormatChoice(FormatKind.TEXT))
+JSON: Final = JsonFormat(FormatChoice(FormatKind.JSON))
+HEX: Final = HexFormat(FormatChoice(FormatKind.HEX))
+_INTEGERS: Final = {size: IntegerFormat(kind, size) for kind, size in ((FormatKind.INT16, 2), (FormatKind.INT32, 4), (FormatKind.INT64, 8))}
 PLAIN_FORMATS: Final = {plain.choice.kind: plain for plain in (TEXT, JSON, HEX, *_INTEGERS.values())}
 
 

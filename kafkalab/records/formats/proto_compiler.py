@@ -18,10 +18,10 @@ from typing import Final
 
 from google.protobuf.descriptor_pb2 import DescriptorProto, FileDescriptorProto, FileDescriptorSet
 
-from kafkalab.engine.cluster.child_process import python_environment
+from kafkalab.engine.cluster.processes.child_process import python_environment
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats.base import FormatError
-from kafkalab.records.formats.proto_source import MAP_ENTRY_STAND_IN, Source
+from kafkalab.records.formats.proto_source import MAP_ENTRY_STAND_IN, ProtoSource
 from kafkalab.records.formats.schema import brief
 
 COMPILE_TIMEOUT_S: Final = 30.0
@@ -92,7 +92,7 @@ class _Files:
 
     def __init__(self, find: Finder) -> None:
         self._find = find
-        self._sources: list[tuple[str, Source]] = []
+        self._sources: list[tuple[str, ProtoSource]] = []
         self._copy_by_text: dict[str, str] = {}
         self._copy_by_name: dict[str, str] = {}
         self._characters = 0
@@ -107,7 +107,7 @@ class _Files:
             self._characters += len(text)
             if len(self._copy_by_text) >= FILES_MAX or self._characters > SOURCE_CHARACTERS_MAX or len(importers) > IMPORT_DEPTH_MAX:
                 raise too_many_imports()
-            source = Source(text)
+            source = ProtoSource(text)
             self._copy_by_text[text] = f"source-{len(self._sources)}.proto"
             self._sources.append((name, source))
             for imported in dict.fromkeys(source.imports):

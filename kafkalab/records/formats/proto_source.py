@@ -25,7 +25,7 @@ class _Import(NamedTuple):
     last: int
 
 
-class Source:
+class ProtoSource:
     """One file as tokens. What is malformed is left as it is, for protoc to explain."""
 
     def __init__(self, text: str) -> None:

@@ -6,7 +6,7 @@ from typing import Final
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.formats import proto_fields
-from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, Kind
+from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of
 from kafkalab.records.formats.plain import HEX, guess
 
@@ -46,17 +46,21 @@ class ContainerFormat(_ReadOnlyFormat):
         return container.decode(content)
 
 
-CONTAINER: Final = ContainerFormat(FormatChoice(Kind.AVRO_CONTAINER))
+CONTAINER: Final = ContainerFormat(FormatChoice(FormatKind.AVRO_CONTAINER))
 SCHEMALESS_FORMATS: Final = {
     one.choice.kind: one
-    for one in (MessagePackFormat(FormatChoice(Kind.MESSAGE_PACK)), ProtobufFieldsFormat(FormatChoice(Kind.PROTOBUF_FIELDS)), CONTAINER)
+    for one in (
+        MessagePackFormat(FormatChoice(FormatKind.MESSAGE_PACK)),
+        ProtobufFieldsFormat(FormatChoice(FormatKind.PROTOBUF_FIELDS)),
+        CONTAINER,
+    )
 }
 
 
 def recognise(content: bytes) -> Decoded:
     """Never fails. Only bytes that :func:`guess` shows as hex are looked at more closely."""
     guessed = guess(content)
-    if guessed.choice.kind is not Kind.HEX:
+    if guessed.choice.kind is not FormatKind.HEX:
         return guessed
     try:
         if content.startswith(CONTAINER_MAGIC):
@@ -84,7 +88,7 @@ def _behind(frame: Frame, payload: bytes) -> Decoded | None:
     if frame.framing is Framing.SINGLE_OBJECT:
         return None
     guessed = guess(payload)
-    found = guessed if guessed.choice.kind is Kind.JSON else proto_fields.recognise(_after_position(frame, payload))
+    found = guessed if guessed.choice.kind is FormatKind.JSON else proto_fields.recognise(_after_position(frame, payload))
     return found and _labelled(found, frame)
 
 

@@ -18,7 +18,7 @@ from typing import Any, Final
 from urllib.parse import quote, unquote, urlsplit
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.formats.base import FormatError, Kind, RegistryAddress
+from kafkalab.records.formats.base import FormatError, FormatKind, RegistryAddress
 from kafkalab.records.formats.languages import language_of
 from kafkalab.records.formats.schema import SCHEMA_BYTES_MAX, Schema, brief
 
@@ -31,7 +31,7 @@ REFERENCES_MAX: Final = 500
 REFERENCES_TIMEOUT_S: Final = 60.0
 _CONTEXT: Final = re.compile(r":\.[^:]*:")
 """Begins a subject that is in a context, like ``:.staging:orders-value``. Each context counts its own ids."""
-_KINDS: Final = {"AVRO": Kind.AVRO, "PROTOBUF": Kind.PROTOBUF, "JSON": Kind.JSON_SCHEMA}
+_KINDS: Final = {"AVRO": FormatKind.AVRO, "PROTOBUF": FormatKind.PROTOBUF, "JSON": FormatKind.JSON_SCHEMA}
 
 
 class RegistryUnavailable(FormatError):

@@ -24,7 +24,7 @@ from kafkalab.engine.record.batch import (
     records_payload,
     validate,
 )
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.search.columns import Batch, Columns, Located, read_field, read_headers
 from kafkalab.records.search.screens import Screen, survivors
 from kafkalab.records.search.sieves import NOWHERE, Finder, Sieve
@@ -109,7 +109,7 @@ class Chunk:
         self.last_timestamp_ms = timestamp_ms
         self.first_timestamp_ms = read_header(data).base_timestamp if position else -1
 
-    def records(self, *, backwards: bool, screen: Screen | None = None) -> Iterator[TopicRecord]:
+    def records(self, *, backwards: bool, screen: Screen | None = None) -> Iterator[ListedRecord]:
         """The records that pass the sieve and the screen. A damaged batch is one record with the standing UNREADABLE."""
         groups = self._groups() if self._sieve or screen else [[one] for one in self._promising]
         for group in reversed(groups) if backwards else groups:
@@ -124,7 +124,7 @@ class Chunk:
                 groups.append([one])
         return groups
 
-    def _records_of(self, group: list[_Promising], screen: Screen | None, step: int) -> Iterator[TopicRecord]:
+    def _records_of(self, group: list[_Promising], screen: Screen | None, step: int) -> Iterator[ListedRecord]:
         try:
             selected = self._select(group, screen)
         except (ApiError, IndexError, _LargeGroup) as error:
@@ -141,10 +141,10 @@ class Chunk:
             except (ApiError, IndexError) as error:
                 yield self._unreadable(header, error)
 
-    def _unreadable(self, header: BatchHeader, error: Exception) -> TopicRecord:
+    def _unreadable(self, header: BatchHeader, error: Exception) -> ListedRecord:
         reason = str(error if isinstance(error, ApiError) else malformed("the records end early")).encode()
         place = (self._topic, self._partition, header.last_offset, header.max_timestamp)
-        return TopicRecord(*place, None, reason, (), header, Standing.UNREADABLE)
+        return ListedRecord(*place, None, reason, (), header, Standing.UNREADABLE)
 
     def _select(self, group: list[_Promising], screen: Screen | None) -> list[_Selected]:
         """What passes the sieve and the screen, in the order of the log. Control records always do."""
@@ -198,7 +198,7 @@ class Chunk:
             begin += len(part)
         return located
 
-    def _record(self, payload: bytes, at: int, header: BatchHeader, standing: Standing) -> TopicRecord:
+    def _record(self, payload: bytes, at: int, header: BatchHeader, standing: Standing) -> ListedRecord:
         timestamp_delta, at = read_varint(payload, at + 1, VARLONG_BYTES_MAX)
         offset_delta, at = read_varint(payload, at)
         key, at = read_field(payload, at)
@@ -206,7 +206,7 @@ class Chunk:
         headers = read_headers(payload, at) if payload[at] else ()
         timestamp_ms = header.max_timestamp if header.is_log_append_time else header.base_timestamp + timestamp_delta
         offset = header.base_offset + offset_delta
-        return TopicRecord(self._topic, self._partition, offset, timestamp_ms, key, value, headers, header, standing)
+        return ListedRecord(self._topic, self._partition, offset, timestamp_ms, key, value, headers, header, standing)
 
     def _note_holes(self, position: int) -> None:
         header = read_header(self._data, position)

@@ -13,10 +13,10 @@ from kafkalab.engine.client.errors import Cancelled, ClientError, TimedOut
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.logs import NO_LEADER, Logs, covered, open_logs
-from kafkalab.records.reading.query import Query, Start, Status
+from kafkalab.records.reading.query import RecordQuery, Start, Status
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.reading.spool import Spool
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import compile_filter
 
 _log = logging.getLogger(__name__)
@@ -38,7 +38,7 @@ class Listing:
     :raises FilterError: for a mistake in the query's filter.
     """
 
-    def __init__(self, query: Query, on_status: Callable[[Status], None]) -> None:
+    def __init__(self, query: RecordQuery, on_status: Callable[[Status], None]) -> None:
         self.decoder = Decoder(query.topic, query.key_format, query.value_format)
         self.filter = compile_filter(query.filter, self.decoder, int(time.time() * 1000))
         self._query, self._on_status = query, on_status
@@ -70,7 +70,7 @@ class Listing:
         self._is_live = is_live
         self._wake.set()
 
-    def record(self, row: int) -> TopicRecord:
+    def record(self, row: int) -> ListedRecord:
         return self._rows[row] if row >= 0 else self._tail_rows[-row - 1]
 
     def close(self) -> None:
@@ -150,7 +150,7 @@ class Listing:
                 news[partition] = range(offsets.stop if end is None else end, offsets.stop)
                 self._ends[partition] = offsets.stop
         scan = Scan(logs, news, self.filter, backwards=True)
-        found: list[TopicRecord] = []
+        found: list[ListedRecord] = []
         size_bytes, deadline = 0, 0.0
         for record in scan:
             # The time starts after the first fetches, or a distant cluster would never show more than one record.

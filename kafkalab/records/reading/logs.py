@@ -16,7 +16,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.reader import PartitionReader
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.records.reading.batches import Fetched
-from kafkalab.records.reading.query import Query, Start
+from kafkalab.records.reading.query import RecordQuery, Start
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import FetchRequest
@@ -73,7 +73,7 @@ class Logs(Protocol):
         """
 
 
-class BrokerLogs:
+class FetchedLogs:
     """Reads as a consumer without a group does, so no offset is committed.
 
     :param on_wait: gets the reason when an attempt has failed and is repeated, and "" when the wait is over.
@@ -185,7 +185,7 @@ class BrokerLogs:
             self._on_wait("")
 
 
-class MetadataLog:
+class MetadataLogCopy:
     """One node's copy of ``__cluster_metadata``, which brokers do not serve to clients."""
 
     topic = METADATA_TOPIC
@@ -222,9 +222,9 @@ def _reading_files() -> Iterator[None]:
 
 
 @contextmanager
-def open_logs(query: Query, cancel: threading.Event, on_wait: Callable[[str], None] = lambda _reason: None) -> Iterator[Logs]:
+def open_logs(query: RecordQuery, cancel: threading.Event, on_wait: Callable[[str], None] = lambda _reason: None) -> Iterator[Logs]:
     if query.directory:
-        yield MetadataLog(query.directory)
+        yield MetadataLogCopy(query.directory)
     else:
         with KafkaClient(
             query.bootstrap,
@@ -234,10 +234,10 @@ def open_logs(query: Query, cancel: threading.Event, on_wait: Callable[[str], No
             security=query.security,
             on_throttle=lambda wait: on_wait(str(wait)),
         ) as client:
-            yield BrokerLogs(client, query.topic, on_wait)
+            yield FetchedLogs(client, query.topic, on_wait)
 
 
-def covered(query: Query, logs: Logs, ranges: Mapping[int, range | None]) -> dict[int, range]:
+def covered(query: RecordQuery, logs: Logs, ranges: Mapping[int, range | None]) -> dict[int, range]:
     """The part of each readable log that lies at or after the query's start."""
     known = {partition: offsets for partition, offsets in ranges.items() if offsets is not None}
     if query.start is Start.TIME:

@@ -11,8 +11,8 @@ from typing import Any, Final
 from kafkalab.records.decoding import Decoder, Side, compact_json
 from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats import guess
-from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Cell, Content, Detail, Node, Row
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, JsonNode, Row, ShownCell
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import unescaped
 from kafkalab.records.search.syntax import member_path
 
@@ -27,7 +27,7 @@ Marks = Sequence[tuple[str, Any]]
 _BREAKS: Final = re.compile(r"[\x00-\x1f\x85\u2028\u2029]\s*")
 
 
-def row_of(record: TopicRecord, decoder: Decoder, marks: Marks) -> Row:
+def row_of(record: ListedRecord, decoder: Decoder, marks: Marks) -> Row:
     key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
     headers = ", ".join(name if text is None else f"{name}={text}" for name, text in _header_texts(record))
     return Row(
@@ -43,13 +43,13 @@ def row_of(record: TopicRecord, decoder: Decoder, marks: Marks) -> Row:
     )
 
 
-def detail_of(record: TopicRecord, decoder: Decoder) -> Detail:
+def detail_of(record: ListedRecord, decoder: Decoder) -> Detail:
     listed = tuple(_node(name, text, iter(()), 0) for name, text in _header_texts(record))
-    headers = Node("headers", "{}", len(record.headers), listed, len(listed) < len(record.headers))
+    headers = JsonNode("headers", "{}", len(record.headers), listed, len(listed) < len(record.headers))
     return Detail(record, _content(record, decoder, "key"), _content(record, decoder, "value"), headers)
 
 
-def json_of(record: TopicRecord, decoder: Decoder) -> str:
+def json_of(record: ListedRecord, decoder: Decoder) -> str:
     """The whole record, decoded, as one line."""
     key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
     place = {"topic": record.topic, "partition": record.partition, "offset": record.offset, "timestamp": record.timestamp_ms}
@@ -57,7 +57,7 @@ def json_of(record: TopicRecord, decoder: Decoder) -> str:
     return compact_json({**place, "key": key and key.data, "value": value and value.data, "headers": headers})
 
 
-def field_names_of(record: TopicRecord, decoder: Decoder) -> list[str]:
+def field_names_of(record: ListedRecord, decoder: Decoder) -> list[str]:
     """The paths by which a filter names the record's headers and the members of its key and value, outer ones first."""
     key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
     found: list[tuple[str, Any]] = [("key", key and key.data), ("value", value and value.data), ("headers", dict(record.headers))]
@@ -69,14 +69,14 @@ def field_names_of(record: TopicRecord, decoder: Decoder) -> list[str]:
     return [path for path, _ in found[:TREE_CHILDREN] if len(path) <= CELL_CHARACTERS and not path.endswith("[*]")]
 
 
-def _header_texts(record: TopicRecord) -> tuple[tuple[str, str | None], ...]:
+def _header_texts(record: ListedRecord) -> tuple[tuple[str, str | None], ...]:
     return tuple(
         (name[:CELL_CHARACTERS], None if content is None else guess(content).text[: CELL_CHARACTERS + 1])
         for name, content in record.headers[:HEADERS_MAX]
     )
 
 
-def _cell(text: str, field: str, marks: Marks) -> Cell:
+def _cell(text: str, field: str, marks: Marks) -> ShownCell:
     patterns = [pattern for root, pattern in marks if root in ("", field)]
     data = text[: MARKED_CHARACTERS if patterns else 6 * CELL_CHARACTERS].encode(errors="replace")
     is_json = data.startswith((b"{", b"["))
@@ -86,10 +86,10 @@ def _cell(text: str, field: str, marks: Marks) -> Cell:
     fold = partial(_BREAKS.sub, " ") if is_json or field == "value" else str
     start, end = next((match.span() for pattern in patterns if (match := pattern.search(data))), (0, 0))
     if start == end:
-        return Cell(_line(data, fold))
+        return ShownCell(_line(data, fold))
     before = fold(data[:start].decode(errors="replace"))
     lead = before if len(before) <= CELL_CHARACTERS else "…" + before[-LEAD_CHARACTERS:]
-    return Cell(lead, _line(data[start:end], fold), _line(data[end:], fold))
+    return ShownCell(lead, _line(data[start:end], fold), _line(data[end:], fold))
 
 
 def _line(data: bytes, fold: Callable[[str], str]) -> str:
@@ -98,7 +98,7 @@ def _line(data: bytes, fold: Callable[[str], str]) -> str:
     return line if len(line) <= CELL_CHARACTERS and len(head) == len(data) else line[:CELL_CHARACTERS] + "…"
 
 
-def _content(record: TopicRecord, decoder: Decoder, side: Side) -> Content | None:
+def _content(record: ListedRecord, decoder: Decoder, side: Side) -> Content | None:
     decoded = decoder.decode(record, side)
     if decoded is None:
         return None
@@ -109,13 +109,13 @@ def _content(record: TopicRecord, decoder: Decoder, side: Side) -> Content | Non
     return content._replace(pretty=pretty, tree=_node(side, decoded.data, iter(range(TREE_NODES)), 0))
 
 
-def _node(name: str | int, data: Any, allowance: Iterator[int], depth: int) -> Node:
+def _node(name: str | int, data: Any, allowance: Iterator[int], depth: int) -> JsonNode:
     name = name[:CELL_CHARACTERS] if isinstance(name, str) else name
     if not isinstance(data, dict | list):
         is_cut = isinstance(data, str) and len(data) > CELL_CHARACTERS
-        return Node(name, write_json(data[:CELL_CHARACTERS] + "…" if is_cut else data), is_cut=is_cut)
+        return JsonNode(name, write_json(data[:CELL_CHARACTERS] + "…" if is_cut else data), is_cut=is_cut)
     members = islice(data.items() if isinstance(data, dict) else enumerate(data), TREE_CHILDREN if depth < TREE_DEPTH else 0)
     # Siblings take their share of the allowance before any of their children do.
     listed = [member for member, _ in zip(members, allowance, strict=False)]
     children = tuple(_node(key, child, allowance, depth + 1) for key, child in listed)
-    return Node(name, "{}" if isinstance(data, dict) else "[]", len(data), children, len(children) < len(data))
+    return JsonNode(name, "{}" if isinstance(data, dict) else "[]", len(data), children, len(children) < len(data))

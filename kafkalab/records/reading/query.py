@@ -19,7 +19,7 @@ class Start(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Query:
+class RecordQuery:
     bootstrap: str
     topic: str
     partition: int | None = None

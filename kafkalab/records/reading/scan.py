@@ -10,7 +10,7 @@ from typing import Final
 
 from kafkalab.records.reading.batches import Chunk
 from kafkalab.records.reading.logs import Logs, OutOfRange, PartitionUnavailable
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.search.filters import Filter
 
 HELD_BYTES: Final = 48 << 20
@@ -21,7 +21,7 @@ GROWTH: Final = 8
 """Fetches start small for a quick first page, and grow by this factor for a quick search."""
 MISSES_PER_STEP: Final = 500
 
-Step = tuple[int, "PartitionScan", int, TopicRecord | None]
+Step = tuple[int, "PartitionScan", int, ListedRecord | None]
 """The timestamp and the position that a scan has reached, and the match there, if any."""
 
 
@@ -136,7 +136,7 @@ class Scan:
         """Why partitions were not read to the end."""
         return {scan.partition: scan.problem for scan in self.partitions if scan.problem}
 
-    def __iter__(self) -> Iterator[TopicRecord | None]:
+    def __iter__(self) -> Iterator[ListedRecord | None]:
         """The matches, with None now and then. A new iteration goes on where the last one stopped."""
         for _, scan, passed, record in self._steps:
             scan.passed = passed

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.record import ListedRecord, Standing
 
 CELL_CHARACTERS: Final = 240
 TEXT_CHARACTERS: Final = 20_000
 
 
-class Cell(NamedTuple):
+class ShownCell(NamedTuple):
     """One line of text, in which ``match`` is what the filter found."""
 
     before: str
@@ -22,21 +22,21 @@ class Row(NamedTuple):
     partition: int
     offset: int
     timestamp_ms: int
-    key: Cell | None
-    value: Cell | None
-    headers: Cell
+    key: ShownCell | None
+    value: ShownCell | None
+    headers: ShownCell
     size_bytes: int
     standing: Standing
     problem: str
 
 
-class Node(NamedTuple):
+class JsonNode(NamedTuple):
     """A JSON value. An object or array has a ``size``, which may exceed the children that are listed."""
 
     name: str | int
     text: str
     size: int | None = None
-    children: tuple[Node, ...] = ()
+    children: tuple[JsonNode, ...] = ()
     is_cut: bool = False
 
 
@@ -47,11 +47,11 @@ class Content(NamedTuple):
     problem: str
     text: str
     pretty: str = ""
-    tree: Node | None = None
+    tree: JsonNode | None = None
 
 
 class Detail(NamedTuple):
-    record: TopicRecord
+    record: ListedRecord
     key: Content | None
     value: Content | None
-    headers: Node
+    headers: JsonNode

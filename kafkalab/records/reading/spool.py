@@ -8,7 +8,7 @@ import threading
 from array import array
 
 from kafkalab.engine.record.batch import BatchHeader
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.record import ListedRecord, Standing
 
 
 class Spool:
@@ -26,20 +26,20 @@ class Spool:
     def size_bytes(self) -> int:
         return self._ends[-1]
 
-    def append(self, record: TopicRecord) -> None:
+    def append(self, record: ListedRecord) -> None:
         data = marshal.dumps((record[:-2], record.batch and tuple(record.batch), int(record.standing)))
         with self._lock:
             self._file.write(data)
             self._ends.append(self._ends[-1] + len(data))
 
-    def __getitem__(self, index: int) -> TopicRecord:
+    def __getitem__(self, index: int) -> ListedRecord:
         with self._lock:
             start, end = self._ends[index], self._ends[index + 1]
             self._file.seek(start)
             data = self._file.read(end - start)
             self._file.seek(self._ends[-1])
         fields, batch, standing = marshal.loads(data)
-        return TopicRecord._make((*fields, batch and BatchHeader(*batch), Standing(standing)))
+        return ListedRecord._make((*fields, batch and BatchHeader(*batch), Standing(standing)))
 
     def close(self) -> None:
         with self._lock:

@@ -12,11 +12,11 @@ from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.exact_json import read_json
 from kafkalab.records.formats import guess
 from kafkalab.records.formats.schema import schema_id_of
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.search.comparing import text_of
 from kafkalab.records.search.syntax import FIELDS
 
-Getter = Callable[[TopicRecord], Any]
+Getter = Callable[[ListedRecord], Any]
 
 TRANSACTION_WORDS: Final = {
     Standing.COMMITTED: "committed",
@@ -41,7 +41,7 @@ class Fields:
         self._decoder = decoder
         self.is_verbatim = {"key": decoder.is_verbatim("key"), "value": decoder.is_verbatim("value"), "headers": True}
         self.may_be_framed = {"key": decoder.may_be_framed("key"), "value": decoder.may_be_framed("value")}
-        self._last: dict[Side, tuple[TopicRecord | None, Any]] = {"key": (None, None), "value": (None, None)}
+        self._last: dict[Side, tuple[ListedRecord | None, Any]] = {"key": (None, None), "value": (None, None)}
         self._roots: dict[str, Getter] = {
             "key": partial(self._data, "key"),
             "value": partial(self._data, "value"),
@@ -50,7 +50,7 @@ class Fields:
             **NUMBERS,
         }
 
-    def contents(self, field: str) -> Callable[[TopicRecord], list[bytes | None]]:
+    def contents(self, field: str) -> Callable[[ListedRecord], list[bytes | None]]:
         """The bytes in which a text or a regular expression is looked for."""
         if field == "key" or field == "value":
             side: Side = "key" if field == "key" else "value"
@@ -71,7 +71,7 @@ class Fields:
         if root == "headers" and names:
             names = [".".join(names)]
 
-        def get(record: TopicRecord) -> Any:
+        def get(record: ListedRecord) -> Any:
             found = get_root(record)
             for name in names:
                 found = found.get(name) if isinstance(found, dict) else None
@@ -87,7 +87,7 @@ class Fields:
         roots = {name: self._roots[name] for name in FIELDS if name in field}
         return lambda record: search({name: get_root(record) for name, get_root in roots.items()})
 
-    def _content(self, side: Side, record: TopicRecord) -> bytes | None:
+    def _content(self, side: Side, record: ListedRecord) -> bytes | None:
         if self.is_verbatim[side] and record.standing is not Standing.CONTROL:
             content = record.key if side == "key" else record.value
             if not (self.may_be_framed[side] and content and schema_id_of(content)):
@@ -95,14 +95,14 @@ class Fields:
         decoded = self._decoder.decode(record, side)
         return None if decoded is None else decoded.text.encode(errors="replace")
 
-    def _data(self, side: Side, record: TopicRecord) -> Any:
+    def _data(self, side: Side, record: ListedRecord) -> Any:
         last, data = self._last[side]
         if last is not record:
             data = self._decode(side, record)
             self._last[side] = record, data
         return data
 
-    def _decode(self, side: Side, record: TopicRecord) -> Any:
+    def _decode(self, side: Side, record: ListedRecord) -> Any:
         content = record.key if side == "key" else record.value
         if content and content[0] in b"{[" and self.is_verbatim[side]:
             try:
@@ -118,7 +118,7 @@ def elements(data: Any) -> list[Any]:
     return data if isinstance(data, list) else [data]
 
 
-def _headers(record: TopicRecord) -> dict[str, Any]:
+def _headers(record: ListedRecord) -> dict[str, Any]:
     found: dict[str, Any] = {}
     for name, content in record.headers:
         text = None if content is None else guess(content).text
@@ -126,5 +126,5 @@ def _headers(record: TopicRecord) -> dict[str, Any]:
     return found
 
 
-def _header_contents(record: TopicRecord) -> list[bytes | None]:
+def _header_contents(record: ListedRecord) -> list[bytes | None]:
     return [part for name, content in record.headers for part in (name.encode(), content)]

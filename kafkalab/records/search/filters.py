@@ -17,7 +17,7 @@ from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.formats import guess
 from kafkalab.records.formats.frames import CONTAINER_MAGIC
 from kafkalab.records.formats.recognising import recognise
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.search import screens, sieves
 from kafkalab.records.search.comparing import Literal, typed_number
 from kafkalab.records.search.fields import MEMBERS_ONLY, NUMBERS, TRANSACTION_WORDS, Fields
@@ -35,7 +35,7 @@ _PLAIN_PATH: Final = re.compile(r"(\w*)(?:\.[\w-]+|\[(?:-?\d+|\*)?\])*")
 
 
 class Filter(NamedTuple):
-    test: Callable[[TopicRecord], bool]
+    test: Callable[[ListedRecord], bool]
     sieve: Sieve | None = None
     marks: tuple[tuple[str, Any], ...] = ()
     """What to emphasise in a match: key, value, headers or "" for all three, and an RE2 expression for bytes."""

@@ -8,7 +8,7 @@ from itertools import count
 from typing import NamedTuple
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.formats import FormatChoice, FormatError, Kind, open_format
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, open_format
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records
 from kafkalab.records.writing.templates import Template, Turn
@@ -16,7 +16,7 @@ from kafkalab.records.writing.templates import Template, Turn
 
 class Typed(NamedTuple):
     text: str
-    choice: FormatChoice = FormatChoice(Kind.TEXT)
+    choice: FormatChoice = FormatChoice(FormatKind.TEXT)
 
 
 Content = Typed | bytes | None

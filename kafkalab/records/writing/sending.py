@@ -21,7 +21,7 @@ CATCH_UP_S: Final = 0.5
 Records = Generator[NewRecord, None, None]
 
 
-class Pace:
+class SendingPace:
     """A token bucket. The first record is due at once."""
 
     def __init__(self, per_second: float, now_s: float) -> None:
@@ -53,7 +53,7 @@ class Sending:
         """
         producer = self.producer
         producer.flush(client)
-        pace = Pace(self._per_second, time.monotonic()) if self._per_second else None
+        pace = SendingPace(self._per_second, time.monotonic()) if self._per_second else None
         while self._left:
             topic = producer.metadata(client)
             due = pace.due(time.monotonic()) if pace else ROUND_RECORDS_MAX

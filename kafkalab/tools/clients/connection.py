@@ -16,7 +16,7 @@ from kafkalab.engine.client.security import NEEDS_AUTHORITY
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.tools.clients.settings import Settings
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, SLOWED_BY_QUOTA, ToolError, UsageError, as_tool_error, did_you_mean, refusal
 
 if TYPE_CHECKING:
@@ -68,20 +68,20 @@ def translated_errors() -> Iterator[None]:
         raise failure_of(e.args[0]) from e
 
 
-def log_error(call: Call, text: str, error: ToolError) -> None:
+def log_error(call: ToolCall, text: str, error: ToolError) -> None:
     """Report a failure that Kafka's tool only logs."""
     call.warn(f"[{time.strftime('%Y-%m-%d %H:%M:%S')},{int(time.time() * 1000) % 1000:03}] ERROR {text}")
     call.warn(error.java_text.removesuffix(": "))
     call.hint(error.hint)
 
 
-class Connection:
+class ClientHandle:
     """A client of librdkafka.
 
     :param kind: its ``Producer`` or ``Consumer``.
     """
 
-    def __init__(self, call: Call, kind: Callable[[Settings], Any], properties: Mapping[str, str], settings: Settings) -> None:
+    def __init__(self, call: ToolCall, kind: Callable[[Settings], Any], properties: Mapping[str, str], settings: Settings) -> None:
         self._call = call
         self._properties = properties
         addresses = parse_bootstrap_servers(call.text("bootstrap-server", properties.get("bootstrap.servers", "")))

@@ -8,7 +8,7 @@ import time
 from typing import Any, Final
 
 from kafkalab.tools.clients.options import HAS_BEEN_DEPRECATED, accept_older
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 
 compact_json: Final = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False).encode
 
@@ -25,6 +25,6 @@ def content_of(message: Any) -> dict[str, str | None]:
     return {name: None if data is None else data.decode(errors="replace") for name, data in parts.items()}
 
 
-def accept_config(call: Call, old: str) -> None:
+def accept_config(call: ToolCall, old: str) -> None:
     """Accept the earlier name of ``--command-config``."""
     accept_older(call, {old: "command-config"}, notice=HAS_BEEN_DEPRECATED, conflict="Options --{old} and --{new} are mutually exclusive.")

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Mapping
 from typing import Final
 
-from kafkalab.tools.frame.call import Call, load_properties
+from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.errors import UsageError, did_you_mean
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, Option
 
@@ -28,7 +28,7 @@ def older(name: str, option: Option) -> Option:
     return Option(name, f"The earlier name of --{option.name}.", option.value)
 
 
-def accept_older(call: Call, new_names: Mapping[str, str], *, notice: str, conflict: str) -> None:
+def accept_older(call: ToolCall, new_names: Mapping[str, str], *, notice: str, conflict: str) -> None:
     """Give options their new names. Each tool of Kafka's has its own two texts, with ``{old}`` and ``{new}``."""
     used = call.which(*new_names)
     for old in used:
@@ -39,13 +39,13 @@ def accept_older(call: Call, new_names: Mapping[str, str], *, notice: str, confl
     call.given = [(new_names.get(name, name), value) for name, value in call.given]
 
 
-def file_properties(call: Call, option: str) -> dict[str, str]:
+def file_properties(call: ToolCall, option: str) -> dict[str, str]:
     """The content of the properties file that an option names, if it is given."""
     path = call.text(option)
     return {} if path is None else load_properties(path)
 
 
-def hint_at_unknown(call: Call, properties: Mapping[str, str], known: Collection[str], owner: str) -> None:
+def hint_at_unknown(call: ToolCall, properties: Mapping[str, str], known: Collection[str], owner: str) -> None:
     """Kafka ignores misspelt properties without a word."""
     for name in properties:
         if name not in known:

@@ -12,11 +12,11 @@ from confluent_kafka import OFFSET_BEGINNING, OFFSET_END, Consumer, KafkaError, 
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
-from kafkalab.tools.clients.connection import METADATA_WAIT_MAX_S, METADATA_WAIT_S, POLL_S, Connection, failure_of
+from kafkalab.tools.clients.connection import METADATA_WAIT_MAX_S, METADATA_WAIT_S, POLL_S, ClientHandle, failure_of
 from kafkalab.tools.clients.options import is_true, regular_expression
 from kafkalab.tools.clients.settings import consumer_settings
 from kafkalab.tools.clients.stopping import Stop
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 
 Rebalanced = Callable[[list[TopicPartition]], None]
 
@@ -27,10 +27,10 @@ _RESET_TIMES: Final[Mapping[str, tuple[int, ...]]] = {"earliest": (OFFSET_BEGINN
 _INTERNAL: Final = (OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_GROUP_STATE_TOPIC)
 
 
-class Receiver(Connection):
+class Receiver(ClientHandle):
     """Reads ``--topic`` or ``--include`` in a group, or ``--partition`` alone."""
 
-    def __init__(self, call: Call, properties: Mapping[str, str], stop: Stop, **settings: object) -> None:
+    def __init__(self, call: ToolCall, properties: Mapping[str, str], stop: Stop, **settings: object) -> None:
         self._stop = stop
         self._topic = call.text("topic", "")
         self._pattern = regular_expression(call.text("include", ""), "--include") if call.has("include") else None

@@ -12,11 +12,11 @@ from typing import Any, Final
 from confluent_kafka import KafkaError, KafkaException, Producer
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.tools.clients.connection import METADATA_WAIT_S, POLL_S, Connection, failure_of
+from kafkalab.tools.clients.connection import METADATA_WAIT_S, POLL_S, ClientHandle, failure_of
 from kafkalab.tools.clients.options import simple_name
 from kafkalab.tools.clients.settings import invalid, number, producer_settings
 from kafkalab.tools.clients.stopping import Stop
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import refusal
 
 Delivered = Callable[[KafkaError | None, Any], None]
@@ -26,10 +26,10 @@ ANY_PARTITION: Final = -1
 SENDS_PER_POLL: Final = 32
 
 
-class Sender(Connection):
+class Sender(ClientHandle):
     """Callbacks run while the caller is in one of these methods, or in ``client.poll``."""
 
-    def __init__(self, call: Call, properties: Mapping[str, str], stop: Stop) -> None:
+    def __init__(self, call: ToolCall, properties: Mapping[str, str], stop: Stop) -> None:
         self.topic = call.text("topic", "")
         self._stop = stop
         self.max_block_ms = number(properties, "max.block.ms", 60_000)

@@ -6,13 +6,13 @@ from typing import Final
 
 from kafkalab.tools.configs import credentials, quotas, settings
 from kafkalab.tools.configs.entities import DEFAULT_OPTIONS, NAME_OPTIONS, TYPES, Changes, Entities, read_changes, read_entities
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError, did_you_mean
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     action = call.one_of("describe", "alter", message="Command must include exactly one action: --describe, --alter")
     call.forbid("describe", "add-config", "delete-config")
     if not call.has("bootstrap-server", "bootstrap-controller"):
@@ -32,7 +32,7 @@ def _run(call: Call) -> None:
             credentials.describe(call, name)
 
 
-def _alter(call: Call, entities: Entities, kind: str, name: str) -> None:
+def _alter(call: ToolCall, entities: Entities, kind: str, name: str) -> None:
     changes = read_changes(call)
     if kind in settings.RESOURCES:
         settings.alter(call, kind, name, changes)
@@ -70,7 +70,7 @@ def _changes_credentials(entities: Entities, changes: Changes) -> bool:
     return True
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER,
         BOOTSTRAP_CONTROLLER,

@@ -11,7 +11,7 @@ from kafkalab.engine.client.errors import check
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.configs.entities import Changes
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, refusal
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ _ITERATIONS_MIN: Final = 4096
 _ITERATIONS_MAX: Final = 16384
 
 
-def describe(call: Call, user: str | None) -> None:
+def describe(call: ToolCall, user: str | None) -> None:
     """Print the mechanisms of a user, or with None of all users."""
     response = call.client.ask(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, {"users": None if user is None else [{"name": user}]})
     check(response.error_code, response.error_message)
@@ -37,7 +37,7 @@ def describe(call: Call, user: str | None) -> None:
             call.print(f"Error retrieving {title}: ExecutionException: {refusal(result.error_code, result.error_message).java_text}")
 
 
-def alter(call: Call, user: str, changes: Changes) -> None:
+def alter(call: ToolCall, user: str, changes: Changes) -> None:
     """Set or remove a credential."""
     body: AlterUserScramCredentialsRequest.Body = {
         "deletions": [{"name": user, "mechanism": MECHANISMS[name]} for name in changes.deleted],

@@ -7,7 +7,7 @@ import socket
 from typing import Final, NamedTuple
 
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call, load_properties
+from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.errors import ToolError, did_you_mean
 
 TYPES: Final = ("topics", "clients", "users", "brokers", "ips", "client-metrics", "groups", "broker-loggers")
@@ -26,7 +26,7 @@ class Changes(NamedTuple):
     deleted: list[str]
 
 
-def read_entities(call: Call) -> Entities:
+def read_entities(call: ToolCall) -> Entities:
     """The entities of a command line."""
     named, defaults = call.which(*NAME_OPTIONS), call.which(*DEFAULT_OPTIONS)
     kinds = [*call.texts("entity-type"), *(NAME_OPTIONS[one] for one in named), *(DEFAULT_OPTIONS[one] for one in defaults)]
@@ -79,7 +79,7 @@ def _check_name(kind: str, name: str) -> None:
         raise ToolError(f"The entity name for {kind} must be a valid {expected}, but it is: {name}") from e
 
 
-def read_changes(call: Call) -> Changes:
+def read_changes(call: ToolCall) -> Changes:
     """The changes of a command line with ``--alter``."""
     if len(call.texts("add-config")) > 1:
         call.hint("Several settings go into one --add-config, separated by commas.")

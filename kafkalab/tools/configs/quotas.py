@@ -8,7 +8,7 @@ from kafkalab.engine.client.errors import check
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.configs.entities import Changes, Entities
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ _MATCH_TYPES: Final = {"": 1, None: 2}
 _Entity = tuple[tuple[str, str], ...]
 
 
-def describe(call: Call, entities: Entities) -> None:
+def describe(call: ToolCall, entities: Entities) -> None:
     """Print the quotas of the entities that match."""
     found = _quotas(call, entities)
     for entity in java.hash_order(found, _hash_code, capacity=len(found)):
@@ -34,7 +34,7 @@ def describe(call: Call, entities: Entities) -> None:
         call.print(f"Quota configs for {title} are {listed}", {"entity": dict(entity), "quotas": values})
 
 
-def alter(call: Call, entities: Entities, changes: Changes) -> None:
+def alter(call: ToolCall, entities: Entities, changes: Changes) -> None:
     """Set and remove quotas."""
     present = {key for values in _quotas(call, entities).values() for key in values} if changes.deleted else set()
     if absent := [key for key in changes.deleted if key not in present]:
@@ -58,7 +58,7 @@ def _number(key: str, text: str) -> float:
         raise ToolError(f"Cannot parse quota configuration value for {key}: {text}", hint=hint) from e
 
 
-def _quotas(call: Call, entities: Entities) -> dict[_Entity, dict[str, float]]:
+def _quotas(call: ToolCall, entities: Entities) -> dict[_Entity, dict[str, float]]:
     components: list[DescribeClientQuotasRequest.Component.Body] = [
         {"entity_type": _WIRE_TYPES[kind], "match_type": _MATCH_TYPES.get(name, 0), "match": name or None}
         for kind, name in entities.items()

@@ -11,7 +11,7 @@ from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.tools.config_resources import Resource, alter_configs, configured_names, describe_configs, entries_of, source_name
 from kafkalab.tools.configs.entities import Changes
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.client import NEEDS_A_BROKER, ControllerClient, ToolClient
 from kafkalab.tools.frame.errors import ToolError, did_you_mean, refusal
 
@@ -24,7 +24,7 @@ RESOURCES: Final = {
 }
 
 
-def describe(call: Call, kind: str, wanted: str | None) -> None:
+def describe(call: ToolCall, kind: str, wanted: str | None) -> None:
     """Print the settings of one entity, or with None of all of a type."""
     resource, shows_all = RESOURCES[kind], call.has("all")
     if resource is Resource.TOPIC and wanted is not None and (complaint := invalid_topic_name(wanted)):
@@ -46,7 +46,7 @@ def describe(call: Call, kind: str, wanted: str | None) -> None:
                 _print_entry(call, {kind: name}, entry)
 
 
-def _print_entry(call: Call, entity: dict[str, str], entry: Any) -> None:
+def _print_entry(call: ToolCall, entity: dict[str, str], entry: Any) -> None:
     source = source_name(entry.config_source)
     synonyms = [{"source": source_name(one.source), "name": one.name, "value": one.value} for one in entry.synonyms]
     listed = ", ".join(f"{one['source']}:{one['name']}={java.show(one['value'])}" for one in synonyms)
@@ -64,7 +64,7 @@ def _print_entry(call: Call, entity: dict[str, str], entry: Any) -> None:
     )
 
 
-def alter(call: Call, kind: str, name: str, changes: Changes) -> None:
+def alter(call: ToolCall, kind: str, name: str, changes: Changes) -> None:
     """Set and remove settings."""
     resource = RESOURCES[kind]
     if resource is Resource.BROKER_LOGGER:
@@ -81,7 +81,7 @@ def alter(call: Call, kind: str, name: str, changes: Changes) -> None:
         call.hint(_cause(call, resource, name, changes, Errors.NONE))
 
 
-def _cause(call: Call, resource: Resource, name: str, changes: Changes, error: Errors) -> str | None:
+def _cause(call: ToolCall, resource: Resource, name: str, changes: Changes, error: Errors) -> str | None:
     from kafkalab.tools.config_hints import config_hint
 
     if error is Errors.UNKNOWN_TOPIC_OR_PARTITION and not isinstance(call.client, ControllerClient):

@@ -18,8 +18,8 @@ from kafkalab.tools.clients.connection import log_error
 from kafkalab.tools.clients.receiver import Receiver
 from kafkalab.tools.clients.stopping import Stop
 from kafkalab.tools.console_consumer.formatters import FORMATTERS, PROPERTIES, Formatter, find_formatter
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.java import hash_order
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
@@ -29,7 +29,7 @@ _OLDER: Final = {"consumer-property": options.COMMAND_PROPERTY, "consumer.config
 _ENDS: Final = {"earliest": OFFSET_BEGINNING, "latest": OFFSET_END}
 
 
-def run(call: Call) -> int:
+def run(call: ToolCall) -> int:
     call.one_of("topic", "include")
     start = _start(call)
     call.require("bootstrap-server")
@@ -52,7 +52,7 @@ def run(call: Call) -> int:
     return stop.status
 
 
-def _start(call: Call) -> tuple[int, int] | None:
+def _start(call: ToolCall) -> tuple[int, int] | None:
     partition = call.number("partition")
     if partition is None:
         if call.has("offset"):
@@ -70,7 +70,7 @@ def _start(call: Call) -> tuple[int, int] | None:
     return partition, int(text)
 
 
-def _properties(call: Call) -> dict[str, str]:
+def _properties(call: ToolCall) -> dict[str, str]:
     given = call.pairs("command-property")
     groups = hash_order(one for one in (call.text("group"), call.command_config.get("group.id"), given.get("group.id")) if one is not None)
     if len(groups) > 1:
@@ -94,7 +94,7 @@ def _properties(call: Call) -> dict[str, str]:
     return properties
 
 
-def _messages(call: Call, receiver: Receiver, start: tuple[int, int] | None, timeout_ms: int) -> Iterator[Any]:
+def _messages(call: ToolCall, receiver: Receiver, start: tuple[int, int] | None, timeout_ms: int) -> Iterator[Any]:
     """The messages until the consumer fails or waits for too long. Kafka's tool logs either, and ends with status 0."""
     idle_since: float | None = time.monotonic()
     try:
@@ -112,7 +112,7 @@ def _messages(call: Call, receiver: Receiver, start: tuple[int, int] | None, tim
         log_error(call, "Error processing message, terminating consumer process:", e)
 
 
-def _print_all(call: Call, messages: Iterator[Any], formatter: Formatter) -> int:
+def _print_all(call: ToolCall, messages: Iterator[Any], formatter: Formatter) -> int:
     count = 0
     sys.stdout.flush()
     write = sys.stdout.buffer.write
@@ -130,7 +130,7 @@ def _print_all(call: Call, messages: Iterator[Any], formatter: Formatter) -> int
     return count
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         options.BROKERS,
         options.TOPIC_TO_READ,

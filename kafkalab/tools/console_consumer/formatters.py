@@ -10,7 +10,7 @@ from typing import Any, Final
 from kafkalab.tools.clients.deserializers import KINDS, Deserialize, find_deserializer
 from kafkalab.tools.clients.events import compact_json
 from kafkalab.tools.clients.options import hint_at_unknown, is_true, simple_name
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, UsageError
 
 Formatter = Callable[[Any], bytes]
@@ -33,7 +33,7 @@ _INTERNAL: Final[Mapping[str, tuple[str, Container[int]]]] = {
 FORMATTERS: Final = ("DefaultMessageFormatter", "LoggingMessageFormatter", "NoOpMessageFormatter", *_INTERNAL)
 
 
-def find_formatter(call: Call, properties: Mapping[str, str]) -> Formatter:
+def find_formatter(call: ToolCall, properties: Mapping[str, str]) -> Formatter:
     """The formatter that ``--formatter`` and ``--json`` ask for."""
     java_class = call.text("formatter", FORMATTERS[0])
     name = simple_name(java_class)
@@ -51,7 +51,7 @@ def find_formatter(call: Call, properties: Mapping[str, str]) -> Formatter:
     return _json_formatter(deserializers) if call.is_json else _default_formatter(properties, deserializers)
 
 
-def _deserializer(call: Call, properties: Mapping[str, str], part: str) -> Deserialize | None:
+def _deserializer(call: ToolCall, properties: Mapping[str, str], part: str) -> Deserialize | None:
     name = f"{part}.deserializer"
     if not (java_class := properties.get(name)):
         return None

@@ -18,8 +18,8 @@ from kafkalab.tools.clients.connection import failure_of, log_error
 from kafkalab.tools.clients.sender import Sender
 from kafkalab.tools.clients.stopping import Stop
 from kafkalab.tools.console_producer.lines import PROPERTIES, LineFormat, read_lines
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.java import split
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
@@ -52,7 +52,7 @@ _READER_PROPERTY: Final = Option("reader-property", f"How a line is read: {', '.
 _OLDER: Final = {"producer-property": options.COMMAND_PROPERTY, "producer.config": COMMAND_CONFIG, "property": _READER_PROPERTY}
 
 
-def run(call: Call) -> int:
+def run(call: ToolCall) -> int:
     _check(call)
     reading = {**options.file_properties(call, "reader-config"), "topic": call.text("topic", ""), **call.pairs("reader-property")}
     options.hint_at_unknown(call, reading, PROPERTIES, "line reader")
@@ -66,7 +66,7 @@ def run(call: Call) -> int:
     return stop.status
 
 
-def _check(call: Call) -> None:
+def _check(call: ToolCall) -> None:
     options.accept_older(
         call,
         {old: option.name for old, option in _OLDER.items()},
@@ -83,7 +83,7 @@ def _check(call: Call) -> None:
         raise ToolError(reader, exception="java.lang.ClassNotFoundException", hint="Without a JVM there is only LineMessageReader.")
 
 
-def _properties(call: Call) -> dict[str, str]:
+def _properties(call: ToolCall) -> dict[str, str]:
     properties = {"client.id": "console-producer", **dict(_SHORTHANDS.values()), **call.properties}
     for option in call.which(*_SHORTHANDS):
         name = _SHORTHANDS[option][0]
@@ -97,7 +97,7 @@ def _properties(call: Call) -> dict[str, str]:
 class _Session:
     """The main thread reads and sends. While it waits for input, another thread reports what has become of the records."""
 
-    def __init__(self, call: Call, sender: Sender, stop: Stop) -> None:
+    def __init__(self, call: ToolCall, sender: Sender, stop: Stop) -> None:
         self._call = call
         self._sender = sender
         self._stop = stop
@@ -176,7 +176,7 @@ class _Session:
             self._call.data({"error": failure.error.name if failure.error else "FAILED", "message": failure.message})
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         options.BROKERS,
         options.TOPIC_TO_WRITE,

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import Option
 from kafkalab.tools.frame.parser import parse
@@ -27,7 +27,7 @@ _DECODERS: Final = {
 """In the order of their precedence."""
 
 
-def run(call: Call) -> int:
+def run(call: ToolCall) -> int:
     from kafkalab.tools.dump_log import files
 
     return files.run(_options(call))
@@ -36,14 +36,14 @@ def run(call: Call) -> int:
 def is_wrong_usage(words: Sequence[str]) -> bool:
     """Whether ``kafkalab dump-log`` refuses a command line."""
     try:
-        parse(COMMAND, words, call := Call(OWN_PROGRAM))
+        parse(COMMAND, words, call := ToolCall(OWN_PROGRAM))
         _options(call)
     except ToolError:
         return True
     return False
 
 
-def _options(call: Call) -> DumpOptions:
+def _options(call: ToolCall) -> DumpOptions:
     from kafkalab.tools.dump_log.files import DumpOptions
 
     call.require("files")
@@ -68,7 +68,7 @@ def _options(call: Call) -> DumpOptions:
     )
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         Option("files", "Files of a log directory, or whole directories, separated by commas.", "FILE", required=True),
         Option("print-data-log", "Print keys and values."),

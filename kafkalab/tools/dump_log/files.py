@@ -19,16 +19,16 @@ from typing import Final, TextIO
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.log import reader
-from kafkalab.engine.log.checkpoint import LEADER_EPOCH_FILE
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.files.checkpoint import LEADER_EPOCH_FILE
 from kafkalab.engine.log.reader import StoredBatch
-from kafkalab.engine.log.segment import (
+from kafkalab.engine.log.segments.segment import (
     INDEX_SUFFIX,
     LOG_SUFFIX,
     SNAPSHOT_SUFFIX,
     TIME_INDEX_SUFFIX,
     TRANSACTION_INDEX_SUFFIX,
 )
-from kafkalab.engine.log.storage import StorageError
 from kafkalab.engine.record.batch import NO_SEQUENCE, SEQUENCE_MAX, Record
 from kafkalab.engine.record.compression import Codec
 from kafkalab.tools.dump_log.decoders import DECODERS, DECODERS_BY_TOPIC, Decode, class_decoder, control_words

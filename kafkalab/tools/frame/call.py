@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from kafkalab.tools.frame.client import ToolClient
 
 
-class Call(Arguments):
+class ToolCall(Arguments):
     """What a tool's ``run`` gets."""
 
     def __init__(self, program: str, *, argparse: bool = False) -> None:

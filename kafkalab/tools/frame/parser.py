@@ -7,7 +7,7 @@ from collections import deque
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import UsageError, did_you_mean
 from kafkalab.tools.frame.options import Arguments, Option
 
@@ -21,7 +21,7 @@ _RETIRED: Final = {
 """Options that old tutorials still show."""
 
 
-def parse(tool: Command, words: Sequence[str], arguments: Arguments) -> Command:
+def parse(tool: ToolCommand, words: Sequence[str], arguments: Arguments) -> ToolCommand:
     """Read a command line into ``arguments``, and return the tool or the subcommand that it names."""
     command, options, rest = tool, tool.all_options, deque(words)
     while rest:
@@ -48,7 +48,7 @@ def parse(tool: Command, words: Sequence[str], arguments: Arguments) -> Command:
     return command
 
 
-def check_complete(tool: Command, command: Command, arguments: Arguments) -> None:
+def check_complete(tool: ToolCommand, command: ToolCommand, arguments: Arguments) -> None:
     """Refuse a command line that lacks its subcommand or a required option, or has words left over."""
     if command.subcommands:
         raise UsageError("too few arguments", hint=f"Name one of: {', '.join(command.subcommands)}.")
@@ -88,7 +88,7 @@ def _take_values(option: Option, rest: deque[str], argparse: bool) -> list[str |
     return values
 
 
-def _subcommand(command: Command, word: str) -> str:
+def _subcommand(command: ToolCommand, word: str) -> str:
     names = [word] if word in command.subcommands else [name for name in command.subcommands if name.startswith(word)]
     if len(names) != 1:
         choices = ", ".join(f"'{name}'" for name in command.subcommands)

@@ -7,13 +7,13 @@ import textwrap
 from collections.abc import Iterator
 from typing import Final
 
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.options import Option
 
 _INDENT: Final = 34
 
 
-def help_lines(program: str, summary: str, tool: Command, subcommand: str) -> Iterator[str]:
+def help_lines(program: str, summary: str, tool: ToolCommand, subcommand: str) -> Iterator[str]:
     """The help of a tool or of one of its subcommands. Headings end with a colon."""
     command = tool.subcommands.get(subcommand, tool)
     yield f"Usage: {program} [OPTIONS]" + (f" {subcommand or 'COMMAND'} [OPTIONS]" if tool.subcommands else f" {tool.words}".rstrip())

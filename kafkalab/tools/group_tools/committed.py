@@ -12,7 +12,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.java import hash_order
-from kafkalab.tools.group_tools.resets import Offsets, Reset, listed_partitions
+from kafkalab.tools.group_tools.resets import Offsets, RequestedReset, listed_partitions
 from kafkalab.tools.group_tools.tool import STOP_MEMBERS, GroupTool, quoted
 from kafkalab.tools.operations.lookups import commas, known, partition_hint, partition_order, require_topics
 
@@ -27,7 +27,7 @@ def reset_committed(tool: GroupTool, scope: Scope) -> dict[str, Offsets]:
     if not tool.call.has("topic", "all-topics", "input-topic", "all-input-topics", "from-file"):
         hint = "For streams groups they are --all-input-topics and --input-topic." if tool.kind == "streams" else None
         raise UsageError("One of the reset scopes should be defined: --all-topics, --topic.", hint=hint)
-    reset = Reset(tool)
+    reset = RequestedReset(tool)
     resets: dict[str, Offsets] = {group: {} for group in hash_order(tool.groups())}
     for group in resets:
         if state := tool.active_state(group):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Final
 
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import UsageError
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 
@@ -66,26 +66,26 @@ def bracketed(names: Iterable[str]) -> str:
     return ", ".join(f"[{name}]" for name in names)
 
 
-def takes_one_of(call: Call, option: str, *others: str) -> None:
+def takes_one_of(call: ToolCall, option: str, *others: str) -> None:
     """Refuse an option without any of the others."""
     if call.has(option) and not call.has(*others):
         raise UsageError(f"Option [{option}] takes one of these options: {bracketed(others)}")
 
 
-def require_mode(call: Call) -> None:
+def require_mode(call: ToolCall) -> None:
     """Refuse a reset that does not say whether it is meant."""
     if call.has("reset-offsets") and not call.has("dry-run", "execute"):
         raise UsageError("Option [reset-offsets] takes the option: [execute] or [dry-run]")
 
 
-def check_topic_options(call: Call) -> None:
+def check_topic_options(call: ToolCall) -> None:
     """Refuse ``--topic`` where it has no meaning, and its absence where it is needed."""
     if call.has("delete-offsets") and not (call.has("group") and call.has("topic")):
         raise UsageError("Option [delete-offsets] takes the following options: [group], [topic]")
     call.forbid("topic", "list", "describe")
 
 
-def check_group_options(call: Call) -> None:
+def check_group_options(call: ToolCall) -> None:
     """Refuse what all three tools refuse."""
     for option, actions in _ONLY_WITH.items():
         if call.has(option) and not call.has(*actions):

@@ -82,7 +82,7 @@ def require_leaders(client: KafkaClient, partitions: Collection[TopicPartition])
         raise ToolError(f'The partitions "{commas(wrong)}" {reason}', hint=partition_hint(client, wrong[0]), error=error)
 
 
-class Reset:
+class RequestedReset:
     """The reset that a command line asks for. Its time and its file are read once, for all groups."""
 
     def __init__(self, tool: GroupTool) -> None:

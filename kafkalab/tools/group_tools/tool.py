@@ -17,7 +17,7 @@ from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error, did_you_mean
 from kafkalab.tools.frame.java import hash_order, split
 from kafkalab.tools.group_tools.options import ACTIONS, check_group_options
@@ -54,7 +54,7 @@ class GroupTool(ABC):
     """Kafka's exit status after a request has failed."""
     partial_deletion_end: ClassVar[str] = ""
 
-    def __init__(self, call: Call) -> None:
+    def __init__(self, call: ToolCall) -> None:
         self.call = call
         self.has_failed = False
 

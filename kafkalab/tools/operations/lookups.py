@@ -12,7 +12,7 @@ from kafkalab.engine.client.metadata import BrokerMetadata, PartitionMetadata
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, did_you_mean, refusal
 from kafkalab.tools.frame.java import hash_order, parse_int, string_hash
 
@@ -75,7 +75,7 @@ def partition_hint(client: KafkaClient, partition: TopicPartition) -> str | None
     return None
 
 
-def require_version(call: Call, api_key: ApiKey, version: int, feature: str) -> None:
+def require_version(call: ToolCall, api_key: ApiKey, version: int, feature: str) -> None:
     """Refuse an option that the request of an older broker has no field for, since the broker would act as if it was not given."""
     if (call.client.retry(lambda: call.client.version(None, api_key)) or 0) < version:
         message = f"The broker is too old for {feature}, which needs version {version} of {API_SPECS[api_key].name}."
@@ -87,7 +87,7 @@ def error_data(error: ToolError | None) -> dict[str, str | None]:
     return {"error": None} if error is None else {"error": error.error.name if error.error else "FAILED", "message": error.message}
 
 
-def lenient_status(call: Call, failures: object) -> int:
+def lenient_status(call: ToolCall, failures: object) -> int:
     """The exit status where Kafka's tool ends with 0 despite failures. No script for Kafka has ``--json``, so with that it is 1."""
     return int(call.is_json and bool(failures))
 
@@ -97,7 +97,7 @@ def known(number: int) -> int | None:
     return number if number >= 0 else None
 
 
-def broker_ids(call: Call) -> list[int]:
+def broker_ids(call: ToolCall) -> list[int]:
     """The ids in ``--broker-list``."""
     try:
         return [parse_int(one.strip()) for one in call.text("broker-list", "").split(",") if one]

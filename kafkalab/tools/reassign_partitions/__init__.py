@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import UsageError
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 from kafkalab.tools.reassign_partitions.moves import MoveRefused, cancel, execute, list_in_progress, verify
@@ -16,7 +16,7 @@ _PLAN: Final = "reassignment-json-file"
 
 
 class _Action(NamedTuple):
-    run: Callable[[Call], None]
+    run: Callable[[ToolCall], None]
     required: Sequence[str]
     permitted: Sequence[str]
 
@@ -32,7 +32,7 @@ _ACTIONS: Final = {
 }
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     name = call.one_of(*_ACTIONS, message=f"Command must include exactly one action: --{', --'.join(_ACTIONS)}")
     if call.has("bootstrap-server") and call.has("bootstrap-controller"):
         raise UsageError("Please don't specify both --bootstrap-server and --bootstrap-controller")
@@ -46,7 +46,7 @@ def _run(call: Call) -> None:
     action.run(call)
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER,
         BOOTSTRAP_CONTROLLER,

@@ -8,12 +8,12 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from kafkalab.engine.client.errors import BrokerError
-from kafkalab.engine.client.log_dirs import Replica, describe_log_dirs, move_to_dirs, replica_dirs
+from kafkalab.engine.client.log_dirs import TopicPartitionReplica, describe_log_dirs, move_to_dirs, replica_dirs
 from kafkalab.engine.client.reassignments import alter_reassignments, list_reassignments
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, as_tool_error, refusal
 from kafkalab.tools.operations.lookups import (
     brokers_in_service,
@@ -35,7 +35,7 @@ class MoveRefused(ToolError):
     """A failure that Kafka's tool prints without ``Error:`` in front."""
 
 
-def list_in_progress(call: Call) -> None:
+def list_in_progress(call: ToolCall) -> None:
     """Print the moves between brokers."""
     moves = list_reassignments(call.client)
     call.layout("Current partition reassignments:" if moves else "No partition reassignments found.")
@@ -46,7 +46,7 @@ def list_in_progress(call: Call) -> None:
         )
 
 
-def execute(call: Call) -> None:
+def execute(call: ToolCall) -> None:
     """Print the plan for a rollback, then throttle and start the moves."""
     plan, timeout_ms, client = read_plan(call), call.number("timeout", 10_000, bits=64), call.client
     if not call.has("additional") and list_reassignments(client):
@@ -79,7 +79,7 @@ def _lines(refusals: Mapping[TopicPartition, BrokerError]) -> str:
     return "\n".join(f"{one}: {as_tool_error(refusals[one]).message}" for one in sorted(refusals))
 
 
-def _move_between_dirs(call: Call, pending: Mapping[Replica, str], timeout_ms: int) -> None:
+def _move_between_dirs(call: ToolCall, pending: Mapping[TopicPartitionReplica, str], timeout_ms: int) -> None:
     deadline = time.monotonic() + timeout_ms / 1000
     call.progress("Waiting for brokers to create their new replicas")
     while True:
@@ -99,7 +99,7 @@ def _move_between_dirs(call: Call, pending: Mapping[Replica, str], timeout_ms: i
         call.client.pause(_POLL_S)
 
 
-def cancel(call: Call) -> None:
+def cancel(call: ToolCall) -> None:
     """Stop the plan's moves between brokers, and turn back those between directories."""
     plan, timeout_ms, client = read_plan(call), call.number("timeout", 10_000, bits=64), call.client
     if plan.dirs and call.has("bootstrap-controller"):
@@ -121,7 +121,7 @@ def cancel(call: Call) -> None:
     clear_throttles(call, plan)
 
 
-def verify(call: Call) -> None:
+def verify(call: ToolCall) -> None:
     """Print the state of each move. The throttles go once nothing moves in the whole cluster."""
     plan, moving = read_plan(call), list_reassignments(call.client)
     states, brokers = partitions_in_topics(call.client, {one.topic for one in plan.replicas}), brokers_in_service(call.client)
@@ -155,7 +155,7 @@ def _partition_status(partition: TopicPartition, target: Sequence[int], settled:
     return "different", f"There is no active reassignment of partition {partition}, but {difference}."
 
 
-def _dir_status(replica: Replica, target: str, current: str | None, future: str | None) -> tuple[str, str]:
+def _dir_status(replica: TopicPartitionReplica, target: str, current: str | None, future: str | None) -> tuple[str, str]:
     broker, partition = replica
     if current is None:
         guess = "There is likely an offline log directory on the broker."

@@ -7,12 +7,12 @@ from collections.abc import Container, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.log_dirs import Replica, replica_dirs
+from kafkalab.engine.client.log_dirs import TopicPartitionReplica, replica_dirs
 from kafkalab.engine.client.metadata import BrokerMetadata, PartitionMetadata
 from kafkalab.engine.client.placement import Plan, balance
 from kafkalab.engine.client.reassignments import list_reassignments
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.java import hash_order, show
 from kafkalab.tools.operations.input_files import JsonValue, read_json, repeated
@@ -28,7 +28,7 @@ class PlanFile(NamedTuple):
     """The brokers of partitions, and the directories of those replicas that name one."""
 
     replicas: Plan
-    dirs: Mapping[Replica, str]
+    dirs: Mapping[TopicPartitionReplica, str]
 
     @property
     def brokers(self) -> set[int]:
@@ -41,7 +41,7 @@ class PlanFile(NamedTuple):
             {
                 **partition._asdict(),
                 "replicas": replicas,
-                "log_dirs": [self.dirs.get(Replica(one, partition), _ANY_DIR) for one in replicas],
+                "log_dirs": [self.dirs.get(TopicPartitionReplica(one, partition), _ANY_DIR) for one in replicas],
             }
             for partition, replicas in sorted(self.replicas.items())
         ]
@@ -51,7 +51,7 @@ class PlanFile(NamedTuple):
         return json.dumps(self.data(), separators=(",", ":"), ensure_ascii=False)
 
 
-def _entries(call: Call, option: str, field: str, example: str) -> list[JsonValue]:
+def _entries(call: ToolCall, option: str, field: str, example: str) -> list[JsonValue]:
     root = read_json(call.text(option, ""), example)
     if root.has(field):
         return root.elements(field)
@@ -59,7 +59,7 @@ def _entries(call: Call, option: str, field: str, example: str) -> list[JsonValu
     return []
 
 
-def read_plan(call: Call) -> PlanFile:
+def read_plan(call: ToolCall) -> PlanFile:
     """The plan in ``--reassignment-json-file``."""
     entries, dirs = [], {}
     for entry in _entries(call, "reassignment-json-file", "partitions", PLAN_EXAMPLE):
@@ -69,7 +69,9 @@ def read_plan(call: Call) -> PlanFile:
             message = f"Size of replicas list {replicas} is different from size of log dirs list {show(paths)} for partition {partition}"
             raise ToolError(message, hint='Give a path or "any" for each replica, or leave "log_dirs" out.')
         entries.append((partition, replicas))
-        dirs.update({Replica(broker, partition): path for broker, path in zip(replicas, paths, strict=True) if path != _ANY_DIR})
+        dirs.update(
+            {TopicPartitionReplica(broker, partition): path for broker, path in zip(replicas, paths, strict=True) if path != _ANY_DIR}
+        )
     if call.has("execute"):
         _check_entries(entries)
     return PlanFile(dict(entries), dirs)
@@ -88,11 +90,13 @@ def _check_entries(entries: Sequence[tuple[TopicPartition, list[int]]]) -> None:
 
 def present_plan(client: KafkaClient, states: Mapping[TopicPartition, PartitionMetadata], in_service: Container[int]) -> PlanFile:
     """The plan that would put partitions where they are now."""
-    reachable = [Replica(broker, partition) for partition, state in states.items() for broker in state.replicas if broker in in_service]
+    reachable = [
+        TopicPartitionReplica(broker, partition) for partition, state in states.items() for broker in state.replicas if broker in in_service
+    ]
     return PlanFile({partition: state.replicas for partition, state in states.items()}, replica_dirs(client, reachable).current)
 
 
-def _racks(call: Call, wanted: Sequence[int], brokers: Mapping[int, BrokerMetadata]) -> dict[int, str | None]:
+def _racks(call: ToolCall, wanted: Sequence[int], brokers: Mapping[int, BrokerMetadata]) -> dict[int, str | None]:
     if absent := [one for one in wanted if one not in brokers]:
         call.hint(f"Left out of --broker-list: {commas(absent, ', ')}. {in_service_hint(brokers)}")
     racks = {one: None if call.has("disable-rack-aware") else brokers[one].rack for one in wanted if one in brokers}
@@ -105,7 +109,7 @@ def _racks(call: Call, wanted: Sequence[int], brokers: Mapping[int, BrokerMetada
     return racks
 
 
-def generate(call: Call) -> None:
+def generate(call: ToolCall) -> None:
     """Propose a plan. Kafka's tool places all replicas anew at random; this one moves only those that have to move."""
     wanted = broker_ids(call)
     if twice := repeated(wanted):

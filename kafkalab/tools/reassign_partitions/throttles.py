@@ -10,7 +10,7 @@ from kafkalab.engine.client.partition_requests import checked
 from kafkalab.engine.client.reassignments import THROTTLED_RATES, THROTTLED_REPLICAS, moves_with, throttled_replicas
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.java import hash_order
 from kafkalab.tools.operations.lookups import brokers_in_service, commas
 from kafkalab.tools.reassign_partitions.plans import PlanFile
@@ -23,7 +23,7 @@ def plural(noun: str, items: Collection[object]) -> str:
     return noun if len(items) == 1 else f"{noun}s"
 
 
-def _alter(call: Call, resource_type: int, changes: Mapping[str, Changes], broker: int | None = None) -> None:
+def _alter(call: ToolCall, resource_type: int, changes: Mapping[str, Changes], broker: int | None = None) -> None:
     client, body = call.client, alter_request(resource_type, changes)
 
     def attempt() -> None:
@@ -33,7 +33,7 @@ def _alter(call: Call, resource_type: int, changes: Mapping[str, Changes], broke
     client.retry(attempt, final=[Errors.UNKNOWN_TOPIC_OR_PARTITION])
 
 
-def _alter_brokers(call: Call, brokers: Iterable[int], changes: Changes) -> None:
+def _alter_brokers(call: ToolCall, brokers: Iterable[int], changes: Changes) -> None:
     in_service = brokers_in_service(call.client)
     for broker in brokers:
         if call.has("bootstrap-controller"):
@@ -44,7 +44,7 @@ def _alter_brokers(call: Call, brokers: Iterable[int], changes: Changes) -> None
             call.hint(f"Broker {broker} is not in service, so its throttle stays as it is. Run --verify when it is back.")
 
 
-def set_throttles(call: Call, plan: PlanFile) -> None:
+def set_throttles(call: ToolCall, plan: PlanFile) -> None:
     """Apply the throttles of the command line, to the plan and to the moves that are in progress already."""
     rate, dir_rate = (call.number(name, -1, bits=64) for name in ("throttle", "replica-alter-log-dirs-throttle"))
     if max(rate, dir_rate) >= 0:
@@ -60,7 +60,7 @@ def set_throttles(call: Call, plan: PlanFile) -> None:
         call.print(f"The replica-alter-dir throttle limit was set to {dir_rate} B/s")
 
 
-def clear_throttles(call: Call, plan: PlanFile) -> None:
+def clear_throttles(call: ToolCall, plan: PlanFile) -> None:
     """Remove the throttles of all brokers and of the plan's topics, unless the command line preserves them."""
     if call.has("preserve-throttles"):
         return

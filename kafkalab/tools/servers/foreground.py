@@ -12,22 +12,22 @@ from contextlib import closing, contextmanager, suppress
 from functools import partial
 from typing import Final
 
-from kafkalab.engine.cluster.collector import collect_rarely
 from kafkalab.engine.cluster.command import STOP_TIMEOUT_S
 from kafkalab.engine.cluster.event_log import EventLog
-from kafkalab.engine.cluster.layout import ClusterPlan, NodePlan
-from kafkalab.engine.cluster.node_supervisor import QUICK_STOP_TIMEOUT_S
-from kafkalab.engine.cluster.ports import accepts_connections
-from kafkalab.engine.cluster.reach import warning_of_reach
-from kafkalab.engine.cluster.session_end import session_end_heard
-from kafkalab.engine.cluster.signals import end_signals, heard_signals
+from kafkalab.engine.cluster.nodes.node_supervisor import QUICK_STOP_TIMEOUT_S
+from kafkalab.engine.cluster.plan.layout import ClusterPlan, NodePlan
+from kafkalab.engine.cluster.plan.ports import accepts_connections
+from kafkalab.engine.cluster.plan.reach import warning_of_reach
+from kafkalab.engine.cluster.processes.collector import collect_rarely
+from kafkalab.engine.cluster.processes.session_end import session_end_heard
+from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
 from kafkalab.engine.common.config import settings_without_effect, warning_of
 from kafkalab.engine.security.protocols import protocol_in
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.wording.voice import Voice
-from kafkalab.tools.servers.registry import Registration, Stop
+from kafkalab.tools.servers.registry import Registration, StopRequest
 
 _log = logging.getLogger(__name__)
 
@@ -54,14 +54,18 @@ def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
         stopping: threading.Thread | None = None
         while runner.is_alive:
             time.sleep(POLL_S)
-            asked = Stop.KILL if signals.qsize() >= SIGNALS_BEFORE_KILL else request() or (None if signals.empty() else Stop.IN_ORDER)
-            if asked is Stop.KILL:
+            asked = (
+                StopRequest.KILL
+                if signals.qsize() >= SIGNALS_BEFORE_KILL
+                else request() or (None if signals.empty() else StopRequest.IN_ORDER)
+            )
+            if asked is StopRequest.KILL:
                 _log.warning("node %d is killed", spec.node_id)
                 runner.kill()
                 return 1
             if asked is not None and stopping is None:
                 _log.info("stopping")
-                event_log.is_cluster_stopping = asked is Stop.WITH_QUORUM
+                event_log.is_cluster_stopping = asked is StopRequest.WITH_QUORUM
                 stopping = threading.Thread(target=_stop, args=(runner, asked), name="kafkalab-stop", daemon=True)
                 stopping.start()
     if runner.failure is not None:
@@ -90,7 +94,7 @@ def _plan_of(spec: NodeSpec) -> NodePlan:
 
 
 @contextmanager
-def _registered(spec: NodeSpec) -> Iterator[Callable[[], Stop | None]]:
+def _registered(spec: NodeSpec) -> Iterator[Callable[[], StopRequest | None]]:
     try:
         registration = Registration(spec.node_id, spec.roles)
     except OSError as e:
@@ -120,8 +124,8 @@ def _announce(runner: NodeRunner, say: Callable[[str], None]) -> None:
     say(f"READY {'bootstrap' if spec.broker_endpoints else 'controller'}={address}")
 
 
-def _stop(runner: NodeRunner, request: Stop) -> None:
+def _stop(runner: NodeRunner, request: StopRequest) -> None:
     has_controller = False
     with suppress(TimeoutError):
         has_controller = runner.visit(lambda node: node.raft is not None and node.raft.leader_id >= 0, LEADER_QUESTION_S)
-    runner.stop(STOP_TIMEOUT_S if has_controller and request is Stop.IN_ORDER else QUICK_STOP_TIMEOUT_S)
+    runner.stop(STOP_TIMEOUT_S if has_controller and request is StopRequest.IN_ORDER else QUICK_STOP_TIMEOUT_S)

@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 
 import platformdirs
 
-from kafkalab.engine.log.dir_lock import LOCK_FILE, DirLock
+from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock
 
 REGISTRY_VARIABLE: Final = "KAFKALAB_SERVERS"
 """Names another folder for the entries, so that jobs of one user stop only their own nodes."""
@@ -24,7 +24,7 @@ _LISTED: Final = "kafkalab-server"
 """Made once the node holds the lock. Until then no other process may try the lock."""
 
 
-class Stop(StrEnum):
+class StopRequest(StrEnum):
     """The requests to a node, as the names of their files; the first one outranks the others."""
 
     KILL = "kill"
@@ -49,9 +49,9 @@ class Registration:
         self._lock = DirLock(self._folder, f"{node_id} {','.join(sorted(roles))}")
         (self._folder / _LISTED).touch()
 
-    def request(self) -> Stop | None:
+    def request(self) -> StopRequest | None:
         """How the node was asked to stop, if it was."""
-        return next((one for one in Stop if os.path.exists(self._folder / one)), None)
+        return next((one for one in StopRequest if os.path.exists(self._folder / one)), None)
 
     def close(self) -> None:
         """Tell those who wait that the node has ended."""
@@ -68,7 +68,7 @@ class RunningNode(NamedTuple):
     pid: int
     """For messages only."""
 
-    def ask(self, request: Stop) -> None:
+    def ask(self, request: StopRequest) -> None:
         """Ask the node to stop, and return at once."""
         with suppress(FileNotFoundError):  # It has just ended.
             (self.folder / request).touch()
@@ -100,6 +100,6 @@ def _node_in(folder: Path) -> RunningNode | None:
 def _remove(folder: Path) -> None:
     """Delete the files of an entry by their names, and its folder if nothing else is in it."""
     with suppress(OSError):  # Another process has the lock's file open, and removes the entry after this one.
-        for name in (*Stop, LOCK_FILE, _LISTED):
+        for name in (*StopRequest, LOCK_FILE, _LISTED):
             (folder / name).unlink(missing_ok=True)
         folder.rmdir()

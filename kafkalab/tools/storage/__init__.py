@@ -8,21 +8,21 @@ from typing import Final
 
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.tools.feature_levels import LOOK_UPS
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command, report_message
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.options import Option
 
 _CONFIG: Final = Option("config", "The node's server.properties.", "FILE", ("c",), required=True)
 
 
-def _info(call: Call) -> int:
+def _info(call: ToolCall) -> int:
     from kafkalab.tools.storage.info import print_info
 
     return print_info(call)
 
 
-def _format(call: Call) -> int:
+def _format(call: ToolCall) -> int:
     from kafkalab.tools.storage.format import FormatOptions, run
 
     def fail(message: str) -> None:
@@ -45,15 +45,15 @@ def _format(call: Call) -> int:
     return run(options, tell=lambda line: call.print(line, {"message": line}), complain=fail)
 
 
-def _random_uuid(call: Call) -> None:
+def _random_uuid(call: ToolCall) -> None:
     text = uuid_to_text(random_uuid(SystemRandom()))
     call.print(text, {"uuid": text})
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     subcommands={
-        "info": Command([_CONFIG], _info, "Show whether the directories are formatted, and for which cluster."),
-        "format": Command(
+        "info": ToolCommand([_CONFIG], _info, "Show whether the directories are formatted, and for which cluster."),
+        "format": ToolCommand(
             [
                 _CONFIG,
                 Option("cluster-id", "The same on all nodes; random-uuid makes one.", "ID", ("t",), required=True),
@@ -69,7 +69,7 @@ COMMAND: Final = Command(
             "Prepare the directories for a node of KafkaLab or Apache Kafka.",
         ),
         **LOOK_UPS,
-        "random-uuid": Command((), _random_uuid, "Print a new id for a cluster or a directory."),
+        "random-uuid": ToolCommand((), _random_uuid, "Print a new id for a cluster or a directory."),
     },
     argparse=True,
     report=report_message,

@@ -14,12 +14,12 @@ from kafkalab.engine.common.config import BrokerConfig, ConfigError, read_proper
 from kafkalab.engine.common.config.providers import fill_variables, is_provider_setting
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.common.metadata_versions import MetadataVersion, metadata_version_named, names_of_metadata_versions
-from kafkalab.engine.log.storage import FileStorage, StorageError
+from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.metadata.scram_arguments import parse_scram_argument
 from kafkalab.engine.protocol.metadata_records import UserScramCredentialRecord
 from kafkalab.engine.raft.initial_voters import parse_initial_voters
 from kafkalab.engine.raft.voters import VoterSet
-from kafkalab.engine.server.formatter import FormatError, Formatter
+from kafkalab.engine.server.formatter import Formatter, StorageFormatError
 
 SALT_BYTES: Final = 16
 _READ_KEYS: Final = (
@@ -56,7 +56,7 @@ def run(options: FormatOptions, *, tell: Callable[[str], None], complain: Callab
     try:
         formatter = _formatter(options)
         formatter.run(FileStorage(), rng=SystemRandom(), wall_ms=int(time.time() * 1000), tell=tell)
-    except (FormatError, ConfigError, StorageError) as error:
+    except (StorageFormatError, ConfigError, StorageError) as error:
         complain(str(error))
         return 1
     return 0
@@ -86,20 +86,20 @@ def _formatter(options: FormatOptions) -> Formatter:
         if is_given
     ]
     if len(chosen) > 1:
-        raise FormatError(f"argument {chosen[1]}: not allowed with argument {chosen[0]}")
+        raise StorageFormatError(f"argument {chosen[1]}: not allowed with argument {chosen[0]}")
     settings = _settings(options.config)
     roles = settings.get_list("process.roles")
     if not roles:
         message = (
             "The kafka configuration file appears to be for a legacy cluster. Formatting is only supported for clusters in KRaft mode."
         )
-        raise FormatError(message)
+        raise StorageFormatError(message)
     node_id = max(settings.get_int("node.id"), settings.get_int("broker.id"))
     if node_id < 0:
-        raise FormatError("You must specify a valid non-negative node ID.")
+        raise StorageFormatError("You must specify a valid non-negative node ID.")
     names = settings.get_list("controller.listener.names")
     if not names:
-        raise FormatError("You must specify the name of the initial controller listener.")
+        raise StorageFormatError("You must specify the name of the initial controller listener.")
     has_static_voters = bool(settings.get_list("controller.quorum.voters"))
     directories = _directories(settings)
     return Formatter(
@@ -140,7 +140,7 @@ def _release(text: str | None) -> MetadataVersion | None:
         return None
     release = metadata_version_named(text)
     if release is None:
-        raise FormatError(f"Unknown metadata.version '{text}'. Supported metadata.version are: {names_of_metadata_versions()}")
+        raise StorageFormatError(f"Unknown metadata.version '{text}'. Supported metadata.version are: {names_of_metadata_versions()}")
     return release
 
 
@@ -149,11 +149,11 @@ def _feature_levels(texts: Sequence[str]) -> Mapping[str, int]:
     for text in texts:
         name, equals, level = text.partition("=")
         if not equals:
-            raise FormatError(f"Can't parse feature=level string {text}: equals sign not found.")
+            raise StorageFormatError(f"Can't parse feature=level string {text}: equals sign not found.")
         try:
             levels[name.strip()] = int(level)
         except ValueError:
-            raise FormatError(f"Can't parse feature=level string {text}: unable to parse {level} as a short.") from None
+            raise StorageFormatError(f"Can't parse feature=level string {text}: unable to parse {level} as a short.") from None
     return levels
 
 
@@ -162,7 +162,7 @@ def _initial_voters(
 ) -> VoterSet | None:
     is_controller = "controller" in roles
     if has_static_voters and (options.initial_controllers is not None or options.standalone):
-        raise FormatError(
+        raise StorageFormatError(
             "You cannot specify controller.quorum.voters and format the node with --initial-controllers or --standalone. "
             "If you want to use dynamic quorum, please remove controller.quorum.voters and specify "
             "controller.quorum.bootstrap.servers instead."
@@ -172,14 +172,14 @@ def _initial_voters(
             return parse_initial_voters(options.initial_controllers, listener_name)
         if options.standalone:
             if not is_controller:
-                raise FormatError("You can only use --standalone on a controller.")
+                raise StorageFormatError("You can only use --standalone on a controller.")
             host, port = _controller_address(settings, listener_name)
             shown_host = f"[{host}]" if ":" in host else host
             return parse_initial_voters(f"{node_id}@{shown_host}:{port}:{random_uuid_text()}", listener_name)
     except ValueError as error:
-        raise FormatError(str(error)) from error
+        raise StorageFormatError(str(error)) from error
     if is_controller and not has_static_voters and not options.no_initial_controllers:
-        raise FormatError(
+        raise StorageFormatError(
             "Because controller.quorum.voters is not set on this controller, you must specify one of the following: "
             "--standalone, --initial-controllers, or --no-initial-controllers."
         )
@@ -194,11 +194,11 @@ def _controller_address(settings: BrokerConfig, listener_name: str) -> tuple[str
                 host, _, port = address.rpartition(":")
                 host = host.strip("[]")
                 return host or "localhost", int(port)
-    raise FormatError("No controller listeners found.")
+    raise StorageFormatError("No controller listeners found.")
 
 
 def _scram(text: str) -> UserScramCredentialRecord:
     try:
         return parse_scram_argument(text, random_salt=os.urandom(SALT_BYTES))
     except ValueError as error:
-        raise FormatError(str(error)) from error
+        raise StorageFormatError(str(error)) from error

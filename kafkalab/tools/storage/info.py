@@ -6,14 +6,14 @@ from pathlib import Path
 
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.ids import ZERO_UUID
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, MetaProperties
-from kafkalab.engine.log.storage import StorageError
-from kafkalab.tools.frame.call import Call, load_properties
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
+from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.storage.format import configured_directories
 
 
-def print_info(call: Call) -> int:
+def print_info(call: ToolCall) -> int:
     """Print the directories, their identity and their problems; the status is 1 if there is a problem."""
     try:
         directories = configured_directories(Path(call.text("config", "")))
@@ -57,7 +57,7 @@ def _identity(directory: Path) -> dict[str, str]:
     return identity
 
 
-def _print_list(call: Call, title: str, lines: list[str]) -> None:
+def _print_list(call: ToolCall, title: str, lines: list[str]) -> None:
     if lines:
         call.layout(title)
         call.layout("".join(f"  {line}\n" for line in lines), style=None)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command, report_on_output
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_on_output
 from kafkalab.tools.frame.errors import UsageError
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 from kafkalab.tools.topics.changes import alter, create, delete
@@ -25,7 +25,7 @@ _ONLY_WITH: Final = {
 }
 
 
-def _run(call: Call) -> None:
+def _run(call: ToolCall) -> None:
     action = call.one_of(*_ACTIONS, message="Command must include exactly one action: --list, --describe, --create, --alter or --delete")
     if call.has("delete-config"):
         call.warn("delete-config option is no longer supported and deprecated since version 4.0.", style="warning")
@@ -36,7 +36,7 @@ def _run(call: Call) -> None:
     _ACTIONS[action](call)
 
 
-def _check_options(call: Call, action: str) -> None:
+def _check_options(call: ToolCall, action: str) -> None:
     if action == "describe" and call.has("if-exists"):
         if not call.has("topic", "topic-id"):
             raise UsageError("--topic or --topic-id is required to describe a topic")
@@ -60,7 +60,7 @@ def _check_options(call: Call, action: str) -> None:
         call.forbid(option, "topics-with-overrides")
 
 
-COMMAND: Final = Command(
+COMMAND: Final = ToolCommand(
     [
         BOOTSTRAP_SERVER,
         COMMAND_CONFIG,

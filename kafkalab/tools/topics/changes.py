@@ -10,7 +10,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.config_resources import Resource
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, refusal
 from kafkalab.tools.topics.selection import by_name
 
@@ -24,7 +24,7 @@ _COLLISION_WARNING: Final = (
 )
 
 
-def create(call: Call) -> None:
+def create(call: ToolCall) -> None:
     """Create one topic. The cluster judges its settings, so that those of other versions and vendors pass."""
     name, partitions, replicas = call.text("topic", ""), call.number("partitions"), call.number("replication-factor")
     assignment, configs = _assignment(call), _configs(call)
@@ -55,7 +55,7 @@ def create(call: Call) -> None:
         call.print(f"Created topic {name}.", {"topic": name, "created": True}, style="good")
 
 
-def alter(call: Call) -> None:
+def alter(call: ToolCall) -> None:
     """Raise the number of partitions."""
     count = call.number("partitions")
     assert count is not None, "--alter requires --partitions"
@@ -74,7 +74,7 @@ def alter(call: Call) -> None:
         call.data({"topic": result.name, "partitions": count})
 
 
-def delete(call: Call) -> None:
+def delete(call: ToolCall) -> None:
     """Delete all topics that match."""
     names = [topic.name for topic in by_name(call, call.client.retry(call.client.metadata))]
     if not names:
@@ -90,7 +90,7 @@ def delete(call: Call) -> None:
         call.data({"topic": result.name, "deleted": True})
 
 
-def _assignment(call: Call) -> list[list[int]]:
+def _assignment(call: ToolCall) -> list[list[int]]:
     text = call.text("replica-assignment")
     partitions = [[java.parse_int(broker.strip()) for broker in java.split(part, ":")] for part in java.split(text)] if text else []
     for index, brokers in enumerate(partitions):
@@ -102,7 +102,7 @@ def _assignment(call: Call) -> list[list[int]]:
     return partitions
 
 
-def _configs(call: Call) -> dict[str, str]:
+def _configs(call: ToolCall) -> dict[str, str]:
     pairs = [java.split(text, r"\s*=\s*") for text in call.texts("config")]
     if any(len(pair) != 2 for pair in pairs):
         message = 'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".'
@@ -110,7 +110,7 @@ def _configs(call: Call) -> dict[str, str]:
     return {key.strip(): value.strip() for key, value in pairs}
 
 
-def _cause(call: Call, error_code: int, configs: Mapping[str, str]) -> str | None:
+def _cause(call: ToolCall, error_code: int, configs: Mapping[str, str]) -> str | None:
     if error_code == Errors.INVALID_CONFIG:
         from kafkalab.tools.config_hints import config_hint
 

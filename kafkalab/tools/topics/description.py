@@ -12,7 +12,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.config_resources import Resource, describe_configs, entries_of, source_name
 from kafkalab.tools.frame import java
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.client import ToolClient
 from kafkalab.tools.frame.terminal import Style
 from kafkalab.tools.topics.selection import by_id, by_name, id_text
@@ -56,7 +56,7 @@ class _Partition(NamedTuple):
         return f"\tTopic: {topic}\tPartition: {self.partition}\tLeader: {'none' if self.leader is None else self.leader}{rest}"
 
 
-def describe(call: Call) -> None:
+def describe(call: ToolCall) -> None:
     """Print the selected topics."""
     client = call.client
     metadata = client.retry(client.metadata)
@@ -93,7 +93,7 @@ def _with_eligible_leaders(client: ToolClient, names: Collection[str], limit: in
     return partitions
 
 
-def _reassignments(call: Call) -> dict[tuple[str, int], dict[str, Any]]:
+def _reassignments(call: ToolCall) -> dict[tuple[str, int], dict[str, Any]]:
     call.progress("Asking the active controller for reassignments")
     try:
         response = call.client.ask_controller(
@@ -110,7 +110,7 @@ def _reassignments(call: Call) -> dict[tuple[str, int], dict[str, Any]]:
     }
 
 
-def _print_topic(call: Call, topic: TopicMetadata, partitions: Sequence[_Partition], entries: Mapping[str, Any]) -> None:
+def _print_topic(call: ToolCall, topic: TopicMetadata, partitions: Sequence[_Partition], entries: Mapping[str, Any]) -> None:
     filters, only_overrides = set(call.which(*FILTERS)), call.has("topics-with-overrides")
     configs = {name: entry.value for name, entry in entries.items() if source_name(entry.config_source) != "DEFAULT_CONFIG"}
     min_isr = int(entries["min.insync.replicas"].value) if "min.insync.replicas" in entries else 1

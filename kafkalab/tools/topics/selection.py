@@ -5,12 +5,12 @@ from __future__ import annotations
 from kafkalab.engine.client.metadata import ClusterMetadata, TopicMetadata
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
-from kafkalab.tools.frame.call import Call
+from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, did_you_mean
 from kafkalab.tools.frame.java import topic_pattern
 
 
-def list_topics(call: Call) -> None:
+def list_topics(call: ToolCall) -> None:
     """``--list``."""
     topics = _matching(call, call.client.retry(call.client.metadata), call.text("topic", ".*"))
     for topic in topics:
@@ -24,7 +24,7 @@ def id_text(topic: TopicMetadata) -> str | None:
     return uuid_to_text(topic.topic_id) if topic.topic_id else None
 
 
-def by_name(call: Call, metadata: ClusterMetadata) -> list[TopicMetadata]:
+def by_name(call: ToolCall, metadata: ClusterMetadata) -> list[TopicMetadata]:
     """The topics that ``--topic`` matches, sorted. None at all is a failure, unless ``--if-exists`` is given."""
     topics, wanted = _matching(call, metadata, call.text("topic", ".*")), call.text("topic")
     if wanted and not topics and not call.has("if-exists"):
@@ -35,7 +35,7 @@ def by_name(call: Call, metadata: ClusterMetadata) -> list[TopicMetadata]:
     return topics
 
 
-def by_id(call: Call, metadata: ClusterMetadata) -> list[TopicMetadata] | None:
+def by_id(call: ToolCall, metadata: ClusterMetadata) -> list[TopicMetadata] | None:
     """Like :func:`by_name`, for ``--topic-id``. None when the id is missing or zero."""
     text = call.text("topic-id")
     try:
@@ -49,6 +49,6 @@ def by_id(call: Call, metadata: ClusterMetadata) -> list[TopicMetadata] | None:
     return topics
 
 
-def _matching(call: Call, metadata: ClusterMetadata, pattern: str) -> list[TopicMetadata]:
+def _matching(call: ToolCall, metadata: ClusterMetadata, pattern: str) -> list[TopicMetadata]:
     matches, hides_internal = topic_pattern(pattern), call.has("exclude-internal")
     return [topic for name, topic in sorted(metadata.topics.items()) if matches(name) and not (hides_internal and topic.is_internal)]

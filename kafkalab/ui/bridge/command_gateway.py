@@ -16,9 +16,9 @@ from typing import Any, Final, Protocol
 
 from PySide6.QtCore import QObject, Qt, Signal
 
-from kafkalab.engine.client.security import PLAINTEXT, Access
+from kafkalab.engine.client.security import PLAINTEXT, ClusterAccess
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRefused
-from kafkalab.engine.cluster.own_addresses import network_address
+from kafkalab.engine.cluster.plan.own_addresses import network_address
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.ui.bridge.calls import Call, Several, link_of
 from kafkalab.ui.language import ENGLISH, current_language, tr, tr_message, translatable
@@ -64,7 +64,7 @@ class Host(Protocol):
         """The bootstrap address."""
 
     @property
-    def access(self) -> Access:
+    def access(self) -> ClusterAccess:
         """How the window's clients connect."""
 
     @property
@@ -188,12 +188,12 @@ class CommandGateway(QObject):
         except HostError:
             return ""
 
-    def access(self) -> Access:
+    def access(self) -> ClusterAccess:
         """How the window's own clients connect; without an address before the cluster has started."""
         try:
             return self._host.access
         except HostError:
-            return Access()
+            return ClusterAccess()
 
     def ways_in(self) -> tuple[WayIn, ...]:
         """Addresses for clients here and elsewhere; empty before the cluster has started."""

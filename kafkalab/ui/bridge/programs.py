@@ -15,10 +15,10 @@ from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.workload.programs.presets import PARTITIONS, PRESETS, Preset
-from kafkalab.workload.programs.program import HISTORY_MAX, Program, ProgramState, ProgramStatus
+from kafkalab.workload.programs.presets import PARTITIONS, PRESETS, ProgramPreset
+from kafkalab.workload.programs.program import HISTORY_MAX, ClientProgram, ProgramState, ProgramStatus
 from kafkalab.workload.programs.report import REPORT_INTERVAL_MS, PartitionReport, ProgramReport, RecentRecord
-from kafkalab.workload.programs.settings import SECTIONS, SETTINGS, Kind, Setting
+from kafkalab.workload.programs.settings import SECTIONS, SETTINGS, Kind, ProgramSetting
 from kafkalab.workload.programs.spec import ProgramSpec
 
 __all__ = [
@@ -30,15 +30,15 @@ __all__ = [
     "SETTINGS",
     "Kind",
     "PartitionReport",
-    "Preset",
-    "Program",
+    "ProgramPreset",
+    "ClientProgram",
     "ProgramReport",
     "ProgramSpec",
     "ProgramState",
     "ProgramStatus",
     "Programs",
     "RecentRecord",
-    "Setting",
+    "ProgramSetting",
 ]
 
 PROGRAMS_MAX: Final = 32
@@ -54,13 +54,13 @@ class Programs(QObject):
 
     def __init__(self, cluster: ClusterModel, gateway: CommandGateway, parent: QObject | None = None) -> None:
         super().__init__(parent)
-        self.all: list[Program] = []
-        self.selected: Program | None = None
+        self.all: list[ClientProgram] = []
+        self.selected: ClientProgram | None = None
         self._cluster = cluster
         self._gateway = gateway
-        self._due: list[Program] = []  # started as soon as their topic exists and their earlier process has ended
+        self._due: list[ClientProgram] = []  # started as soon as their topic exists and their earlier process has ended
         self._creating: set[str] = set()
-        self._removed: list[Program] = []  # until they have stopped
+        self._removed: list[ClientProgram] = []  # until they have stopped
         self._is_closed = False
         self._timer = QTimer(self)
         self._timer.setInterval(REPORT_INTERVAL_MS)
@@ -75,7 +75,7 @@ class Programs(QObject):
             "" if self._gateway.access().bootstrap_servers else tr("The cluster is not running.")
         )
 
-    def state_of(self, program: Program) -> ProgramState:
+    def state_of(self, program: ClientProgram) -> ProgramState:
         """Its state; one that waits for its start counts as starting."""
         return ProgramState.STARTING if program in self._due else program.state
 
@@ -83,7 +83,7 @@ class Programs(QObject):
         """Of all programs, by name."""
         return {one.spec.name: replace(one.status(), state=self.state_of(one)) for one in self.all}
 
-    def named(self, name: str) -> Program | None:
+    def named(self, name: str) -> ClientProgram | None:
         """The program with this name."""
         return next((one for one in self.all if one.spec.name == name), None)
 
@@ -93,7 +93,7 @@ class Programs(QObject):
 
     def add(self, specs: Sequence[ProgramSpec], *, start: bool = True) -> None:
         """Add programs and select the first. One whose name is there already is kept as it is."""
-        self.all += [Program(spec) for spec in specs if self.named(spec.name) is None]
+        self.all += [ClientProgram(spec) for spec in specs if self.named(spec.name) is None]
         self.selected = self.named(specs[0].name)
         names = {spec.name for spec in specs}
         for program in self.all:
@@ -101,7 +101,7 @@ class Programs(QObject):
                 self.start(program)
         self._advance()
 
-    def start(self, program: Program) -> None:
+    def start(self, program: ClientProgram) -> None:
         """Start a program. A missing topic is created first, except on an attached cluster."""
         if self._is_closed:
             return  # A dialog or a shortcut still works while the cluster shuts down.
@@ -114,18 +114,18 @@ class Programs(QObject):
         self._timer.start()
         self.changed.emit()
 
-    def change(self, program: Program, spec: ProgramSpec) -> None:
+    def change(self, program: ClientProgram, spec: ProgramSpec) -> None:
         """Give a program other settings. A client cannot change them, so it is stopped in order and started again."""
         program.stop()
         program.spec = spec
         self.start(program)
 
-    def stop(self, program: Program) -> None:
+    def stop(self, program: ClientProgram) -> None:
         """Have a program end in order."""
         program.stop()
         self._cancel_start(program)
 
-    def crash(self, program: Program) -> None:
+    def crash(self, program: ClientProgram) -> None:
         """Kill a program's process."""
         program.crash()
         self._cancel_start(program)
@@ -144,11 +144,11 @@ class Programs(QObject):
         self._is_closed = True
         self._timer.stop()
         self._due.clear()
-        for end in (Program.crash, Program.close):
+        for end in (ClientProgram.crash, ClientProgram.close):
             for program in (*self.all, *self._removed):
                 end(program)
 
-    def _cancel_start(self, program: Program) -> None:
+    def _cancel_start(self, program: ClientProgram) -> None:
         if program in self._due:
             self._due.remove(program)
         self.changed.emit()

@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from PySide6.QtCore import QObject, Qt, Signal
 
-from kafkalab.engine.cluster.child_process import ChildEnded, ChildProcess
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.processes.child_process import ChildEnded, ChildProcess
 from kafkalab.engine.common.ids import METADATA_PARTITION
 from kafkalab.ui.language import tr
 
 if TYPE_CHECKING:
-    from kafkalab.records.reading.query import Query, Status
-    from kafkalab.records.record import Progress, TopicRecord
+    from kafkalab.records.reading.query import RecordQuery, Status
+    from kafkalab.records.record import ListedRecord, Progress
 
 RECORDS_PER_CALL: Final = 1000
 
@@ -51,7 +51,7 @@ class RecordReader(QObject):
             process = self.process = ChildProcess("kafkalab.records.reader_process")
             process.listen(lambda _kind, said: self.post(partial(self._report, *said)), lambda _: self.post(partial(self._ended, process)))
 
-    def open(self, query: Query, rows: int, listener: Listener) -> RemoteListing:
+    def open(self, query: RecordQuery, rows: int, listener: ListingListener) -> RemoteListing:
         """Begin to list the first rows of a query."""
         self.start()
         assert self.process is not None
@@ -85,7 +85,7 @@ class RecordReader(QObject):
                 listing.listener.on_failure(listing, tr("The process that reads records has ended ({how}).").format(how=process.end))
 
 
-class Listener(Protocol):
+class ListingListener(Protocol):
     """Is called in the Qt thread, until the listing is closed."""
 
     def on_status(self, listing: RemoteListing, status: Status) -> None: ...
@@ -99,7 +99,7 @@ class Listener(Protocol):
 class RemoteListing:
     """The records of one query."""
 
-    def __init__(self, reader: RecordReader, process: ChildProcess, number: int, query: Query, listener: Listener) -> None:
+    def __init__(self, reader: RecordReader, process: ChildProcess, number: int, query: RecordQuery, listener: ListingListener) -> None:
         self._reader, self._number = reader, number
         self.process, self.query, self.listener = process, query, listener
 
@@ -117,12 +117,12 @@ class RemoteListing:
 
         self.process.call(method, self._number, *args).add_done_callback(lambda answer: self._reader.post(partial(deliver, answer)))
 
-    def read(self, ranges: Sequence[range], cancel: threading.Event, progress: Progress) -> Iterator[TopicRecord]:
+    def read(self, ranges: Sequence[range], cancel: threading.Event, progress: Progress) -> Iterator[ListedRecord]:
         """The records of rows, without control records. It blocks, so it is for a job's thread."""
         done, total = 0, sum(map(len, ranges))
         for rows in ranges:
             while rows and not cancel.is_set():
-                records: list[TopicRecord] = self.process.call("records", self._number, rows[:RECORDS_PER_CALL]).result()
+                records: list[ListedRecord] = self.process.call("records", self._number, rows[:RECORDS_PER_CALL]).result()
                 yield from (record for record in records if record.is_data)
                 rows, done = rows[len(records) :], done + len(records)
                 progress(done, total)

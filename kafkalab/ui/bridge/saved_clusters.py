@@ -11,13 +11,13 @@ from PySide6.QtCore import QObject, Signal
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.cluster.commands import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.layout import BROKER, NODES_MAX, remembered_plan, roles_in_folder
-from kafkalab.engine.cluster.listeners import DEFAULT_PORT
+from kafkalab.engine.cluster.plan.layout import BROKER, NODES_MAX, remembered_plan, roles_in_folder
+from kafkalab.engine.cluster.plan.listeners import DEFAULT_PORT
 from kafkalab.engine.cluster.saved.entry import SavedCluster
 from kafkalab.engine.cluster.saved.folders import holds_cluster, is_of_kafka, size_of
 from kafkalab.engine.cluster.saved.library import DEFAULT_KEY, Library, bootstrap_address, free_name, why_not_name
 from kafkalab.engine.cluster.saved.presets import PRESETS
-from kafkalab.engine.log.dir_lock import LOCK_FILE, DirLock
+from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock
 from kafkalab.ui.language import tr
 
 __all__ = [

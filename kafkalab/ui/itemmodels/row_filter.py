@@ -21,7 +21,7 @@ _FACTORS: Final = {None: 1, "k": 10**3, "m": 10**6, "g": 10**9, "t": 10**12}
 _COMPARISONS: Final = {">": operator.gt, ">=": operator.ge, "<": operator.lt, "<=": operator.le}
 
 
-class FilterError(ValueError):
+class RowFilterError(ValueError):
     """A filter that cannot be applied. The message says what to type instead."""
 
 
@@ -72,7 +72,7 @@ def parse_filter(text: str, headers: Sequence[str]) -> list[Term]:
         if name not in names:
             if sign in _COMPARISONS:
                 known = ", ".join(filter(None, names))
-                raise FilterError(tr("There is no column “{name}”. Use one of: {columns}").format(name=name, columns=known))
+                raise RowFilterError(tr("There is no column “{name}”. Use one of: {columns}").format(name=name, columns=known))
             # Addresses and settings contain these signs too.
             if word := f"{name or ''}{sign or ''}{value}":
                 terms.append(Term(-1, ":", word, is_negated))
@@ -85,7 +85,7 @@ def parse_filter(text: str, headers: Sequence[str]) -> list[Term]:
 def _number(text: str) -> float:
     found = _NUMBER.fullmatch(text)
     if found is None:
-        raise FilterError(tr("“{text}” is not a number. Write 1500, 1.5k or 20MB.").format(text=text))
+        raise RowFilterError(tr("“{text}” is not a number. Write 1500, 1.5k or 20MB.").format(text=text))
     return float(found[1]) * _FACTORS[found[2]]
 
 

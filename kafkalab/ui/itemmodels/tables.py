@@ -11,7 +11,7 @@ from typing import Any, Generic, TypeVar
 from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
 
 from kafkalab.ui.itemmodels.roles import LEFT, NO_PARENT, RIGHT, Cell, ColourRole, Index, LinkRole, MonoRole, NameRole, SortRole, ToneRole
-from kafkalab.ui.itemmodels.row_filter import FilterError, Term, parse_filter
+from kafkalab.ui.itemmodels.row_filter import RowFilterError, Term, parse_filter
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
@@ -168,7 +168,7 @@ class SortedTable(TableModel[Any]):
         """Show only the rows that meet a filter; see ``row_filter``. An invalid filter leaves the previous one in force."""
         try:
             self._terms, self.problem = parse_filter(text, [tr(column.header) for column in self._columns]), ""
-        except FilterError as error:
+        except RowFilterError as error:
             self.problem = str(error)
         self._arrange()
 

@@ -1,6 +1,6 @@
 """When each segment of a log will be deleted and by which setting, or why it is kept.
 
-This predicts what ``engine.log.retention`` will do: it deletes whole segments, the oldest first, and each rule stops at the first
+This predicts what ``engine.log.partition.retention`` will do: it deletes whole segments, the oldest first, and each rule stops at the first
 segment that it must keep.
 """
 

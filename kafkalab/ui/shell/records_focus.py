@@ -11,7 +11,7 @@ from kafkalab.ui.shell.stage import TOPIC
 
 if TYPE_CHECKING:
     from kafkalab.records.formats import FormatChoice
-    from kafkalab.records.record import RecordSource, TopicRecord
+    from kafkalab.records.record import ListedRecord, RecordSource
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,7 +20,7 @@ class RecordsFocus:
 
     topic: str
     partition: int | None
-    record: TopicRecord | None
+    record: ListedRecord | None
     sources: tuple[RecordSource, ...]
     """What can be exported, the likeliest choice first."""
     key_format: FormatChoice

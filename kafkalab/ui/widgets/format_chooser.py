@@ -7,23 +7,23 @@ from typing import Final
 
 from PySide6.QtCore import Qt, Signal
 
-from kafkalab.records.formats import FormatChoice, Kind, automatic
+from kafkalab.records.formats import FormatChoice, FormatKind, automatic
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import Chooser
 from kafkalab.ui.widgets.format_store import FormatStore
 
 _PLAIN: Final = {
-    Kind.AUTO: translatable("Automatic"),
-    Kind.TEXT: translatable("Text"),
-    Kind.JSON: "JSON",
-    Kind.INT16: "int16",
-    Kind.INT32: "int32",
-    Kind.INT64: "int64",
-    Kind.HEX: translatable("Hex"),
-    Kind.MESSAGE_PACK: "MessagePack",
-    Kind.PROTOBUF_FIELDS: translatable("Protobuf without schema"),
-    Kind.AVRO_CONTAINER: translatable("Avro container"),
+    FormatKind.AUTO: translatable("Automatic"),
+    FormatKind.TEXT: translatable("Text"),
+    FormatKind.JSON: "JSON",
+    FormatKind.INT16: "int16",
+    FormatKind.INT32: "int32",
+    FormatKind.INT64: "int64",
+    FormatKind.HEX: translatable("Hex"),
+    FormatKind.MESSAGE_PACK: "MessagePack",
+    FormatKind.PROTOBUF_FIELDS: translatable("Protobuf without schema"),
+    FormatKind.AVRO_CONTAINER: translatable("Avro container"),
 }
 ASK_FILE: Final = "ask-file"
 ASK_REGISTRY: Final = "ask-registry"
@@ -63,7 +63,7 @@ class FormatChooser(Chooser):
     def set_choice(self, choice: FormatChoice) -> None:
         """Show a choice without remembering it. Emits no signal."""
         if not self._offers(choice.kind):
-            choice = FormatChoice(Kind.TEXT if choice.kind is Kind.AUTO else Kind.HEX)
+            choice = FormatChoice(FormatKind.TEXT if choice.kind is FormatKind.AUTO else FormatKind.HEX)
         self._choice = choice
         self.clear()
         for kind, title in _PLAIN.items():
@@ -89,8 +89,8 @@ class FormatChooser(Chooser):
         self.view().setMinimumWidth(self.view().sizeHintForColumn(0) + 24)
         super().showPopup()
 
-    def _offers(self, kind: Kind) -> bool:
-        return not self._for_writing or not (kind is Kind.AUTO or kind.is_read_only)
+    def _offers(self, kind: FormatKind) -> bool:
+        return not self._for_writing or not (kind is FormatKind.AUTO or kind.is_read_only)
 
     def _schema_title(self, choice: FormatChoice) -> str:
         if choice.kind.needs_file:
@@ -119,4 +119,6 @@ class FormatChooser(Chooser):
             dialog.chosen.connect(self.choose)
             dialog.open()
         elif entry != self._choice.kind:
-            self.choose(automatic(self._store.registry, self._topic, self._part) if entry == Kind.AUTO else FormatChoice(Kind(entry)))
+            self.choose(
+                automatic(self._store.registry, self._topic, self._part) if entry == FormatKind.AUTO else FormatChoice(FormatKind(entry))
+            )

@@ -6,7 +6,7 @@ from typing import Protocol
 
 from PySide6.QtCore import QObject, Signal
 
-from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress, automatic
+from kafkalab.records.formats import FormatChoice, FormatKind, RegistryAddress, automatic
 from kafkalab.ui.bridge.jobs import Jobs
 
 
@@ -40,10 +40,10 @@ class FormatStore(QObject):
 
     def choice(self, topic: str, part: str) -> FormatChoice:
         stored, schema_file, message, subject = (self._read(key) for key in _keys(topic, part))
-        kind = next((kind for kind in Kind if kind == stored), Kind.AUTO)
-        if kind is Kind.AUTO:
+        kind = next((kind for kind in FormatKind if kind == stored), FormatKind.AUTO)
+        if kind is FormatKind.AUTO:
             return automatic(self.registry, topic, part)
-        return FormatChoice(kind, schema_file, message, self.registry if kind is Kind.REGISTRY else None, subject)
+        return FormatChoice(kind, schema_file, message, self.registry if kind is FormatKind.REGISTRY else None, subject)
 
     def remember(self, topic: str, part: str, choice: FormatChoice) -> None:
         self._write(dict(zip(_keys(topic, part), (choice.kind.value, choice.schema_file, choice.message, choice.subject), strict=True)))

@@ -8,7 +8,7 @@ from pathlib import Path
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QWidget
 
-from kafkalab.records.formats import FormatChoice, FormatError, Kind, RegistryAddress
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress
 from kafkalab.records.formats.languages import kind_of_file
 from kafkalab.records.formats.opening import FileFormat, RegistryFormat
 from kafkalab.records.formats.registry import parse_address, registry_at
@@ -111,7 +111,7 @@ class RegistryDialog(_SchemaDialog):
         self.url = QLineEdit(known.url, placeholderText="http://host:8081")
         self.user = QLineEdit(known.user, placeholderText=tr("For basic authentication"))
         self.password = QLineEdit(known.password, placeholderText=tr("Kept until the window closes"), echoMode=QLineEdit.EchoMode.Password)
-        subject = "" if choice.kind is Kind.AUTO else choice.subject
+        subject = "" if choice.kind is FormatKind.AUTO else choice.subject
         self.subject = QLineEdit(subject, placeholderText=tr("For writing; its latest version is used"))
         rows = (
             (tr("Address"), self.url),
@@ -177,7 +177,7 @@ class RegistryDialog(_SchemaDialog):
     def _load(self) -> None:
         if self._connected is None:
             return
-        choice = FormatChoice(Kind.REGISTRY, "", self.message.currentText(), self._connected, self.subject.text().strip())
+        choice = FormatChoice(FormatKind.REGISTRY, "", self.message.currentText(), self._connected, self.subject.text().strip())
         if choice.subject:
             self._check.run(lambda job: _loaded(choice), self._show, self.say_failure)
         elif self._needs_subject:

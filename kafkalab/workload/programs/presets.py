@@ -13,7 +13,7 @@ PARTITIONS: Final = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Preset:
+class ProgramPreset:
     """Programs on one topic."""
 
     title: str
@@ -24,7 +24,7 @@ class Preset:
 _KEYLESS: Final = {"keys": "0", "rate": "30", "linger.ms": "500"}
 
 PRESETS: Final = {
-    "keys": Preset(
+    "keys": ProgramPreset(
         translatable("Keys choose partitions"),
         translatable("Each key always goes to the same partition. The two producers use different hashes, so they disagree on which."),
         (
@@ -32,7 +32,7 @@ PRESETS: Final = {
             ProgramSpec("keys-crc32", "producer", "demo-keys", {"rate": "6", "partitioner": "consistent_random"}),
         ),
     ),
-    "sticky": Preset(
+    "sticky": ProgramPreset(
         translatable("Sticky batches"),
         translatable(
             "Without keys, sticky fills one partition's batch at a time. scattered spreads the same records over smaller batches."
@@ -42,7 +42,7 @@ PRESETS: Final = {
             ProgramSpec("scattered", "producer", "demo-sticky", {**_KEYLESS, "sticky.partitioning.linger.ms": "0"}),
         ),
     ),
-    "idle": Preset(
+    "idle": ProgramPreset(
         translatable("An idle consumer"),
         translatable("Four members share three partitions, so one is idle. It takes over when another stops, or 10 s after a crash."),
         (
@@ -50,7 +50,7 @@ PRESETS: Final = {
             ProgramSpec("feeder", "producer", "demo-idle", {"keys": "26"}),
         ),
     ),
-    "buffer": Preset(
+    "buffer": ProgramPreset(
         translatable("A buffer at risk"),
         translatable(
             "Records linger in the buffer for 5 s. Stop sends them first; Crash loses them. Pause a broker to see the buffer fill up."

@@ -1,4 +1,4 @@
-"""The process of one program; :class:`~kafkalab.workload.programs.program.Program` starts it."""
+"""The process of one program; :class:`~kafkalab.workload.programs.program.ClientProgram` starts it."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from typing import Final
 from confluent_kafka import KafkaException
 
 from kafkalab.engine.client.security import ClientSecurity
-from kafkalab.engine.cluster.frames import RemoteCall
-from kafkalab.engine.cluster.parent_link import LinkEnd, ParentLink, parent_link
+from kafkalab.engine.cluster.processes.frames import RemoteCall
+from kafkalab.engine.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.workload.programs.consumer import RunningConsumer

@@ -9,7 +9,7 @@ from enum import Enum, auto
 from typing import Any, Final
 
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
-from kafkalab.engine.cluster.child_process import ChildProcess
+from kafkalab.engine.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.common.texts import translatable
 from kafkalab.workload.programs.report import ProgramReport
 from kafkalab.workload.programs.spec import ProgramSpec
@@ -50,7 +50,7 @@ class ProgramStatus:
         return self.state in _ALIVE
 
 
-class Program:
+class ClientProgram:
     """Only :meth:`close` waits. Commands come from one thread; the state follows from the thread that reads the process's messages."""
 
     def __init__(self, spec: ProgramSpec) -> None:

@@ -15,7 +15,7 @@ _FLAG: Final = ("true", "false")
 
 
 @dataclass(frozen=True, slots=True)
-class Setting:
+class ProgramSetting:
     """A choice, a whole number within ``bounds``, or else a text."""
 
     name: str
@@ -28,21 +28,21 @@ class Setting:
 
 
 _RECORDS: Final = (
-    Setting(
+    ProgramSetting(
         "rate",
         "20",
         translatable("While the buffer is full, the program waits."),
         bounds=(1, 50_000),
         label=translatable("Records per second"),
     ),
-    Setting(
+    ProgramSetting(
         "value_bytes",
         "100",
         translatable("Each value is JSON with the record's number, padded to this size."),
         bounds=(40, 10_000_000),
         label=translatable("Bytes per value"),
     ),
-    Setting(
+    ProgramSetting(
         "keys",
         "6",
         translatable("The keys are used in turn. With 0, records have no key."),
@@ -51,14 +51,14 @@ _RECORDS: Final = (
     ),
 )
 _PARTITIONING: Final = (
-    Setting(
+    ProgramSetting(
         "partition",
         "-1",
         translatable("All records go to this partition. With -1, the partitioner chooses."),
         bounds=(-1, INT_MAX),
         label=translatable("Fixed partition"),
     ),
-    Setting(
+    ProgramSetting(
         "partitioner",
         "murmur2_random",
         translatable(
@@ -66,7 +66,7 @@ _PARTITIONING: Final = (
         ),
         ("murmur2_random", "consistent_random", "fnv1a_random", "random"),
     ),
-    Setting(
+    ProgramSetting(
         "sticky.partitioning.linger.ms",
         "10",
         translatable("How long records without a key stay with one partition. With 0, each goes to a random one."),
@@ -74,10 +74,12 @@ _PARTITIONING: Final = (
     ),
 )
 _BATCHING: Final = (
-    Setting("batch.size", "16384", translatable("A batch is sent when it has this many bytes."), bounds=(1, INT_MAX)),
-    Setting("linger.ms", "5", translatable("A batch that is not full is sent after this time."), bounds=(0, 900_000)),
-    Setting("compression.type", "none", translatable("Each batch is compressed as a whole."), ("none", "gzip", "snappy", "lz4", "zstd")),
-    Setting(
+    ProgramSetting("batch.size", "16384", translatable("A batch is sent when it has this many bytes."), bounds=(1, INT_MAX)),
+    ProgramSetting("linger.ms", "5", translatable("A batch that is not full is sent after this time."), bounds=(0, 900_000)),
+    ProgramSetting(
+        "compression.type", "none", translatable("Each batch is compressed as a whole."), ("none", "gzip", "snappy", "lz4", "zstd")
+    ),
+    ProgramSetting(
         "queue.buffering.max.kbytes",
         "32768",
         translatable("The buffer for records that are not acknowledged yet, in KiB. Java calls it buffer.memory."),
@@ -85,51 +87,51 @@ _BATCHING: Final = (
     ),
 )
 _DELIVERY: Final = (
-    Setting(
+    ProgramSetting(
         "acks",
         "all",
         translatable("A write waits for all in-sync replicas, for the leader alone (1), or for nothing (0)."),
         ("all", "1", "0"),
     ),
-    Setting(
+    ProgramSetting(
         "enable.idempotence", "true", translatable("Batches are numbered, so that a retry neither repeats nor reorders records."), _FLAG
     ),
-    Setting("retries", str(INT_MAX), translatable("How often a batch is sent again after a passing error."), bounds=(0, INT_MAX)),
-    Setting("max.in.flight", "5", translatable("How many requests may be unanswered on one connection."), bounds=(1, 1_000_000)),
-    Setting(
+    ProgramSetting("retries", str(INT_MAX), translatable("How often a batch is sent again after a passing error."), bounds=(0, INT_MAX)),
+    ProgramSetting("max.in.flight", "5", translatable("How many requests may be unanswered on one connection."), bounds=(1, 1_000_000)),
+    ProgramSetting(
         "delivery.timeout.ms", "120000", translatable("A record fails if it is not acknowledged within this time."), bounds=(1, INT_MAX)
     ),
 )
 _GROUP: Final = (
-    Setting("group.id", "readers", translatable("Consumers with the same group id share the partitions.")),
-    Setting(
+    ProgramSetting("group.id", "readers", translatable("Consumers with the same group id share the partitions.")),
+    ProgramSetting(
         "group.protocol",
         "classic",
         translatable("With classic a member assigns the partitions; with consumer the coordinator does (KIP-848)."),
         ("classic", "consumer"),
     ),
-    Setting(
+    ProgramSetting(
         "partition.assignment.strategy",
         "range",
         translatable("With cooperative-sticky, members keep their other partitions during a rebalance."),
         ("range", "roundrobin", "cooperative-sticky"),
         protocol="classic",
     ),
-    Setting(
+    ProgramSetting(
         "group.remote.assignor",
         "uniform",
         translatable("The assignor that the coordinator uses."),
         ("uniform", "range"),
         protocol="consumer",
     ),
-    Setting(
+    ProgramSetting(
         "session.timeout.ms",
         "10000",
         translatable("A crashed member keeps its partitions for this long."),
         bounds=(1, 300_000),
         protocol="classic",
     ),
-    Setting(
+    ProgramSetting(
         "heartbeat.interval.ms",
         "1000",
         translatable("A member learns of a rebalance with its next heartbeat."),
@@ -138,14 +140,14 @@ _GROUP: Final = (
     ),
 )
 _HANDLING: Final = (
-    Setting(
+    ProgramSetting(
         "work_ms",
         "0",
         translatable("The time that the program spends on each record. A slow consumer builds up lag."),
         bounds=(0, 2_000),
         label=translatable("Work per record (ms)"),
     ),
-    Setting(
+    ProgramSetting(
         "isolation.level",
         "read_committed",
         translatable("read_committed skips aborted transactions and waits for open ones."),
@@ -153,25 +155,25 @@ _HANDLING: Final = (
     ),
 )
 _FETCHING: Final = (
-    Setting(
+    ProgramSetting(
         "fetch.min.bytes", "1", translatable("The broker holds back its response until it has this many bytes."), bounds=(1, 100_000_000)
     ),
-    Setting(
+    ProgramSetting(
         "fetch.wait.max.ms",
         "500",
         translatable("The longest wait for fetch.min.bytes. Java calls it fetch.max.wait.ms."),
         bounds=(0, 59_000),
     ),
-    Setting(
+    ProgramSetting(
         "fetch.max.bytes",
         "52428800",
         translatable("The most bytes in one response. The first batch is returned even if it is larger."),
         bounds=(1_000, 1_000_000_000),
     ),
-    Setting(
+    ProgramSetting(
         "max.partition.fetch.bytes", "1048576", translatable("The most bytes of one partition in one response."), bounds=(1, 1_000_000_000)
     ),
-    Setting(
+    ProgramSetting(
         "queued.max.messages.kbytes",
         "65536",
         translatable("Fetching pauses while this many KiB wait for the program."),
@@ -179,21 +181,21 @@ _FETCHING: Final = (
     ),
 )
 _OFFSETS: Final = (
-    Setting(
+    ProgramSetting(
         "enable.auto.commit", "true", translatable("With false, the program commits each time it has handled the records of a poll."), _FLAG
     ),
-    Setting(
+    ProgramSetting(
         "auto.commit.interval.ms",
         "5000",
         translatable("After a crash, the records since the last commit are read again."),
         bounds=(1, 86_400_000),
     ),
-    Setting(
+    ProgramSetting(
         "auto.offset.reset", "earliest", translatable("Where reading begins if the group has no valid offset."), ("earliest", "latest")
     ),
 )
 
-SECTIONS: Final[Mapping[Kind, Mapping[str, tuple[Setting, ...]]]] = {
+SECTIONS: Final[Mapping[Kind, Mapping[str, tuple[ProgramSetting, ...]]]] = {
     "producer": {
         translatable("Records"): _RECORDS,
         translatable("Batches and buffer"): _BATCHING,
@@ -207,6 +209,6 @@ SECTIONS: Final[Mapping[Kind, Mapping[str, tuple[Setting, ...]]]] = {
         translatable("Offsets"): _OFFSETS,
     },
 }
-SETTINGS: Final[Mapping[Kind, Mapping[str, Setting]]] = {
+SETTINGS: Final[Mapping[Kind, Mapping[str, ProgramSetting]]] = {
     kind: {setting.name: setting for section in sections.values() for setting in section} for kind, sections in SECTIONS.items()
 }

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.workload.programs.settings import SETTINGS, Kind, Setting
+from kafkalab.workload.programs.settings import SETTINGS, Kind, ProgramSetting
 
 IDEMPOTENT_IN_FLIGHT_MAX: Final = 5
 """Brokers remember this many batches of a producer."""
@@ -36,7 +36,7 @@ class ProgramSpec:
         """The value of a setting that is a number, which may have separators of thousands."""
         return int(re.sub(r"[\s,_]", "", self.text(name)))
 
-    def applies(self, setting: Setting) -> bool:
+    def applies(self, setting: ProgramSetting) -> bool:
         """Whether a setting is used with the chosen group protocol."""
         return not setting.protocol or setting.protocol == self.text("group.protocol")
 

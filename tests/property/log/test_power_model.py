@@ -11,9 +11,9 @@ from hypothesis.stateful import rule
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
-from kafkalab.engine.log.faulty_storage import FaultyStorage
-from kafkalab.engine.log.open_files import OpenFilesBudget
-from kafkalab.engine.log.storage import Done
+from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
+from kafkalab.engine.log.disk.open_files import OpenFilesBudget
+from kafkalab.engine.log.disk.storage import Done
 from tests.property.log.test_log_model import LogMachine
 
 

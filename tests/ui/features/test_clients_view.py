@@ -19,9 +19,9 @@ from kafkalab.ui.features.clients.snippet_dialog import SnippetDialog
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS
-from tests.support.clicks import click_in_sidebar
-from tests.support.live_window import LiveWindow, live
 from tests.support.waiting import wait_for
+from tests.support.window.clicks import click_in_sidebar
+from tests.support.window.live_window import LiveWindow, live
 
 __all__ = ["live"]
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")

@@ -9,7 +9,7 @@ from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.stage import GROUP
-from tests.support.telemetry_samples import SampleCluster
+from tests.support.window.telemetry_samples import SampleCluster
 from tests.ui.window.test_main_window import cluster, gateway, host, make_window, model, window
 
 __all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]

@@ -14,7 +14,7 @@ from kafkalab.ui.bridge.programs import ProgramState
 from kafkalab.ui.features.programs.dialog import ProgramDialog
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.shell.stage import CLIENTS
-from tests.support.live_window import LiveWindow, live, open_window
+from tests.support.window.live_window import LiveWindow, live, open_window
 
 __all__ = ["live"]
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")

@@ -7,8 +7,8 @@ import pytest
 from kafkalab import Lab
 from kafkalab.engine.common.config.topic_definitions import TOPIC_DEFINITIONS
 from kafkalab.ui.model.links import Link
-from tests.support.live_window import open_window
-from tests.support.shown_texts import painted_texts, tour, written_texts
+from tests.support.window.live_window import open_window
+from tests.support.window.shown_texts import painted_texts, tour, written_texts
 
 ENGLISH_PHRASE = re.compile(r"(?<![\w.=-])[A-Za-z][a-z]+ (?:a |[a-z]{2,}\b)")
 STAYS_ENGLISH = re.compile(r"kafka(?:lab |-).*|\{\{.*\}\}|(?:Preparing|Completing) \w+")

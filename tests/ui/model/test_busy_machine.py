@@ -7,7 +7,7 @@ from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnde
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.outlook import write_outlook
 from kafkalab.ui.model.states import HealthLevel, ReplicaRole
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 BUSY = "This machine is too busy: the nodes wait for a processor."
 

@@ -14,7 +14,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.progress import logs_under_way, logs_words
 from kafkalab.ui.model.states import HealthLevel, NodeState, ReplicaRole
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 
 def assert_numbers_agree(model: ClusterModel) -> None:

@@ -10,7 +10,7 @@ from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.failover import FailoverHistory, Wait
 from kafkalab.ui.model.failover_rows import affected_first, sections
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 ROWS = [TopicPartition("a", number) for number in range(8)]
 

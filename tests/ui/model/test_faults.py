@@ -12,7 +12,7 @@ from kafkalab.ui.model.faults import CLIENTS, Faults, describe_direction, descri
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.outlook import write_outlook
 from kafkalab.ui.model.states import HealthLevel, Tone
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 
 def _state(source: int, target: int, **what: float) -> lv.LinkState:

@@ -8,7 +8,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.groups import _Watermarks
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 
 def test_lag_in_records_and_in_time() -> None:

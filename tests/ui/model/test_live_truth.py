@@ -20,7 +20,7 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.ui.model.states import NodeState
-from tests.support.screen_judge import CLIENTS_SETTLE_S, Judge
+from tests.support.window.screen_judge import CLIENTS_SETTLE_S, Judge
 
 _log = logging.getLogger(__name__)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.outlook import write_outlook
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 
 def test_the_outlook_follows_the_isr() -> None:

@@ -16,7 +16,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.outlook import write_outlook
 from kafkalab.ui.model.states import HealthLevel
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 
 def notice_of(model: ClusterModel) -> str:

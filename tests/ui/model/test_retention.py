@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.retention import expired_segments
+from kafkalab.engine.log.partition.retention import expired_segments
 from kafkalab.engine.telemetry.levels import RetentionFacts, SegmentFacts
 from kafkalab.ui.model.retention import closing_words, fates, plain_span, policy_words
 

@@ -11,7 +11,7 @@ from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.model.timeline import rows as timeline_rows
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 
 def test_a_failover_in_words() -> None:

@@ -11,7 +11,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.model.transactions import HELD_LONG_MS
-from tests.support.telemetry_samples import SampleCluster, running
+from tests.support.window.telemetry_samples import SampleCluster, running
 
 ORDERS = Link.of_partition("orders", 0)
 

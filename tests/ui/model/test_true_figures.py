@@ -14,7 +14,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.model.timeline.rows import LATE_MAX_MS
-from tests.support.telemetry_samples import SampleCluster, TopicSpec
+from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.widgets.actions import Action, ActionRegistry
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 
 @pytest.fixture

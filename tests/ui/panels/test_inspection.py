@@ -18,7 +18,7 @@ from kafkalab.ui.shell.fact_row import FactRow
 from kafkalab.ui.shell.inspector import InspectorPanel
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.widgets.actions import ActionRegistry
-from tests.support.telemetry_samples import SampleCluster
+from tests.support.window.telemetry_samples import SampleCluster
 
 
 def _value(said: Inspection, label: str) -> str:

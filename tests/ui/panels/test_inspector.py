@@ -18,7 +18,7 @@ from kafkalab.ui.shell.fact_row import FactRow
 from kafkalab.ui.shell.inspector import InspectorPanel
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.widgets.actions import ActionRegistry
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 

@@ -14,7 +14,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.sidebar import Sidebar
 from kafkalab.ui.theme.formats import format_count
-from tests.support.telemetry_samples import SampleCluster, TopicSpec
+from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
 PLACES = [(Link.cluster(), "Cluster"), (Link.place("Topics"), "Topics"), (Link.place("Clients"), "Clients")]
 

@@ -13,7 +13,7 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.timeline import rows as timeline_rows
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.timeline import TimelinePanel
-from tests.support.telemetry_samples import SampleCluster
+from tests.support.window.telemetry_samples import SampleCluster
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 

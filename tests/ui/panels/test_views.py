@@ -37,7 +37,7 @@ from kafkalab.ui.widgets.pictures import write_picture
 from kafkalab.ui.widgets.row_table import RowTable
 from kafkalab.ui.widgets.state_diagram import StateDiagram, in_order, spaced
 from kafkalab.ui.widgets.traffic import RATE_MAX, TrafficControls, rate_of, step_of
-from tests.support.telemetry_samples import SampleCluster
+from tests.support.window.telemetry_samples import SampleCluster
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 

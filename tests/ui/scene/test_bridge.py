@@ -23,7 +23,7 @@ from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 from tests.ui.window.fakes import NotingHost
 
 # --- the pump ------------------------------------------------------------------------------------

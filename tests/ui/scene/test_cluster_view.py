@@ -22,7 +22,7 @@ from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import DARK, LIGHT, TOPIC_COLOURS, Theme
 from kafkalab.ui.widgets.painting import text_width, two_lines
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 from tests.ui.scene.shown import shown
 
 SIZES = [(927, 605), (770, 430), (1400, 780), (560, 420)]

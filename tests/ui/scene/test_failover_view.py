@@ -12,7 +12,7 @@ from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.theme.tokens import DARK, LIGHT, Theme
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 from tests.ui.scene.shown import shown
 
 

@@ -19,7 +19,7 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import ReplicaRole
 from kafkalab.ui.theme.tokens import DARK
 from kafkalab.ui.widgets.painting import ChipPainter
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 
 
 @pytest.fixture

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalab.engine.client.security import Access
+from kafkalab.engine.client.security import ClusterAccess
 from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import ForwardedCommands
 from kafkalab.engine.cluster.errors import HostError
@@ -21,8 +21,8 @@ class NotingHost(ForwardedCommands):
         self.refuses = ""
 
     @property
-    def access(self) -> Access:
-        return Access(self.bootstrap_servers)
+    def access(self) -> ClusterAccess:
+        return ClusterAccess(self.bootstrap_servers)
 
     def _note(self, *what: object) -> None:
         self.asked.append(what)

@@ -17,7 +17,7 @@ from kafkalab.app import DeferredReader, DesktopApp, RestartableHost, default_da
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.engine.cluster.errors import HostError, PortInUse
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.log.clean_shutdown import CLEAN_SHUTDOWN_FILE
+from kafkalab.engine.log.files.clean_shutdown import CLEAN_SHUTDOWN_FILE
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.model.states import HealthLevel, NodeState
 

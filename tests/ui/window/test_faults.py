@@ -24,7 +24,7 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.dialogs.any_command import AnyCommandDialog
 from kafkalab.ui.shell.dialogs.command_dialogs import DiskDialog, LinkFaultDialog
-from tests.support import telemetry_samples as samples
+from tests.support.window import telemetry_samples as samples
 from tests.ui.window.fakes import NotingHost, NotingTraffic
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")

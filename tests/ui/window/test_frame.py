@@ -23,7 +23,7 @@ from kafkalab.ui.shell.preferences import PreferencesDialog
 from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC
 from kafkalab.ui.theme.tokens import CONTRAST_DARK
 from kafkalab.ui.widgets.basic import EmptyState
-from tests.support.pictures import map_of
+from tests.support.window.pictures import map_of
 from tests.ui.window.fakes import NotingHost
 from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
 

@@ -28,8 +28,8 @@ from kafkalab.ui.shell.dialogs.connect import ConnectDialog
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, NODE, TOPIC, TOPICS
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.theme.tokens import DARK, LIGHT
-from tests.support import telemetry_samples as samples
-from tests.support.pictures import failover_of, map_of
+from tests.support.window import telemetry_samples as samples
+from tests.support.window.pictures import failover_of, map_of
 from tests.ui.window.fakes import NotingHost, NotingTraffic
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")

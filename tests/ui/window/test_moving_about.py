@@ -13,8 +13,8 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.page_head import Heading
 from kafkalab.ui.shell.stage import GROUP, TOPICS
 from kafkalab.ui.widgets.basic import Chooser
-from tests.support import telemetry_samples as samples
-from tests.support.clicks import click_in_sidebar
+from tests.support.window import telemetry_samples as samples
+from tests.support.window.clicks import click_in_sidebar
 from tests.ui.window.test_main_window import cluster, gateway, host, make_window, model, window
 
 __all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]

@@ -43,9 +43,9 @@ from kafkalab.ui.shell.records_focus import show_records
 from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC
 from kafkalab.ui.theme.painter import TextDelegate
 from kafkalab.ui.widgets.painted_view import PaintedView
-from tests.support.live_window import LiveWindow, open_window
-from tests.support.raw_client import RawClient
-from tests.support.shown_texts import painted_texts, tour
+from tests.support.clients.raw_client import RawClient
+from tests.support.window.live_window import LiveWindow, open_window
+from tests.support.window.shown_texts import painted_texts, tour
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(600)]
 

@@ -18,9 +18,9 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.layouts import first_size
 from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC, TOPICS
-from tests.support import telemetry_samples as samples
-from tests.support.clicks import click_in_sidebar, click_tab
-from tests.support.pictures import map_of
+from tests.support.window import telemetry_samples as samples
+from tests.support.window.clicks import click_in_sidebar, click_tab
+from tests.support.window.pictures import map_of
 from tests.ui.window.fakes import NotingHost
 from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
 

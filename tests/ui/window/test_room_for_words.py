@@ -12,7 +12,7 @@ from kafkalab.ui.shell.stage import GROUP
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import DARK
 from kafkalab.ui.widgets.row_table import RowTable
-from tests.support.shown_texts import painted_texts
+from tests.support.window.shown_texts import painted_texts
 from tests.ui.window.test_main_window import cluster, gateway, host, make_window, model, window
 
 __all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]

@@ -11,7 +11,7 @@ import pytest
 from PySide6.QtCore import QSettings
 from PySide6.QtWidgets import QLineEdit
 
-from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
+from kafkalab.records.formats import FormatChoice, FormatKind, RegistryAddress
 from kafkalab.ui.bridge.saved_items import FILE_NAME, SavedItems
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.features.records.saved_filters import SavedFilters
@@ -39,9 +39,9 @@ def assert_has_old_items(window: MainWindow) -> None:
     templates = {"orders/value": '{"id": {{seq}},\n "note": "가, b"}', "orders/key": "", "Orders/key": "@{{uuid}}"}
     assert context.saved.under("templates/") == templates
     assert formats_of(context).registry == RegistryAddress("http://registry.invalid:8081", "app")
-    assert formats_of(context).choice("orders", "value") == FormatChoice(Kind.PROTOBUF, "C:\\schemas\\order.proto", "shop.Order")
+    assert formats_of(context).choice("orders", "value") == FormatChoice(FormatKind.PROTOBUF, "C:\\schemas\\order.proto", "shop.Order")
     attached = FormatStore(None, context.saved, context.jobs, "a.invalid:9092,b.invalid:9092")
-    assert attached.choice("pay.v1", "key") == FormatChoice(Kind.AVRO, "key.avsc")
+    assert attached.choice("pay.v1", "key") == FormatChoice(FormatKind.AVRO, "key.avsc")
     assert [window.registry[name].shortcut().toString() for name in ("help.about", "go.palette")] == ["Ctrl+K", ""]
     window.docks[TIMELINE].show()
     assert window.layouts.names == ["수업 / A"] and window.docks[TIMELINE].isVisible()

@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.app import with_free_folder
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.log.dir_lock import DirLock
+from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.ui.bridge.one_window import WindowSocket, has_window, raise_window, socket_name
 from kafkalab.ui.shell.dialogs.folder_in_use import FolderInUseDialog
 

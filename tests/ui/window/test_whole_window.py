@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QApplication, QDialog, QFileDialog
 
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.dialogs.manual import manual_dir
-from tests.support.accessibility import obstacles
-from tests.support.live_window import LiveWindow, live, window_lab
+from tests.support.window.accessibility import obstacles
+from tests.support.window.live_window import LiveWindow, live, window_lab
 
 __all__ = ["live", "window_lab"]
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")

@@ -14,8 +14,8 @@ from kafkalab.cli import commands
 from kafkalab.engine.common.ids import TopicPartition, random_uuid, uuid_to_text
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.log import Log
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.protocol.metadata_records import TopicRecord, encode_record
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.control import ControlType, LeaderChange, encode_leader_change

@@ -20,7 +20,7 @@ from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.new_topics import NewTopic, parse_topic
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.common.config import ConfigError
-from tests.support.our_tools import run_tool
+from tests.support.clients.our_tools import run_tool
 from tests.support.waiting import WAIT_S
 
 ADVERTISED = "KAFKA_ADVERTISED_LISTENERS="

@@ -10,8 +10,8 @@ from typer.testing import CliRunner
 
 from kafkalab.cli import commands
 from kafkalab.engine.common.ids import uuid_from_text
-from kafkalab.engine.log.meta_properties import MetaProperties
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
+from kafkalab.engine.log.files.meta_properties import MetaProperties
 from kafkalab.engine.metadata.bootstrap import read_bootstrap_file
 from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord, UserScramCredentialRecord
 from kafkalab.engine.raft.snapshot_records import SnapshotReader

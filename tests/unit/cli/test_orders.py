@@ -14,7 +14,7 @@ from kafkalab.cli.orders import obey
 from kafkalab.engine.cluster.commands import COMMANDS, parse_order
 from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
-from tests.support.fake_nodes import FakeCluster
+from tests.support.fakes.fake_nodes import FakeCluster
 
 
 @pytest.fixture

@@ -13,9 +13,9 @@ from typer.testing import CliRunner
 
 from kafkalab.cli import commands
 from kafkalab.records import sources
-from tests.support.consuming import read_to_end
-from tests.support.schema_registry import registry as registry
-from tests.support.tool_cluster import tool_cluster
+from tests.support.clients.consuming import read_to_end
+from tests.support.clusters.tool_cluster import tool_cluster
+from tests.support.fakes.schema_registry import registry as registry
 
 LATIN_1_HEADER = {"key": "Y2Fm6Q==", "key_encoding": "base64", "value": "x"}
 RECORDS = [

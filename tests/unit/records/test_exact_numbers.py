@@ -5,7 +5,7 @@ import pytest
 from kafkalab.engine.record.batch import Record
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.previews import detail_of, json_of
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.expressions import compile_expression
 from kafkalab.records.search.syntax import FilterError
 from tests.unit.records.test_filters import NOW_MS, found
@@ -20,7 +20,7 @@ def matching(condition, values):
 
 def test_tree_indented_json_and_copy_have_the_digits_of_the_record():
     value = f"[{','.join(SPELLINGS)}]"
-    record = TopicRecord("t", 0, 0, 0, value.encode(), value.encode())
+    record = ListedRecord("t", 0, 0, 0, value.encode(), value.encode())
     shown = detail_of(record, Decoder("t")).value
     assert [node.text for node in shown.tree.children] == SPELLINGS
     assert "".join(shown.pretty.split()) == value

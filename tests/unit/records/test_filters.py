@@ -13,13 +13,13 @@ from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.record.control import end_transaction_batch
 from kafkalab.records.decoding import Decoder
-from kafkalab.records.formats import FormatChoice, Kind
+from kafkalab.records.formats import FormatChoice, FormatKind
 from kafkalab.records.reading.batches import Chunk, Fetched
 from kafkalab.records.record import Standing
 from kafkalab.records.search.columns import ARRAY_RECORDS_MIN
 from kafkalab.records.search.filters import compile_filter
 from kafkalab.records.search.syntax import FilterError, begun_field, narrowed, quote
-from tests.support.schema_registry import registry as registry
+from tests.support.fakes.schema_registry import registry as registry
 
 NOW_MS = 1_800_000_000_000
 RECORDS = [
@@ -95,7 +95,7 @@ def test_what_a_filter_finds(text, offsets):
 
 
 def test_the_search_sees_what_the_chosen_format_shows():
-    assert found("fe 20 7", decoder=Decoder("t", value_format=FormatChoice(Kind.HEX))) == [3]
+    assert found("fe 20 7", decoder=Decoder("t", value_format=FormatChoice(FormatKind.HEX))) == [3]
 
 
 def test_a_sieve_spares_the_building_of_other_records():
@@ -217,7 +217,7 @@ def test_a_screen_spares_the_building_of_other_records(text):
     assert built(text, RECORDS[:3]) == found(text, RECORDS[:3]) != [0, 1, 2]
 
 
-@pytest.mark.parametrize("kind", [Kind.AUTO, Kind.JSON, Kind.HEX])
+@pytest.mark.parametrize("kind", [FormatKind.AUTO, FormatKind.JSON, FormatKind.HEX])
 def test_screens_lose_no_match_in_any_combination(kind):
     odd = [b"", b" null", b'{"amount":7} x', b' {"amount":7}', b'{"amount":[7]}', b'{"amount":7,"amount":8}', b"{\xff", b"city" * 3000]
     records = [*RECORDS, *(Record(0, NOW_MS - 9_000_003 + index, content, content) for index, content in enumerate(odd))]
@@ -231,7 +231,7 @@ def test_screens_lose_no_match_in_any_combination(kind):
     [None, b"", b"7", b' {"city":"Paris"}', b'{"city":"Paris","x":"\xff"}', b'{"city":"Paris","x":NaN}', b'{"city":1e999}', b"x" * 20_000],
     ids=lambda odd: repr(odd)[:40],
 )
-@pytest.mark.parametrize("kind", [Kind.AUTO, Kind.TEXT])
+@pytest.mark.parametrize("kind", [FormatKind.AUTO, FormatKind.TEXT])
 def test_one_odd_record_in_a_large_batch_is_judged_as_in_a_small_one(odd, kind):
     records = [Record(0, NOW_MS + (-9) ** (number % 12), b"eu" * number, b'{"city":"Paris"}') for number in range(ARRAY_RECORDS_MIN)]
     assert built("value.city != Paris", records) == built('not "PARIS"', records) == []

@@ -6,11 +6,11 @@ from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.metadata.scram_arguments import parse_scram_argument
 from kafkalab.engine.protocol.metadata_records import ConfigRecord, MetadataRecord, encode_record
 from kafkalab.records.decoding import HIDDEN, Decoder
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.record import ListedRecord
 
 
 def shown(record: MetadataRecord) -> dict[str, object]:
-    decoded = Decoder(METADATA_TOPIC).decode(TopicRecord(METADATA_TOPIC, 0, 0, 0, None, encode_record(record)), "value")
+    decoded = Decoder(METADATA_TOPIC).decode(ListedRecord(METADATA_TOPIC, 0, 0, 0, None, encode_record(record)), "value")
     assert decoded is not None
     return dict(decoded[0])
 

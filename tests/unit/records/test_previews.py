@@ -5,7 +5,7 @@ import pytest
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.previews import TREE_NODES, detail_of, row_of
 from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import compile_filter
 
 
@@ -19,7 +19,7 @@ def size_of(node):
     ids=["no UTF-8", "unclosed", "deep", "wide", "half a surrogate pair", "empty"],
 )
 def test_what_the_window_gets_is_small_whatever_the_record(value):
-    record = TopicRecord("t", 0, 0, 0, None, value, (("h", b"\xfe"),) * 1000)
+    record = ListedRecord("t", 0, 0, 0, None, value, (("h", b"\xfe"),) * 1000)
     row, detail = row_of(record, Decoder("t"), ()), detail_of(record, Decoder("t"))
     assert len(row.value.before) <= CELL_CHARACTERS + 1 and "\n" not in row.value.before
     assert max(len(detail.value.text), len(detail.value.pretty)) <= TEXT_CHARACTERS + 1
@@ -28,13 +28,13 @@ def test_what_the_window_gets_is_small_whatever_the_record(value):
 
 
 def test_a_row_shows_a_match_from_deep_inside_the_value():
-    record = TopicRecord("t", 0, 0, 0, None, json.dumps({"padding": "x" * 9000, "city": "서울"}).encode())
+    record = ListedRecord("t", 0, 0, 0, None, json.dumps({"padding": "x" * 9000, "city": "서울"}).encode())
     assert row_of(record, Decoder("t"), compile_filter("서울", Decoder("t"), 0).marks).value == ('…", "city": "', "서울", '"}')
 
 
 def test_the_state_of_a_share_group_is_decoded_and_an_unknown_record_is_not():
     topic = "__share_group_state"
-    record = TopicRecord(topic, 0, 0, 0, b"\0\0" + b"\0\4jobs" + b"\1" * 16 + b"\0\0\0\2", None)
+    record = ListedRecord(topic, 0, 0, 0, b"\0\0" + b"\0\4jobs" + b"\1" * 16 + b"\0\0\0\2", None)
     key = Decoder(topic).decode(record, "key")
     assert (key.data["groupId"], key.data["partition"]) == ("jobs", 2)
     unknown = Decoder(topic).decode(record._replace(key=b"\0\x63\0"), "key")
@@ -43,7 +43,7 @@ def test_the_state_of_a_share_group_is_decoded_and_an_unknown_record_is_not():
 
 @pytest.mark.parametrize("search", ["", "eu"])
 def test_a_row_keeps_the_line_breaks_of_keys_and_headers(search):
-    record = TopicRecord("t", 0, 0, 0, b"\teu\r\n", b"eu\n  two", (("h", b"eu\n"),))
+    record = ListedRecord("t", 0, 0, 0, b"\teu\r\n", b"eu\n  two", (("h", b"eu\n"),))
     marks = compile_filter(search, Decoder("t"), 0).marks if search else ()
     row = row_of(record, Decoder("t"), marks)
     assert ["".join(cell) for cell in (row.key, row.value, row.headers)] == ["\teu\r\n", "eu two", "h=eu\n"]

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 from kafkalab.tools.completion import reply
-from kafkalab.tools.frame.command import Command
-from tests.support.our_tools import json_lines
-from tests.support.tool_cluster import ToolCluster, degraded_cluster, tool_cluster
+from kafkalab.tools.frame.command import ToolCommand
+from tests.support.clients.our_tools import json_lines
+from tests.support.clusters.tool_cluster import ToolCluster, degraded_cluster, tool_cluster
 
 pytestmark = pytest.mark.expects_warnings
 
@@ -148,7 +148,7 @@ def test_a_dry_run_leaves_a_feature_as_it_is(cluster: ToolCluster) -> None:
 
 def test_topics_are_completed_from_the_cluster(cluster: ToolCluster, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("kafkalab.tools.completion.LOOK_UP_TIMEOUT_MS", 60_000)
-    assert reply("zsh", f"kafka-configs.sh {cluster.words['B']} --entity-type topics --entity-name or", Command) == "orders\t\n"
+    assert reply("zsh", f"kafka-configs.sh {cluster.words['B']} --entity-type topics --entity-name or", ToolCommand) == "orders\t\n"
 
 
 def test_filters_find_what_a_stopped_broker_leaves(tmp_path: Path) -> None:

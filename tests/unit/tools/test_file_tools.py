@@ -10,7 +10,7 @@ from typer.testing import CliRunner
 from kafkalab.cli import commands
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.tools.console_producer.lines import read_lines
-from tests.support.our_tools import json_lines, run_tool
+from tests.support.clients.our_tools import json_lines, run_tool
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-be"])

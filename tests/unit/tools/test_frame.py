@@ -15,13 +15,13 @@ from pathlib import Path
 import pytest
 
 from kafkalab.tools.frame import java, terminal
-from kafkalab.tools.frame.call import Call
-from kafkalab.tools.frame.command import Command
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.options import Arguments, Option
 from kafkalab.tools.frame.parser import parse
 from kafkalab.tools.launchers import own_command
 from kafkalab.tools.table import TOOLS, load, tool_of_program
-from tests.support.our_tools import json_lines, run_tool
+from tests.support.clients.our_tools import json_lines, run_tool
 from tests.support.waiting import wait_for
 
 OPTIONS = [Option("flag", ""), Option("name", "", "X", aliases=("n",)), Option("state", "", "[X]"), Option("props", "", "X...")]
@@ -46,7 +46,7 @@ def silent_server() -> Iterator[socket.socket]:
 )
 def test_options_are_read_as_kafka_reads_them(line: str, argparse: bool, given: list[tuple[str, str | None]]) -> None:
     arguments = Arguments(argparse=argparse)
-    parse(Command(OPTIONS, argparse=argparse), line.split(), arguments)
+    parse(ToolCommand(OPTIONS, argparse=argparse), line.split(), arguments)
     assert arguments.given == given
 
 
@@ -122,7 +122,7 @@ def test_progress_is_drawn_on_a_terminal_and_erased(monkeypatch: pytest.MonkeyPa
     monkeypatch.setenv("NO_COLOR", "1")
     monkeypatch.setattr(terminal, "PROGRESS_AFTER_S", 0)
     monkeypatch.setattr(sys, "stderr", screen := Screen())
-    with closing(Call("tool")) as call:
+    with closing(ToolCall("tool")) as call:
         call.progress("Moving")
         call.terminal.start_progress()
         wait_for(lambda: "Moving" in screen.getvalue(), "the progress line")
@@ -136,7 +136,7 @@ def test_only_a_terminal_gets_colours(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("NO_COLOR", raising=False)
     monkeypatch.setattr(sys, "stdout", pipe := io.StringIO())
     monkeypatch.setattr(sys, "stderr", screen := Screen())
-    call = Call("tool")
+    call = ToolCall("tool")
     call.print("a", style="bad")
     call.warn("b")
     assert (pipe.getvalue(), screen.getvalue()) == ("a\n", "\x1b[31mb\x1b[0m\n")

@@ -15,9 +15,9 @@ from kafkalab.engine.client.offsets import LATEST, list_offsets
 from kafkalab.engine.client.reassignments import THROTTLED_RATES, THROTTLED_REPLICAS
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from tests.support.administration import client_of, hourly_topic, offsets_of, until
-from tests.support.apache_tools import Said
-from tests.support.operations import (
+from tests.support.apache.apache_tools import Said
+from tests.support.clients.administration import client_of, hourly_topic, offsets_of, until
+from tests.support.clients.operations import (
     OPERATED,
     await_metadata,
     entry,

@@ -11,8 +11,8 @@ import pytest
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.fake_broker import FakeBroker
-from tests.support.operations import results_at, run_at
+from tests.support.clients.operations import results_at, run_at
+from tests.support.fakes.fake_broker import FakeBroker
 
 
 @contextmanager

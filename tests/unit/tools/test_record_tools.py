@@ -1,4 +1,4 @@
-"""The producing and consuming tools on a live cluster. test_oracle_record_tools.py compares them with Kafka's."""
+"""The producing and consuming tools on a live cluster. oracle/test_record_tools.py compares them with Kafka's."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.groups import committed_offsets
 from kafkalab.records.writing.partitioner import partition_of
 from kafkalab.testing.pool import discard, start_lab
-from tests.support.apache_tools import Said
-from tests.support.our_tools import json_lines, run_tool
+from tests.support.apache.apache_tools import Said
+from tests.support.clients.our_tools import json_lines, run_tool
 from tests.support.waiting import WAIT_S
 
 Tool = Callable[..., Said]

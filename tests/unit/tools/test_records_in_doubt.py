@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalab import Lab
-from tests.support.our_tools import run_tool
+from tests.support.clients.our_tools import run_tool
 
 NEVER_MS = 600_000
 

@@ -13,15 +13,15 @@ from random import SystemRandom
 
 import pytest
 
-from kafkalab.engine.cluster.ports import accepts_connections, free_ports
-from kafkalab.engine.log.dir_lock import LOCK_FILE
+from kafkalab.engine.cluster.plan.ports import accepts_connections, free_ports
+from kafkalab.engine.log.disk.dir_lock import LOCK_FILE
 from kafkalab.tools.run_class import CLASSES
 from kafkalab.tools.servers.registry import REGISTRY_VARIABLE, Registration, running_nodes
 from kafkalab.tools.table import TOOLS
 from kafkalab.version import __version__
-from tests.support.apache_tools import MAIN_CLASSES
-from tests.support.our_tools import json_lines, run_tool
-from tests.support.program import Program
+from tests.support.apache.apache_tools import MAIN_CLASSES
+from tests.support.clients.our_tools import json_lines, run_tool
+from tests.support.clients.program import Program
 from tests.support.waiting import WAIT_S, wait_for
 
 KAFKALAB = (sys.executable, "-m", "kafkalab")

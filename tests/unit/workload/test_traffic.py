@@ -11,7 +11,7 @@ import pytest
 from confluent_kafka import KafkaError, KafkaException
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.hub import Reader
+from kafkalab.engine.telemetry.hub import HubSubscription
 from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.workload import traffic
 from kafkalab.workload.status import WorkloadStatus
@@ -93,7 +93,7 @@ def test_a_producer_with_a_fatal_error_is_replaced(monkeypatch: pytest.MonkeyPat
     assert _LosingProducer.made[1].is_closed
 
 
-def until(workload: Workload, reader: Reader, settled: Callable[[WorkloadStatus], bool]) -> None:
+def until(workload: Workload, reader: HubSubscription, settled: Callable[[WorkloadStatus], bool]) -> None:
     """Wait for a status. Traffic changes the cluster's levels, so check the status after each change of them."""
     while not settled(workload.status()):
         assert reader.wait_changed(30), workload.status()

@@ -13,7 +13,7 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TopicPartition
-from kafkalab.engine.coordinator.transaction import AddedPartitions, Producer
+from kafkalab.engine.coordinator.transaction import AddedPartitions, ProducerIdAndEpoch
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
@@ -36,7 +36,7 @@ def handle(services: BrokerServices, ctx: RequestContext[AddOffsetsToTxnResponse
     def answer(error: Errors) -> None:
         ctx.respond(error_response(request, error, None, ctx.version))
 
-    producer = Producer(request.producer_id, request.producer_epoch)
+    producer = ProducerIdAndEpoch(request.producer_id, request.producer_epoch)
     services.transactions.add_partitions(request.transactional_id, AddedPartitions(producer, frozenset({partition}), 0, answer))
 
 

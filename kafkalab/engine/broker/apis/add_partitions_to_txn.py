@@ -16,7 +16,7 @@ from kafkalab.engine.broker.peers import note_peer
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, TopicPartition
-from kafkalab.engine.coordinator.transaction import AddedPartitions, Producer
+from kafkalab.engine.coordinator.transaction import AddedPartitions, ProducerIdAndEpoch
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices, Services
@@ -51,7 +51,7 @@ def handle(
 ) -> AddPartitionsToTxnResponse.Body | None:
     """Respond when all transactions have a result."""
     if ctx.version < BATCHED_FROM:
-        producer = Producer(request.v3_and_below_producer_id, request.v3_and_below_producer_epoch)
+        producer = ProducerIdAndEpoch(request.v3_and_below_producer_id, request.v3_and_below_producer_epoch)
 
         def respond(results: Results) -> None:
             ctx.respond({"results_by_topic_v3_and_below": _by_topic(results, ctx.version)})
@@ -74,7 +74,7 @@ def handle(
         def respond_one(results: Results, transactional_id: str = transaction.transactional_id) -> None:
             answered(transactional_id, results)
 
-        producer = Producer(transaction.producer_id, transaction.producer_epoch)
+        producer = ProducerIdAndEpoch(transaction.producer_id, transaction.producer_epoch)
         if transaction.verify_only:
             _verify(services, transaction.transactional_id, producer, transaction.topics, respond_one)
         else:
@@ -85,7 +85,7 @@ def handle(
 def _add(
     services: BrokerServices,
     transactional_id: str,
-    producer: Producer,
+    producer: ProducerIdAndEpoch,
     topics: Sequence[AddPartitionsToTxnRequest.Topic | AddPartitionsToTxnRequest.V3AndBelowTopic],
     *,
     version: int,
@@ -109,7 +109,7 @@ def _add(
 def _verify(
     services: BrokerServices,
     transactional_id: str,
-    producer: Producer,
+    producer: ProducerIdAndEpoch,
     topics: Sequence[AddPartitionsToTxnRequest.Topic | AddPartitionsToTxnRequest.V3AndBelowTopic],
     respond: Callable[[Results], None],
 ) -> None:

@@ -22,7 +22,7 @@ from kafkalab.engine.common.ids import TopicIdPartition
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Plan
-from kafkalab.engine.controller.partition_change import Election, Target
+from kafkalab.engine.controller.partition_change import Election, PartitionTarget
 from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
 from kafkalab.engine.protocol.metadata_records import LEADER_RECOVERED, LEADER_RECOVERING, MetadataRecord
 
@@ -90,7 +90,7 @@ def _alter_one(
     isr = tuple(member for member, _ in wanted)
     _check(broker_id, partition, data, isr)
     _check_members(controller, wanted)
-    target = Target(isr=isr, recovery_state=data.leader_recovery_state)
+    target = PartitionTarget(isr=isr, recovery_state=data.leader_recovery_state)
     election, min_isr = rules
     record = controller.elections.change(topic, data.partition_index, target, election, min_isr=min_isr)
     after = partition

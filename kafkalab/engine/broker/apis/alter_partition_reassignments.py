@@ -19,7 +19,7 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
-from kafkalab.engine.controller.partition_change import Target
+from kafkalab.engine.controller.partition_change import PartitionTarget
 from kafkalab.engine.controller.placement import check_assignment
 from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
 from kafkalab.engine.protocol.metadata_records import PartitionChangeRecord
@@ -101,7 +101,7 @@ def _reassign(
     # Replicas that a reassignment in progress is adding are still to be added, although they are already listed
     # (KIP-455).
     adding = tuple(sorted(set(wanted) - (set(partition.replicas) - set(partition.adding_replicas))))
-    target = Target(replicas=wanted + removing, removing=removing, adding=adding)
+    target = PartitionTarget(replicas=wanted + removing, removing=removing, adding=adding)
     return controller.elections.change(topic, partition_id, target)
 
 
@@ -123,7 +123,7 @@ def _cancel(
                 "it would require an unclean leader election.",
             )
         isr = replicas[:1]
-    target = Target(isr=isr, replicas=replicas, removing=(), adding=())
+    target = PartitionTarget(isr=isr, replicas=replicas, removing=(), adding=())
     return controller.elections.change(topic, partition_id, target, controller.elections.election_for(topic.name))
 
 

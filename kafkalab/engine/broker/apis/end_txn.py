@@ -13,7 +13,7 @@ from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.coordinator.transaction import Producer
+from kafkalab.engine.coordinator.transaction import ProducerIdAndEpoch
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
@@ -32,7 +32,7 @@ def authorize(access: Access, request: EndTxnRequest) -> None:
 def handle(services: BrokerServices, ctx: RequestContext[EndTxnResponse.Body], request: EndTxnRequest) -> None:
     """Respond when the result is certain. The markers follow later."""
 
-    def answer(error: Errors, producer: Producer | None) -> None:
+    def answer(error: Errors, producer: ProducerIdAndEpoch | None) -> None:
         if producer is None:
             ctx.respond(error_response(request, error, None, ctx.version))
         else:
@@ -40,7 +40,7 @@ def handle(services: BrokerServices, ctx: RequestContext[EndTxnResponse.Body], r
 
     services.transactions.end_transaction(
         request.transactional_id,
-        Producer(request.producer_id, request.producer_epoch),
+        ProducerIdAndEpoch(request.producer_id, request.producer_epoch),
         is_commit=request.committed,
         version=2 if ctx.version >= EPOCH_BUMP_FROM else 0,
         answer=answer,

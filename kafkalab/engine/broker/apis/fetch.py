@@ -22,7 +22,7 @@ from kafkalab.engine.broker.access import Access, on_cluster
 from kafkalab.engine.broker.context import Permissions
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.log.region import NO_REGIONS, REGION_BYTES_MIN
+from kafkalab.engine.log.disk.region import NO_REGIONS, REGION_BYTES_MIN
 from kafkalab.engine.replica.delayed_fetch import FetchOperation
 from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
 from kafkalab.engine.replica.fetch_session import FINAL_EPOCH, NO_SESSION, FetchContext, ItemKey

@@ -14,7 +14,7 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import BrokerServices
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.coordinator.transaction import Producer
+from kafkalab.engine.coordinator.transaction import ProducerIdAndEpoch
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import InitProducerIdRequest, InitProducerIdResponse
@@ -38,14 +38,14 @@ def handle(services: BrokerServices, ctx: RequestContext[InitProducerIdResponse.
     if (request.producer_id == NONE) != (request.producer_epoch == NONE):
         raise ApiError(Errors.INVALID_REQUEST)
 
-    def answer(error: Errors, producer: Producer | None) -> None:
+    def answer(error: Errors, producer: ProducerIdAndEpoch | None) -> None:
         if producer is None:
             ctx.respond(error_response(request, error, None, ctx.version))
         else:
             ctx.respond({"producer_id": producer.producer_id, "producer_epoch": producer.epoch})
 
     if request.transactional_id is not None:
-        expected = None if request.producer_id == NONE else Producer(request.producer_id, request.producer_epoch)
+        expected = None if request.producer_id == NONE else ProducerIdAndEpoch(request.producer_id, request.producer_epoch)
         services.transactions.init_producer(
             request.transactional_id, timeout_ms=request.transaction_timeout, expected=expected, answer=answer
         )
@@ -55,7 +55,7 @@ def handle(services: BrokerServices, ctx: RequestContext[InitProducerIdResponse.
         if producer_id is None:
             answer(Errors.COORDINATOR_LOAD_IN_PROGRESS, None)
         else:
-            answer(Errors.NONE, Producer(producer_id, 0))
+            answer(Errors.NONE, ProducerIdAndEpoch(producer_id, 0))
 
     services.producer_ids.next(on_id)
 

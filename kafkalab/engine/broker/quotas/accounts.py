@@ -22,7 +22,7 @@ METERS_KEPT_MAX: Final = 10_000
 """Clients choose their ids, so the meters that were unused for longest are dropped."""
 
 
-class Account(NamedTuple):
+class QuotaAccount(NamedTuple):
     """A quota, and the use of it."""
 
     limit: float
@@ -35,7 +35,7 @@ def _entities(user: str, client_id: str) -> list[QuotaEntityKey]:
     return [*((*client, (USER, name)) for name in (user, None) for client in (*clients, ())), *clients]
 
 
-class Accounts:
+class QuotaAccounts:
     """The quotas in a node's metadata."""
 
     def __init__(self, config: BrokerConfig, image: MetadataImage) -> None:
@@ -56,7 +56,7 @@ class Accounts:
                     found[name] = AppliedQuota(name, limit, entity)
         return tuple(found.values())
 
-    def of(self, user: str, client_id: str) -> dict[str, Account]:
+    def of(self, user: str, client_id: str) -> dict[str, QuotaAccount]:
         """A client's accounts by quota. A default gives each user or client id an account of its own."""
         accounts = {}
         for name, limit, entity in self.applied(user, client_id):
@@ -68,5 +68,5 @@ class Accounts:
                 if len(self._meters) > METERS_KEPT_MAX:
                     self._meters.popitem(last=False)
             self._meters.move_to_end(key)
-            accounts[name] = Account(limit, meter)
+            accounts[name] = QuotaAccount(limit, meter)
         return accounts

@@ -13,7 +13,7 @@ from functools import cache, partial
 from typing import Any, Final, Protocol, cast
 
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.broker.quotas.accounts import CLIENT_ID, FETCH, MUTATION, PRODUCE, REQUEST, USER, Account, Accounts
+from kafkalab.engine.broker.quotas.accounts import CLIENT_ID, FETCH, MUTATION, PRODUCE, REQUEST, USER, QuotaAccount, QuotaAccounts
 from kafkalab.engine.broker.quotas.meters import Windows
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -42,7 +42,7 @@ class _Connection(Protocol):
 class Throttling:
     """A publisher of metadata that meters a router's requests while any user or client id has a quota."""
 
-    def __init__(self, router: Router, accounts: Accounts, clock: Clock, *, on_controller: bool) -> None:
+    def __init__(self, router: Router, accounts: QuotaAccounts, clock: Clock, *, on_controller: bool) -> None:
         self._router = router
         self._accounts = accounts
         self._clock = clock
@@ -69,7 +69,7 @@ class Throttling:
 class RequestQuota:
     """The quotas of one request's client, and the channel that throttles its response."""
 
-    def __init__(self, ctx: RequestContext, accounts: Mapping[str, Account], windows: Windows, clock: Clock) -> None:
+    def __init__(self, ctx: RequestContext, accounts: Mapping[str, QuotaAccount], windows: Windows, clock: Clock) -> None:
         self._channel = ctx.channel
         self._api_key = ctx.api_key
         self._stats = ctx.connection.stats
@@ -112,7 +112,7 @@ class RequestQuota:
         if not may_refuse:
             self._look(MUTATION)
 
-    def _account(self, name: str) -> Account | None:
+    def _account(self, name: str) -> QuotaAccount | None:
         return None if self._stats.peer_node_id >= 0 and self._api_key in _ALSO_OF_BROKERS else self._accounts.get(name)
 
     def _charge(self, name: str, amount: float) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, QuorumKey, QuorumLevel
@@ -16,7 +16,7 @@ SILENT_AFTER_MS: Final = 5_000
 """A voter that has not fetched for so long is not taken for a follower. Idle followers fetch twice a second."""
 
 
-def survey_controller(survey: Survey) -> None:
+def survey_controller(survey: BrokerSurvey) -> None:
     """Add a level for each voter that the leader hears from, and one with only the moves of each partition that is reassigned."""
     body: DescribeQuorumRequest.Body = {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
     partitions = [one for topic in survey.ask(ApiKey.DESCRIBE_QUORUM, body, "topics") for one in topic.partitions]

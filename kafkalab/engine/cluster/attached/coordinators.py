@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
-from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.coordinator.group.embedded import decode_assignment
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import (
@@ -29,7 +29,7 @@ _MANY_GROUPS_SINCE: Final = 8
 _CONSUMER: Final = "consumer"
 
 
-def survey_groups(survey: Survey, node_id: int) -> None:
+def survey_groups(survey: BrokerSurvey, node_id: int) -> None:
     """Add levels for the broker's groups and their committed offsets."""
     listed = survey.ask(ApiKey.LIST_GROUPS, {}, "groups")
     by_type: dict[str, list[str]] = {}
@@ -54,7 +54,7 @@ def survey_groups(survey: Survey, node_id: int) -> None:
                     )
 
 
-def _committed(survey: Survey, group_ids: Sequence[str]) -> list[tuple[str, Any]]:
+def _committed(survey: BrokerSurvey, group_ids: Sequence[str]) -> list[tuple[str, Any]]:
     asked: list[OffsetFetchRequest.Group.Body] = [{"group_id": group_id, "topics": None} for group_id in group_ids]
     if asked and survey.client.version(survey.node_id, ApiKey.OFFSET_FETCH, _MANY_GROUPS_SINCE) == _MANY_GROUPS_SINCE:
         groups = survey.ask(ApiKey.OFFSET_FETCH, {"groups": asked}, "groups", version_max=_MANY_GROUPS_SINCE)
@@ -111,7 +111,7 @@ def _member(one: Any, instance_id: str | None, assignment: tuple[tuple[str, int]
     )
 
 
-def survey_transactions(survey: Survey, node_id: int) -> None:
+def survey_transactions(survey: BrokerSurvey, node_id: int) -> None:
     """Add a level for each transactional id of the broker."""
     ids = [one.transactional_id for one in survey.ask(ApiKey.LIST_TRANSACTIONS, {}, "transaction_states")]
     if not ids:

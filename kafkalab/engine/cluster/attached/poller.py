@@ -21,7 +21,7 @@ from kafkalab.engine.cluster.attached.controller import survey_controller
 from kafkalab.engine.cluster.attached.coordinators import survey_groups, survey_transactions
 from kafkalab.engine.cluster.attached.replicas import survey_replicas
 from kafkalab.engine.cluster.attached.sightings import Sightings
-from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.cluster.attached.topics import differences, survey_topics
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.events import Event
@@ -67,8 +67,8 @@ class Poller:
         self._workers = ThreadPoolExecutor(WORKERS, "kafkalab-poll")
         self._thread = threading.Thread(target=self._run, name="kafkalab-poller", daemon=True)
         self._due = threading.Event()
-        self._pending: dict[int | None, Future[Survey]] = {}  # by broker; None is the controller
-        self._latest: dict[int | None, Survey] = {}
+        self._pending: dict[int | None, Future[BrokerSurvey]] = {}  # by broker; None is the controller
+        self._latest: dict[int | None, BrokerSurvey] = {}
         self._levels: dict[LevelKey, Level] = {}
         self._min_isr: dict[str, int] = {}
         self._settings_due_s = 0.0
@@ -137,7 +137,7 @@ class Poller:
         return 0.0 if is_first else time.thread_time() - began_s + sum(survey.cpu_s for survey in self._latest.values())
 
     def _ask_all(self, metadata: ClusterMetadata) -> None:
-        asks: dict[int | None, Callable[[Survey], None]] = {None: survey_controller}
+        asks: dict[int | None, Callable[[BrokerSurvey], None]] = {None: survey_controller}
         asks |= {node_id: partial(_survey_broker, node_id=node_id, metadata=metadata) for node_id in metadata.brokers}
         begun = {node_id: self._workers.submit(self._survey, node_id, ask) for node_id, ask in asks.items() if node_id not in self._pending}
         self._pending |= begun
@@ -149,8 +149,8 @@ class Poller:
             self._latest[node_id] = survey
         self._latest = {node_id: survey for node_id, survey in self._latest.items() if node_id in asks}
 
-    def _survey(self, node_id: int | None, ask: Callable[[Survey], None]) -> Survey:
-        survey, began_s = Survey(self._client, node_id), time.thread_time()
+    def _survey(self, node_id: int | None, ask: Callable[[BrokerSurvey], None]) -> BrokerSurvey:
+        survey, began_s = BrokerSurvey(self._client, node_id), time.thread_time()
         try:
             ask(survey)
         except ClientError as e:
@@ -179,7 +179,7 @@ class Poller:
             )
 
 
-def _survey_broker(survey: Survey, node_id: int, metadata: ClusterMetadata) -> None:
+def _survey_broker(survey: BrokerSurvey, node_id: int, metadata: ClusterMetadata) -> None:
     # Commits first, so that none is beyond the high watermark.
     survey_groups(survey, node_id)
     survey_transactions(survey, node_id)

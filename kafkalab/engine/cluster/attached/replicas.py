@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.metadata import ClusterMetadata, by_topic
 from kafkalab.engine.client.offsets import EARLIEST, LATEST
-from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import ReplicaKey, ReplicaLevel
@@ -20,7 +20,7 @@ _DEBUGGER: Final = -2
 """With this replica id followers answer ListOffsets too, and the latest offset is the log end, not the high watermark."""
 
 
-def survey_replicas(survey: Survey, node_id: int, metadata: ClusterMetadata) -> None:
+def survey_replicas(survey: BrokerSurvey, node_id: int, metadata: ClusterMetadata) -> None:
     """Add a level for each replica of the broker. No request tells a follower's high watermark, or any segments."""
     hosted = {
         TopicPartition(name, one.partition): one
@@ -53,7 +53,7 @@ def survey_replicas(survey: Survey, node_id: int, metadata: ClusterMetadata) -> 
 
 
 def _offsets(
-    survey: Survey, partitions: Collection[TopicPartition], timestamp: int, replica_id: int, *, read_committed: bool = False
+    survey: BrokerSurvey, partitions: Collection[TopicPartition], timestamp: int, replica_id: int, *, read_committed: bool = False
 ) -> dict[TopicPartition, int]:
     if not partitions:
         return {}
@@ -72,7 +72,7 @@ def _offsets(
     }
 
 
-def _sizes(survey: Survey) -> dict[TopicPartition, int]:
+def _sizes(survey: BrokerSurvey) -> dict[TopicPartition, int]:
     return {
         TopicPartition(topic.name, one.partition_index): one.partition_size
         for directory in survey.ask(ApiKey.DESCRIBE_LOG_DIRS, {"topics": None}, "results")
@@ -82,7 +82,7 @@ def _sizes(survey: Survey) -> dict[TopicPartition, int]:
     }
 
 
-def _oldest_open_producers(survey: Survey, partitions: Collection[TopicPartition]) -> dict[TopicPartition, int]:
+def _oldest_open_producers(survey: BrokerSurvey, partitions: Collection[TopicPartition]) -> dict[TopicPartition, int]:
     if not partitions:
         return {}
     found = {}

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor
 
 
-class Survey:
+class BrokerSurvey:
     """A request that the broker refuses leaves a gap, and the round goes on. A failed connection raises :class:`ClientError`.
 
     :param node_id: the broker to ask; None for any.

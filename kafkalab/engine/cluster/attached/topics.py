@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.metadata import ClusterMetadata, TopicMetadata
-from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import events as ev
@@ -21,7 +21,7 @@ _MIN_ISR: Final = "min.insync.replicas"
 Levels = Mapping[lv.LevelKey, lv.Level]
 
 
-def survey_topics(survey: Survey, metadata: ClusterMetadata, moves: Levels, min_isr: dict[str, int]) -> None:
+def survey_topics(survey: BrokerSurvey, metadata: ClusterMetadata, moves: Levels, min_isr: dict[str, int]) -> None:
     """Add levels for all topics and partitions. Their order of creation is unknown, so views sort them by name.
 
     :param moves: the reassignments in progress.
@@ -48,7 +48,7 @@ def survey_topics(survey: Survey, metadata: ClusterMetadata, moves: Levels, min_
         )
 
 
-def _min_insync_replicas(survey: Survey, topics: list[TopicMetadata]) -> dict[str, int]:
+def _min_insync_replicas(survey: BrokerSurvey, topics: list[TopicMetadata]) -> dict[str, int]:
     resources: list[DescribeConfigsRequest.Resource.Body] = [
         {"resource_type": _TOPIC_RESOURCE, "resource_name": topic.name, "configuration_keys": [_MIN_ISR]} for topic in topics
     ]
@@ -61,7 +61,7 @@ def _min_insync_replicas(survey: Survey, topics: list[TopicMetadata]) -> dict[st
     }
 
 
-def _eligible(survey: Survey, names: list[str]) -> dict[lv.PartitionKey, tuple[tuple[int, ...], tuple[int, ...]]]:
+def _eligible(survey: BrokerSurvey, names: list[str]) -> dict[lv.PartitionKey, tuple[tuple[int, ...], tuple[int, ...]]]:
     """The ELR and the last known ELR of these topics' partitions."""
     return {
         lv.PartitionKey(topic.name, one.partition_index): (tuple(one.eligible_leader_replicas or ()), tuple(one.last_known_elr or ()))

@@ -11,15 +11,15 @@ from pathlib import Path
 from random import SystemRandom
 from typing import Final
 
+from kafkalab.engine.cluster.data_folder.own_files import delete_node_files, paths_of_node
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.layout import FILE_NAME, ClusterPlan, log_dirs_of, remember_plan, remembered_plan
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.own_files import delete_node_files, paths_of_node
+from kafkalab.engine.cluster.plan.layout import FILE_NAME, ClusterPlan, log_dirs_of, remember_plan, remembered_plan
 from kafkalab.engine.cluster.secure.folder import copy_security, delete_security
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.log.dir_lock import LOCK_FILE, DirLock, DirLocked
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE
+from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock, DirLocked
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 
 CHUNK_BYTES: Final = 1 << 16
 

@@ -22,8 +22,8 @@ from typing import Final
 from kafkalab.engine.client.errors import ClientError
 from kafkalab.engine.client.metadata import parse_bootstrap_servers
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.listeners import DEFAULT_PORT
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.plan.listeners import DEFAULT_PORT
 from kafkalab.engine.cluster.saved.entry import SavedCluster, digest_of, from_json, to_json
 from kafkalab.engine.cluster.saved.folders import Progress, copy_cluster, delete_cluster, fitted, holds_cluster
 from kafkalab.engine.common.endpoints import address_text

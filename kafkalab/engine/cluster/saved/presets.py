@@ -35,7 +35,7 @@ _SHORT_TIMEOUTS: Final = {
     "transaction.abort.timed.out.transaction.cleanup.interval.ms": "2000",
 }
 _AS_IN_KAFKA: Final = {"default.replication.factor": "1", "group.initial.rebalance.delay.ms": "3000"}
-"""Undoes :func:`kafkalab.engine.cluster.settings.lab_defaults`."""
+"""Undoes :func:`kafkalab.engine.cluster.plan.settings.lab_defaults`."""
 
 PRESETS: Final = {
     "learn": Preset(

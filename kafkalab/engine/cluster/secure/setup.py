@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.client.login import ADMIN, MECHANISM, USERS, Login
-from kafkalab.engine.client.security import Access, ClientSecurity
+from kafkalab.engine.client.security import ClientSecurity, ClusterAccess
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.listeners import (
+from kafkalab.engine.cluster.plan.listeners import (
     AUTHORIZER,
     OWN_TLS_LISTENER,
     PLAINTEXT,
@@ -80,11 +80,11 @@ class SecuritySetup:
         self.scram_users = {**_scram_users_in(given), **self._passwords}
         """The passwords for which the cluster needs SCRAM credentials, by user."""
 
-    def access(self, own_bootstrap_servers: str) -> Access:
+    def access(self, own_bootstrap_servers: str) -> ClusterAccess:
         """How KafkaLab's own clients connect, and which files the user's need."""
         users_file = None if self.login is None else self.login.properties_file
         protocol = self._listeners.first_protocol
-        return Access(own_bootstrap_servers, self.own_client, protocol, users_file, self.login, self._node.properties_file)
+        return ClusterAccess(own_bootstrap_servers, self.own_client, protocol, users_file, self.login, self._node.properties_file)
 
     def client_config(self, user: str) -> dict[str, str]:
         """A user's settings for librdkafka; without users of KafkaLab's making, those for its own listener."""

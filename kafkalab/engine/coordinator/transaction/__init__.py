@@ -8,6 +8,6 @@ from __future__ import annotations
 from kafkalab.engine.coordinator.transaction.service import TransactionCoordinator
 from kafkalab.engine.coordinator.transaction.shard import AddedPartitions
 from kafkalab.engine.coordinator.transaction.states import VALID_PREVIOUS, TransactionState
-from kafkalab.engine.coordinator.transaction.transitions import Producer
+from kafkalab.engine.coordinator.transaction.transitions import ProducerIdAndEpoch
 
-__all__ = ["VALID_PREVIOUS", "AddedPartitions", "Producer", "TransactionCoordinator", "TransactionState"]
+__all__ = ["VALID_PREVIOUS", "AddedPartitions", "ProducerIdAndEpoch", "TransactionCoordinator", "TransactionState"]

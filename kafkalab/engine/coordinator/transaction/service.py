@@ -23,7 +23,7 @@ from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.coordinator.transaction.markers import NO_LEADER, MarkerSender
 from kafkalab.engine.coordinator.transaction.shard import AddedPartitions, ProducerAnswer, TransactionShard
 from kafkalab.engine.coordinator.transaction.states import TransactionState
-from kafkalab.engine.coordinator.transaction.transitions import Producer, partitions_of
+from kafkalab.engine.coordinator.transaction.transitions import ProducerIdAndEpoch, partitions_of
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
@@ -147,7 +147,7 @@ class TransactionCoordinator:
 
     # --- producers -------------------------------------------------------------------------------
 
-    def init_producer(self, transactional_id: str, *, timeout_ms: int, expected: Producer | None, answer: ProducerAnswer) -> None:
+    def init_producer(self, transactional_id: str, *, timeout_ms: int, expected: ProducerIdAndEpoch | None, answer: ProducerAnswer) -> None:
         """Handle an InitProducerId with a transactional id.
 
         :param expected: what a producer that continues after an error had before.
@@ -174,7 +174,7 @@ class TransactionCoordinator:
         self.runtime.run(self.partition_for(transactional_id), lambda shard: shard.add_partitions(transactional_id, added))
 
     def verify_partitions(
-        self, transactional_id: str, producer: Producer, partitions: Collection[TopicPartition]
+        self, transactional_id: str, producer: ProducerIdAndEpoch, partitions: Collection[TopicPartition]
     ) -> Mapping[TopicPartition, Errors]:
         """Tell a partition's leader whether its partitions belong to the producer's transaction.
 
@@ -184,7 +184,9 @@ class TransactionCoordinator:
         shard = self.runtime.active_shard(self.partition_for(transactional_id))
         return shard.verify_partitions(transactional_id, producer, partitions)
 
-    def end_transaction(self, transactional_id: str, producer: Producer, *, is_commit: bool, version: int, answer: ProducerAnswer) -> None:
+    def end_transaction(
+        self, transactional_id: str, producer: ProducerIdAndEpoch, *, is_commit: bool, version: int, answer: ProducerAnswer
+    ) -> None:
         """Handle an EndTxn.
 
         :param version: the transaction version of the client.

@@ -27,7 +27,7 @@ from kafkalab.engine.coordinator.transaction.transitions import (
     EPOCH_BUMP_SINCE,
     EPOCH_MAX,
     NO_PRODUCER_ID,
-    Producer,
+    ProducerIdAndEpoch,
     is_exhausted,
     partitions_of,
     producer_of,
@@ -39,7 +39,7 @@ from kafkalab.engine.telemetry.hub import TelemetrySink
 
 OnPrepared = Callable[[str, TransactionLogValue], None]
 """Writes the markers of a transaction, then runs :meth:`TransactionShard.complete`."""
-ProducerAnswer = Callable[[Errors, Producer | None], None]
+ProducerAnswer = Callable[[Errors, ProducerIdAndEpoch | None], None]
 """The response to InitProducerId and EndTxn: the producer id and epoch to go on with, or an error."""
 
 COMPLETE_RETRY_MS: Final = 100
@@ -57,7 +57,7 @@ _RESULTS: Final = {TransactionState.COMPLETE_COMMIT: True, TransactionState.COMP
 class AddedPartitions(NamedTuple):
     """A request to add partitions to a transaction."""
 
-    producer: Producer
+    producer: ProducerIdAndEpoch
     partitions: frozenset[TopicPartition]
     version: int
     """The transaction version of the client."""
@@ -144,7 +144,13 @@ class TransactionShard:
         return may_be_new if value is None else is_exhausted(value.producer_epoch)
 
     def init_producer(
-        self, transactional_id: str, *, timeout_ms: int, expected: Producer | None, new_producer_id: int | None, answer: ProducerAnswer
+        self,
+        transactional_id: str,
+        *,
+        timeout_ms: int,
+        expected: ProducerIdAndEpoch | None,
+        new_producer_id: int | None,
+        answer: ProducerAnswer,
     ) -> Result:
         """Give a producer an epoch, which fences all earlier producers with the same transactional id.
 
@@ -157,7 +163,7 @@ class TransactionShard:
         now_ms = self._clock.wall_ms()
         value = self._by_id.get(transactional_id)
         if value is None:
-            producer = Producer(_given(new_producer_id), 0)
+            producer = ProducerIdAndEpoch(_given(new_producer_id), 0)
             return self._initialized(
                 transactional_id, transitions.new_producer(producer, timeout_ms=timeout_ms, now_ms=now_ms), None, answer
             )
@@ -171,15 +177,15 @@ class TransactionShard:
             raise ApiError(Errors.PRODUCER_FENCED)
         if value.transaction_status == TransactionState.ONGOING:
 
-            def aborted(error: Errors, _producer: Producer | None) -> None:
+            def aborted(error: Errors, _producer: ProducerIdAndEpoch | None) -> None:
                 answer(error or Errors.CONCURRENT_TRANSACTIONS, None)
 
             return self._fence(transactional_id, value, new_producer_id=new_producer_id, answer=aborted)
         last_epoch: int | None = None if expected is None else current.epoch
         if is_exhausted(current.epoch) and (expected is None or expected.epoch == current.epoch):
-            producer = Producer(_given(new_producer_id), 0)
+            producer = ProducerIdAndEpoch(_given(new_producer_id), 0)
         elif expected is None or expected.epoch == current.epoch:
-            producer = Producer(current.producer_id, current.epoch + 1)
+            producer = ProducerIdAndEpoch(current.producer_id, current.epoch + 1)
         elif expected.epoch == self._last_epochs.get(transactional_id):
             # The producer did not receive the response to this request and repeats it.
             producer, last_epoch = current, expected.epoch
@@ -251,7 +257,7 @@ class TransactionShard:
             request.answer(error)
 
     def verify_partitions(
-        self, transactional_id: str, producer: Producer, partitions: Iterable[TopicPartition]
+        self, transactional_id: str, producer: ProducerIdAndEpoch, partitions: Iterable[TopicPartition]
     ) -> dict[TopicPartition, Errors]:
         """Tell a partition's leader whether the partition belongs to the producer's transaction.
 
@@ -263,7 +269,7 @@ class TransactionShard:
         known = partitions_of(value)
         return {tp: Errors.NONE if tp in known else Errors.TRANSACTION_ABORTABLE for tp in partitions}
 
-    def _current(self, transactional_id: str, producer: Producer) -> TransactionLogValue:
+    def _current(self, transactional_id: str, producer: ProducerIdAndEpoch) -> TransactionLogValue:
         value = self._by_id.get(transactional_id)
         if value is None or value.producer_id != producer.producer_id:
             raise ApiError(Errors.INVALID_PRODUCER_ID_MAPPING)
@@ -276,7 +282,7 @@ class TransactionShard:
     def end_transaction(
         self,
         transactional_id: str,
-        producer: Producer,
+        producer: ProducerIdAndEpoch,
         *,
         is_commit: bool,
         version: int,
@@ -314,7 +320,7 @@ class TransactionShard:
         return self._prepare(transactional_id, prepared, value.producer_epoch, answer)
 
     def _end_and_keep_epoch(
-        self, transactional_id: str, producer: Producer, *, is_commit: bool, version: int, answer: ProducerAnswer
+        self, transactional_id: str, producer: ProducerIdAndEpoch, *, is_commit: bool, version: int, answer: ProducerAnswer
     ) -> Result:
         """As the client's next transaction has the same epoch, a repeated request cannot be told from a new one. Both succeed if
         the last transaction ended in the same way."""

@@ -22,22 +22,22 @@ EPOCH_BUMP_SINCE: Final = 2
 """The first transaction version in which every end of a transaction raises the epoch."""
 
 
-class Producer(NamedTuple):
+class ProducerIdAndEpoch(NamedTuple):
     """A producer id and its epoch."""
 
     producer_id: int
     epoch: int
 
 
-def producer_of(value: TransactionLogValue) -> Producer:
+def producer_of(value: TransactionLogValue) -> ProducerIdAndEpoch:
     """The producer that may write now."""
-    return Producer(value.producer_id, value.producer_epoch)
+    return ProducerIdAndEpoch(value.producer_id, value.producer_epoch)
 
 
-def next_producer_of(value: TransactionLogValue) -> Producer:
+def next_producer_of(value: TransactionLogValue) -> ProducerIdAndEpoch:
     """The producer that may write when the transaction that is being ended is complete."""
     if value.next_producer_id != NO_PRODUCER_ID:
-        return Producer(value.next_producer_id, 0)
+        return ProducerIdAndEpoch(value.next_producer_id, 0)
     return producer_of(value)
 
 
@@ -53,7 +53,7 @@ def partitions_of(value: TransactionLogValue) -> frozenset[TopicPartition]:
     )
 
 
-def new_producer(producer: Producer, *, timeout_ms: int, now_ms: int) -> TransactionLogValue:
+def new_producer(producer: ProducerIdAndEpoch, *, timeout_ms: int, now_ms: int) -> TransactionLogValue:
     """The first record of a transactional id."""
     return TransactionLogValue(
         producer_id=producer.producer_id,
@@ -66,7 +66,7 @@ def new_producer(producer: Producer, *, timeout_ms: int, now_ms: int) -> Transac
     )
 
 
-def initialize(value: TransactionLogValue, producer: Producer, *, timeout_ms: int, now_ms: int) -> TransactionLogValue:
+def initialize(value: TransactionLogValue, producer: ProducerIdAndEpoch, *, timeout_ms: int, now_ms: int) -> TransactionLogValue:
     """A producer continues under the transactional id."""
     return _next(
         value,

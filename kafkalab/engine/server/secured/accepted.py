@@ -18,7 +18,7 @@ from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.security.failures import HandshakeError, Reason, shown
 from kafkalab.engine.security.mapping_rules import RULES, MappingRules
 from kafkalab.engine.security.principal import USER, Principal
-from kafkalab.engine.server.connection import Connection
+from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.listener import Listener
 from kafkalab.engine.server.secured.keys import ListenerKeys
 from kafkalab.engine.server.secured.settings import ListenerSettings
@@ -62,7 +62,7 @@ class ListenerSecurity:
         return connection if connection.tls is None else connection.tls
 
 
-class SecuredConnection(Connection):
+class SecuredConnection(ServerConnection):
     """A connection with a TLS layer below it, a SASL gate in front of its router, or both."""
 
     def __init__(self, listener: Listener, connection_id: int, security: ListenerSecurity) -> None:

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 from kafkalab.ui.features.access.changes import AclChange
 from kafkalab.ui.features.access.dialogs import AddAclDialog, ask_to_remove
 from kafkalab.ui.features.access.listing import AclListing, no_authorizer_words
-from kafkalab.ui.features.access.verdicts import Verdict, resource_words, verdicts_of
+from kafkalab.ui.features.access.verdicts import AclVerdict, resource_words, verdicts_of
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.changes import Part
@@ -21,7 +21,7 @@ from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label
 
-COLUMNS: Final[tuple[Column[Verdict], ...]] = (
+COLUMNS: Final[tuple[Column[AclVerdict], ...]] = (
     Column(translatable("Time"), lambda row: format_clock_second(row.refusal.last_ms), mono=True),
     Column(translatable("Principal"), lambda row: row.refusal.action.principal, name=True),
     Column(translatable("Operation"), lambda row: row.refusal.action.operation.word),

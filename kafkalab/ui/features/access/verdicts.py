@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.acl_index import AclIndex
-from kafkalab.engine.common.acls import EVERY_USER, WILDCARD, Acl, AclOperation, Action, PatternType, Permission, ResourceType
+from kafkalab.engine.common.acls import EVERY_USER, WILDCARD, Acl, AclAction, AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.telemetry.levels import RefusalsLevel
 from kafkalab.engine.telemetry.refusals import NAME_KEPT_MAX, Refusal
 from kafkalab.ui.features.access.changes import AclChange
@@ -24,7 +24,7 @@ _HINTS: Final = {
 }
 
 
-class Verdict(NamedTuple):
+class AclVerdict(NamedTuple):
     """The refusals of one action by all nodes, and what the present ACLs say of it."""
 
     refusal: Refusal
@@ -72,15 +72,15 @@ class Verdict(NamedTuple):
         return tr(_HINTS[action.operation]) if action.operation in _HINTS else ""
 
 
-def verdicts_of(levels: Iterable[RefusalsLevel], acls: AclIndex[int] | None) -> list[Verdict]:
+def verdicts_of(levels: Iterable[RefusalsLevel], acls: AclIndex[int] | None) -> list[AclVerdict]:
     """One verdict for each action. The newest action is first, so that rows keep their places while clients retry."""
-    merged: dict[Action, Refusal] = {}
+    merged: dict[AclAction, Refusal] = {}
     for refusal in sorted((one for level in levels for one in level.refusals), key=lambda one: one.last_ms):
         if (older := merged.get(refusal.action)) is not None:
             refusal = refusal._replace(times=refusal.times + older.times, first_ms=min(refusal.first_ms, older.first_ms))
         merged[refusal.action] = refusal
     ordered = sorted(merged.values(), key=lambda one: (-one.first_ms, one.action))
-    return [Verdict(one, one.acl if acls is None else acls.deciding(one.action)) for one in ordered]
+    return [AclVerdict(one, one.acl if acls is None else acls.deciding(one.action)) for one in ordered]
 
 
 def resource_words(resource_type: ResourceType, name: str) -> str:

@@ -12,7 +12,7 @@ from string import Template
 from typing import Final
 
 from kafkalab.engine.client.login import CODE_LINES, CodeLines, languages_for
-from kafkalab.engine.client.security import PLAINTEXT, Access
+from kafkalab.engine.client.security import PLAINTEXT, ClusterAccess
 from kafkalab.ui.language import tr
 from kafkalab.ui.resources import resources_dir
 
@@ -27,7 +27,7 @@ class Sample:
     group_id: str = "my-group"
     acks: int = -1
     on_windows: bool = False
-    access: Access = field(default_factory=Access)
+    access: ClusterAccess = field(default_factory=ClusterAccess)
 
 
 _GO_ACKS: Final = {-1: "AllISRAcks", 0: "NoAck", 1: "LeaderAck"}

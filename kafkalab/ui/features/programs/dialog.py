@@ -18,7 +18,7 @@ from PySide6.QtWidgets import (
     QVBoxLayout,
 )
 
-from kafkalab.ui.bridge.programs import PARTITIONS, SECTIONS, SETTINGS, Program, Programs, ProgramSpec, Setting
+from kafkalab.ui.bridge.programs import PARTITIONS, SECTIONS, SETTINGS, ClientProgram, Programs, ProgramSetting, ProgramSpec
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage import CLIENTS
@@ -26,14 +26,14 @@ from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.basic import Chooser, completer, hairline, label, set_role
 
 LABEL_WIDTH: Final = 196
-_NAME: Final = Setting("name", "", translatable("Brokers see the name as client.id."), label=translatable("Name"))
-_TOPIC: Final = Setting("topic", "", translatable("The topic to write or read."), label=translatable("Topic"))
+_NAME: Final = ProgramSetting("name", "", translatable("Brokers see the name as client.id."), label=translatable("Name"))
+_TOPIC: Final = ProgramSetting("topic", "", translatable("The topic to write or read."), label=translatable("Topic"))
 
 
 class ProgramDialog(QDialog):
     """Checks while the user types, and explains the field that has the focus. Without ``program`` it adds one."""
 
-    def __init__(self, context: WindowContext, programs: Programs, spec: ProgramSpec, program: Program | None) -> None:
+    def __init__(self, context: WindowContext, programs: Programs, spec: ProgramSpec, program: ClientProgram | None) -> None:
         super().__init__(context.window)
         self._context = context
         self._programs = programs
@@ -64,7 +64,7 @@ class ProgramDialog(QDialog):
         self.setMinimumWidth(820)
         self._check()
 
-    def _section(self, title: str, settings: Sequence[Setting], values: dict[str, str]) -> QFormLayout:
+    def _section(self, title: str, settings: Sequence[ProgramSetting], values: dict[str, str]) -> QFormLayout:
         form = QFormLayout()
         form.setSpacing(5)
         form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)

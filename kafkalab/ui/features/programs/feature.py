@@ -9,7 +9,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.ui.bridge.programs import PRESETS, Kind, Preset, Program, Programs, ProgramSpec, ProgramState
+from kafkalab.ui.bridge.programs import PRESETS, ClientProgram, Kind, ProgramPreset, Programs, ProgramSpec, ProgramState
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.shell.stage import CLIENTS
@@ -99,7 +99,7 @@ class _Actions:
         )
 
     def _add_for_selected(
-        self, name: str, text: str, run: Callable[[Program], None], why_not: Callable[[Program], str], tip: str = ""
+        self, name: str, text: str, run: Callable[[ClientProgram], None], why_not: Callable[[ClientProgram], str], tip: str = ""
     ) -> None:
         programs = self._programs
         self._context.registry.add(
@@ -115,16 +115,16 @@ class _Actions:
             )
         )
 
-    def _why_no_start(self, program: Program) -> str:
+    def _why_no_start(self, program: ClientProgram) -> str:
         return tr("The program is running.") if self._programs.state_of(program) in _ACTIVE else self._programs.why_not_start()
 
-    def _why_not_in(self, states: Collection[ProgramState], program: Program) -> str:
+    def _why_not_in(self, states: Collection[ProgramState], program: ClientProgram) -> str:
         return "" if self._programs.state_of(program) in states else tr("The program is not running.")
 
     def _why_not_own(self) -> str:
         return "" if self._context.cluster.attachment is None else tr("This needs a cluster that runs in KafkaLab.")
 
-    def _why_no_preset(self, preset: Preset) -> str:
+    def _why_no_preset(self, preset: ProgramPreset) -> str:
         return self._why_not_own() or self._programs.why_not_start(len(preset.programs))
 
     def _add(self, kind: Kind) -> None:
@@ -132,25 +132,25 @@ class _Actions:
         name = "my-topic" if topic is None or topic.internal else topic.name
         self._open_dialog(ProgramSpec(self._programs.free_name(f"my-{kind}"), kind, name), None)
 
-    def _open_dialog(self, spec: ProgramSpec, program: Program | None) -> None:
+    def _open_dialog(self, spec: ProgramSpec, program: ClientProgram | None) -> None:
         from kafkalab.ui.features.programs.dialog import ProgramDialog
 
         ProgramDialog(self._context, self._programs, spec, program).open()
 
-    def _run_preset(self, preset: Preset) -> None:
+    def _run_preset(self, preset: ProgramPreset) -> None:
         self._programs.add(preset.programs)
         self._context.show_page(CLIENTS, "programs")
 
-    def _duplicate(self, program: Program) -> None:
+    def _duplicate(self, program: ClientProgram) -> None:
         stem, _, number = program.spec.name.rpartition("-")
         self._programs.add([replace(program.spec, name=self._programs.free_name(stem if stem and number.isdigit() else program.spec.name))])
 
-    def _remove(self, program: Program) -> None:
+    def _remove(self, program: ClientProgram) -> None:
         remove = partial(self._programs.remove, program.spec.name)
         remove()
         self._context.undo.push(tr("Remove program"), partial(self._programs.add, [program.spec], start=False), remove)
 
-    def _show_requests(self, program: Program) -> None:
+    def _show_requests(self, program: ClientProgram) -> None:
         show = self._context.services["clients.show_program"]
         assert callable(show)
         show(program.spec.name)

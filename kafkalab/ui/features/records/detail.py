@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QButtonGroup, QGridLayout, QHBoxLayout, QPlainText
 
 from kafkalab.engine.record.batch import SEQUENCE_MAX
 from kafkalab.engine.record.compression import Codec
-from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, Node
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, JsonNode
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.times import format_time
 from kafkalab.ui.features.records.field_tree import FieldTree
 from kafkalab.ui.features.records.hex_view import HexView
@@ -126,7 +126,7 @@ class RecordDetail(QWidget):
         if content is not None:
             note = self._show_content(content, data or b"")
         else:
-            self.tree.show_tree({HEADERS: self.detail.headers, BATCH: _batch_facts(record)}.get(part, Node("", "")))
+            self.tree.show_tree({HEADERS: self.detail.headers, BATCH: _batch_facts(record)}.get(part, JsonNode("", "")))
             self._stack.setCurrentWidget(self.tree)
             note = {
                 VALUE: tr("The value is null. In a compacted topic this is a tombstone, which deletes its key."),
@@ -159,7 +159,7 @@ class RecordDetail(QWidget):
         return cut.format(count=format_count(TEXT_CHARACTERS)) if len(text) > TEXT_CHARACTERS else ""
 
 
-def _batch_facts(record: TopicRecord) -> Node:
+def _batch_facts(record: ListedRecord) -> JsonNode:
     batch = record.batch
     assert batch is not None, "the record was read from a log"
     sequence = (batch.base_sequence + record.offset - batch.base_offset) & SEQUENCE_MAX if batch.base_sequence >= 0 else -1
@@ -176,4 +176,4 @@ def _batch_facts(record: TopicRecord) -> Node:
         tr("sequence"): format_offset(sequence),
         "CRC-32C": f"{batch.crc:08x}",
     }
-    return Node("", "", children=tuple(Node(name, text) for name, text in facts.items()))
+    return JsonNode("", "", children=tuple(JsonNode(name, text) for name, text in facts.items()))

@@ -10,7 +10,7 @@ from PySide6.QtCore import QRect, Qt, Signal
 from PySide6.QtGui import QContextMenuEvent, QGuiApplication, QPainter
 from PySide6.QtWidgets import QMenu, QTreeWidget, QTreeWidgetItem
 
-from kafkalab.records.reading.shown import Node
+from kafkalab.records.reading.shown import JsonNode
 from kafkalab.records.search.syntax import member_path
 from kafkalab.ui.features.records.wording import plain_tip
 from kafkalab.ui.itemmodels.roles import Index, MonoRole, ToneRole
@@ -37,7 +37,7 @@ class FieldTree(QTreeWidget):
     def set_theme(self, theme: Theme) -> None:
         self._delegate.set_theme(theme)
 
-    def show_tree(self, root: Node) -> None:
+    def show_tree(self, root: JsonNode) -> None:
         """Show the children of ``root``, whose name is their field in a filter, or empty."""
         self.clear()
         self.setRootIsDecorated(any(child.size for child in root.children))
@@ -70,7 +70,7 @@ class FieldTree(QTreeWidget):
             self.menu_for(item).popup(event.globalPos())
 
 
-def _items(parent: Node, path: str) -> list[QTreeWidgetItem]:
+def _items(parent: JsonNode, path: str) -> list[QTreeWidgetItem]:
     items = []
     for node in parent.children:
         own_path = member_path(path, node.name) if path else ""

@@ -9,8 +9,8 @@ from typing import Any, Final, NamedTuple
 
 from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
 
-from kafkalab.records.reading.query import Query, Start, Status
-from kafkalab.records.reading.shown import Cell, Row
+from kafkalab.records.reading.query import RecordQuery, Start, Status
+from kafkalab.records.reading.shown import Row, ShownCell
 from kafkalab.records.record import Standing
 from kafkalab.records.times import format_time
 from kafkalab.ui.bridge.record_reader import RecordReader, RemoteListing
@@ -74,7 +74,7 @@ class RecordsModel(QAbstractTableModel):
     def cached_rows(self) -> int:
         return len(self._rows)
 
-    def open(self, query: Query | None) -> None:
+    def open(self, query: RecordQuery | None) -> None:
         """List another query's records, or none."""
         if self._next is not None:
             self._next.close()
@@ -222,7 +222,7 @@ class RecordsModel(QAbstractTableModel):
         return plain_tip(text, tr_message(line.row.problem) if index.column() in (KEY, VALUE) else "")
 
 
-def _runs(cell: Cell | None, tone: str) -> tuple[Run, ...]:
+def _runs(cell: ShownCell | None, tone: str) -> tuple[Run, ...]:
     if cell is None:
         return (("∅ null", "muted"),)
     return ((cell.before, "muted"), (cell.match, "match"), (cell.after, "muted")) if cell.match else ((cell.before, tone),)

@@ -10,7 +10,7 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QComboBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QVBoxLayout, QWidget
 
 from kafkalab.engine.common.ids import METADATA_TOPIC
-from kafkalab.records.reading.query import Query, Start
+from kafkalab.records.reading.query import RecordQuery, Start
 from kafkalab.records.search.syntax import narrowed
 from kafkalab.records.times import TimeError, parse_time
 from kafkalab.ui.bridge.record_reader import metadata_log_directory
@@ -124,7 +124,7 @@ class QueryBar(QWidget):
         self.search.insert(text)
         self.changed.emit()
 
-    def query(self) -> Query:
+    def query(self) -> RecordQuery:
         """:raises TimeError: when the position cannot be read."""
         for chooser in (self.key_format, self.value_format):
             chooser.set_topic(self.topic)
@@ -139,7 +139,7 @@ class QueryBar(QWidget):
             position = offset
         formats = self.key_format.choice(), self.value_format.choice()
         access, search = self._context.gateway.access(), self.search.text().strip()
-        return Query(
+        return RecordQuery(
             access.bootstrap_servers, self.topic, self.partition, start, position, search, *formats, self._directory(), access.security
         )
 

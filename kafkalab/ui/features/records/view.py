@@ -13,8 +13,8 @@ from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QVBoxLayout
 
 from kafkalab.engine.common.ids import METADATA_TOPIC
-from kafkalab.records.reading.query import Query, Start
-from kafkalab.records.record import OnWait, Progress, RecordSource, TopicRecord
+from kafkalab.records.reading.query import RecordQuery, Start
+from kafkalab.records.record import ListedRecord, OnWait, Progress, RecordSource
 from kafkalab.records.times import TimeError
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import wording
@@ -218,7 +218,7 @@ class RecordsView(StageView):
             if query.filter and records.rowCount() and not records.is_live and not self.table.selected_ranges():
                 self.table.selectRow(0)
 
-    def _why_empty(self, query: Query | None) -> str:
+    def _why_empty(self, query: RecordQuery | None) -> str:
         if self.records.is_busy:
             return tr("Searching…") if self.bar.search.text() else tr("Reading…")
         if query is not None:
@@ -249,7 +249,7 @@ class RecordsView(StageView):
             super().keyPressEvent(event)
 
 
-def _read(query: Query, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None) -> Iterator[TopicRecord]:
+def _read(query: RecordQuery, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None) -> Iterator[ListedRecord]:
     from kafkalab.records.sources import read_query  # Only an export needs the client and the decoders in this process.
 
     return read_query(query, cancel, progress, on_wait)

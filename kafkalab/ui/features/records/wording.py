@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from kafkalab.records.reading.query import Query, Start, Status
+from kafkalab.records.reading.query import RecordQuery, Start, Status
 from kafkalab.records.record import Standing
 from kafkalab.records.times import format_time
 from kafkalab.ui.language import tr, tr_message, translatable, trn
@@ -43,7 +43,7 @@ def plain_tip(*lines: str) -> str:
     return "\n".join(filter(None, lines))
 
 
-def summary(query: Query, status: Status, *, is_in_time_order: bool = True) -> str:
+def summary(query: RecordQuery, status: Status, *, is_in_time_order: bool = True) -> str:
     """How much was listed or searched, and which offsets had no record."""
     rows, passed, total = status.rows + status.tail_rows, format_count(status.passed), format_count(status.total)
     is_whole = status.passed >= status.total
@@ -65,7 +65,7 @@ def summary(query: Query, status: Status, *, is_in_time_order: bool = True) -> s
     return " · ".join(parts)
 
 
-def warning(query: Query, status: Status) -> str:
+def warning(query: RecordQuery, status: Status) -> str:
     """Why the list is not all that was asked for; empty if it is."""
     if status.waiting_for:
         return tr("Waiting for the cluster: {reason}").format(reason=tr_message(status.waiting_for))
@@ -83,7 +83,7 @@ def warning(query: Query, status: Status) -> str:
     return ""
 
 
-def why_empty(query: Query, status: Status) -> str:
+def why_empty(query: RecordQuery, status: Status) -> str:
     """What an empty table says when reading has ended."""
     if status.error or (status.problems and not status.total):
         return ""

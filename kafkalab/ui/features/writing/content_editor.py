@@ -10,7 +10,7 @@ from PySide6.QtGui import QTextOption
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPlainTextEdit, QVBoxLayout, QWidget
 
 from kafkalab.records.exact_json import json_beginning
-from kafkalab.records.formats import FormatChoice, Kind, decode_or_guess, open_format
+from kafkalab.records.formats import FormatChoice, FormatKind, decode_or_guess, open_format
 from kafkalab.records.formats.plain import HEX
 from kafkalab.records.writing.drafts import Content, Typed
 from kafkalab.ui.bridge.jobs import Job
@@ -40,12 +40,12 @@ def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
         decoded = decode_or_guess(open_format(choice), content)
         text, kind = decoded.text, decoded.choice.kind
         # The text of JSON is its bytes, and stays as it is. That of binary data is free to be indented.
-        if (kind.needs_file or kind is Kind.REGISTRY) and not content.endswith(text.encode()):
+        if (kind.needs_file or kind is FormatKind.REGISTRY) and not content.endswith(text.encode()):
             text = json_beginning(decoded.data, EDITED_LENGTH_MAX + 1, indent=2)
         line_break = "\r\n" if 0 < text.count("\r\n") == text.count("\n") else "\n"
         shown = Typed(text.replace(line_break, "\n"), decoded.choice)
         # Data that is decoded without a way back, such as Protobuf without a schema, names hex as its format.
-        if kind is Kind.HEX or _CHANGED_BY_QT.search(shown.text):
+        if kind is FormatKind.HEX or _CHANGED_BY_QT.search(shown.text):
             shown = Typed(HEX.decode(content).text, HEX.choice)
         if len(shown.text) <= EDITED_LENGTH_MAX:
             return _Loaded(content, shown, line_break, decoded.problem)
@@ -165,7 +165,7 @@ class ContentEditor(QWidget):
     def _change_format(self) -> None:
         loaded, typed = self._loaded, self._as_typed()
         # Hex is another view of the same bytes. Between other formats the text stays, which converts the content.
-        if loaded and typed.text == loaded.shown.text and Kind.HEX in (typed.choice.kind, loaded.shown.choice.kind):
+        if loaded and typed.text == loaded.shown.text and FormatKind.HEX in (typed.choice.kind, loaded.shown.choice.kind):
             self.load(None if self.null.isChecked() else loaded.content, typed.choice)
         self._edited()
 

@@ -9,7 +9,7 @@ from typing import Final
 from PySide6.QtCore import QEvent, QObject
 from PySide6.QtWidgets import QMenu, QPlainTextEdit, QPushButton, QSpinBox
 
-from kafkalab.records.formats import Kind
+from kafkalab.records.formats import FormatKind
 from kafkalab.records.writing.sending import Records
 from kafkalab.records.writing.templates import GENERATORS
 from kafkalab.ui.features.writing.job_dialog import row_of
@@ -55,7 +55,7 @@ class GenerateDialog(BulkDialog):
         self._target: QPlainTextEdit = self.record.value.text
         for part, editor in self._editors.items():
             kind = editor.format.choice().kind
-            first = _FIRST_TEMPLATES[part] if kind is Kind.TEXT or (part, kind) == ("value", Kind.JSON) else ""
+            first = _FIRST_TEMPLATES[part] if kind is FormatKind.TEXT or (part, kind) == ("value", FormatKind.JSON) else ""
             if text := context.saved.text(f"templates/{topic}/{part}", first):
                 editor.text.setPlainText(text)
             elif editor.format.choice().may_block:

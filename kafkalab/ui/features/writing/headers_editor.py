@@ -7,7 +7,7 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLineEdit, QPushButton, QScrollArea, QVBoxLayout, QWidget
 
-from kafkalab.records.formats import FormatChoice, Kind, guess
+from kafkalab.records.formats import FormatChoice, FormatKind, guess
 from kafkalab.records.formats.plain import HEX
 from kafkalab.records.record import Headers
 from kafkalab.records.writing.drafts import Content, Typed
@@ -29,7 +29,13 @@ class HeaderRow(QWidget):
         self.value = QLineEdit(placeholderText=tr("Value"), maxLength=2**24)
         self.value.setAccessibleName(tr("Value of the header"))
         self.kind = Chooser(tr("Format of the header"))
-        for title, kind in ((tr("Text"), Kind.TEXT), (tr("Hex"), Kind.HEX), ("int32", Kind.INT32), ("int64", Kind.INT64), ("null", "")):
+        for title, kind in (
+            (tr("Text"), FormatKind.TEXT),
+            (tr("Hex"), FormatKind.HEX),
+            ("int32", FormatKind.INT32),
+            ("int64", FormatKind.INT64),
+            ("null", ""),
+        ):
             self.kind.addItem(title, str(kind))
         self.kind.currentIndexChanged.connect(lambda: self.value.setEnabled(bool(self.kind.currentData())))
         self.remove_button = QPushButton("✕", autoDefault=False)
@@ -52,7 +58,7 @@ class HeaderRow(QWidget):
 
     def _typed(self) -> tuple[str, Typed | None]:
         kind = self.kind.currentData()
-        return self.name.text(), Typed(self.value.text(), FormatChoice(Kind(kind))) if kind else None
+        return self.name.text(), Typed(self.value.text(), FormatChoice(FormatKind(kind))) if kind else None
 
     def _show(self, content: bytes | None) -> None:
         if content is None:

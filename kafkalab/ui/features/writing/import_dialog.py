@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import NO_HEADER, ImportOptions, Layout, Matter, Refusal, Survey, names_in
+from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, RowLayout, Survey, names_in
 from kafkalab.records.times import format_time
 from kafkalab.records.writing.sending import Records
 from kafkalab.ui.bridge.jobs import Job
@@ -28,10 +28,10 @@ from kafkalab.ui.widgets.format_chooser import FormatChooser
 from kafkalab.ui.widgets.work_dialog import LatestCheck
 
 _LAYOUTS: Final = {
-    Layout.AUTO: translatable("Automatic"),
-    Layout.RECORDS: translatable("Records with key and value"),
-    Layout.VALUES: translatable("Each object or row is a value"),
-    Layout.LINES: translatable("Each line is a value"),
+    RowLayout.AUTO: translatable("Automatic"),
+    RowLayout.RECORDS: translatable("Records with key and value"),
+    RowLayout.VALUES: translatable("Each object or row is a value"),
+    RowLayout.LINES: translatable("Each line is a value"),
 }
 _ENCODINGS: Final = {
     "utf-8": "UTF-8, UTF-16",
@@ -107,7 +107,7 @@ class ImportDialog(BulkDialog):
             *(self.key_format.chosen, self.value_format.chosen, self.again_button.clicked),
         ):
             signal.connect(self._edited)
-        self._show_options(Survey(Layout.RECORDS))
+        self._show_options(Survey(RowLayout.RECORDS))
         self.reading.setText("")
         self.file.setFocus()
         self.resize(820, 600)
@@ -142,7 +142,7 @@ class ImportDialog(BulkDialog):
         self._check.soon()
 
     def _read(self) -> None:
-        def check(job: Job) -> tuple[Rows, Refusal | None]:
+        def check(job: Job) -> tuple[Rows, FileRefusal | None]:
             def progress(count: int) -> None:
                 job.check()
                 self.give_way()
@@ -155,7 +155,7 @@ class ImportDialog(BulkDialog):
                     limits = Limits.of_topic(client, topic, codec)
             try:
                 file.check(progress, limits)
-            except Refusal as error:
+            except FileRefusal as error:
                 # The records before it show how the file is read, which helps to find the right choice.
                 refusal = error
             return preview_rows(file.survey.preview, options.key_format, options.value_format), refusal
@@ -191,12 +191,12 @@ class ImportDialog(BulkDialog):
         self.say(tr("Checking the file: {count} records so far…").format(count=format_count(count)))
 
     def _show_options(self, survey: Survey) -> None:
-        self.form.setRowVisible(self._records_row, survey.layout is Layout.RECORDS)
-        self.form.setRowVisible(self._values_row, survey.layout is Layout.VALUES or bool(self.key_field.text()))
+        self.form.setRowVisible(self._records_row, survey.layout is RowLayout.RECORDS)
+        self.form.setRowVisible(self._values_row, survey.layout is RowLayout.VALUES or bool(self.key_field.text()))
         self.text_columns.setEnabled(survey.is_table)
         self.reading.setText(" ".join(map(tr_message, survey.description())))
 
-    def _show(self, file: RecordFile, rows: Rows, refusal: Refusal | None) -> None:
+    def _show(self, file: RecordFile, rows: Rows, refusal: FileRefusal | None) -> None:
         survey = file.survey
         self._show_options(survey)
         self.preview.show_rows(rows)

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from operator import itemgetter
 from typing import Final
 
-from kafkalab.records.formats import Format, FormatChoice, Kind, decode_or_guess, open_format
+from kafkalab.records.formats import Format, FormatChoice, FormatKind, decode_or_guess, open_format
 from kafkalab.records.formats.schema import brief
 from kafkalab.records.times import format_time
 from kafkalab.records.writing.producer import NewRecord
@@ -23,7 +23,7 @@ Rows = list[tuple[str, ...]]
 def preview_rows(records: Iterable[NewRecord], key_format: FormatChoice, value_format: FormatChoice) -> Rows:
     """Decodes the very bytes that would be sent, and so may block."""
     automatic = open_format(FormatChoice())
-    keys, values = (automatic if choice.kind is Kind.TEXT else open_format(choice) for choice in (key_format, value_format))
+    keys, values = (automatic if choice.kind is FormatKind.TEXT else open_format(choice) for choice in (key_format, value_format))
     return [
         (
             "" if record.partition is None else str(record.partition),

@@ -7,7 +7,7 @@ from dataclasses import replace
 from PySide6.QtWidgets import QCheckBox
 
 from kafkalab.records.formats import FormatChoice
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.times import format_time
 from kafkalab.records.writing.drafts import Draft
 from kafkalab.records.writing.sending import Sending
@@ -58,7 +58,7 @@ class WriteDialog(SendingDialog):
 class ResendDialog(WriteDialog):
     """Closes when the copy is written."""
 
-    def __init__(self, context: WindowContext, original: TopicRecord, key_format: FormatChoice, value_format: FormatChoice) -> None:
+    def __init__(self, context: WindowContext, original: ListedRecord, key_format: FormatChoice, value_format: FormatChoice) -> None:
         super().__init__(context, original.topic, original.partition)
         self._original = original
         self._is_partition_chosen = False

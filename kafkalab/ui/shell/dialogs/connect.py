@@ -9,7 +9,7 @@ from PySide6.QtCore import QSize
 from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QHBoxLayout, QVBoxLayout, QWidget
 
-from kafkalab.engine.client.security import PLAINTEXT, Access
+from kafkalab.engine.client.security import PLAINTEXT, ClusterAccess
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.connecting import OPEN_TIP, OWN_SECURITY_TIP, WayIn
 from kafkalab.ui.shell.dialogs.login_lines import LoginLines
@@ -24,7 +24,9 @@ SIZE_WITH_LOGIN: Final = QSize(1080, 440)
 class ConnectDialog(QDialog):
     """Shows the address for each kind of client, or what has to be set to get one."""
 
-    def __init__(self, parent: QWidget | None, ways: Sequence[WayIn], theme: Theme, *, is_open: bool, access: Access | None = None) -> None:
+    def __init__(
+        self, parent: QWidget | None, ways: Sequence[WayIn], theme: Theme, *, is_open: bool, access: ClusterAccess | None = None
+    ) -> None:
         """``is_open``: other machines can connect."""
         super().__init__(parent)
         self.setWindowTitle(tr("Connect a client"))

@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
-from kafkalab.engine.common.acls import AclOperation, Action, ResourceType
+from kafkalab.engine.common.acls import AclAction, AclOperation, ResourceType
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
@@ -21,8 +21,8 @@ from kafkalab.ui.features.access.verdicts import verdicts_of
 from kafkalab.ui.features.map.tips import client_tip
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
 from kafkalab.ui.shell.stage import CLUSTER
-from tests.support.live_window import LiveWindow, live
-from tests.support.raw_client import RawClient
+from tests.support.clients.raw_client import RawClient
+from tests.support.window.live_window import LiveWindow, live
 
 __all__ = ["live"]
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support propagateSizeHints", extend=True)
@@ -110,6 +110,8 @@ def test_acls_are_added_and_removed_and_the_card_shows_throttling(live: LiveWind
 
 @pytest.mark.parametrize("name", ["*", "", "a\nb", "x" * 300])
 def test_nodes_are_added_up_and_no_acl_is_proposed_for_a_misleading_name(name: str) -> None:
-    refusal = Refusal(Action("User:a", "127.0.0.1", AclOperation.READ, ResourceType.GROUP, name), "no_acl", None, "JoinGroup", "c", 2, 1, 5)
+    refusal = Refusal(
+        AclAction("User:a", "127.0.0.1", AclOperation.READ, ResourceType.GROUP, name), "no_acl", None, "JoinGroup", "c", 2, 1, 5
+    )
     (verdict,) = verdicts_of([RefusalsLevel(refusals=(refusal,), omitted=0)] * 2, None)
     assert (verdict.refusal.times, verdict.remedy) == (4, None)

@@ -12,8 +12,8 @@ from kafkalab import Lab
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.stage import GROUP, TOPIC, TOPICS
-from tests.support.administration import CONFIG, HOUR_MS, hourly_topic, offsets_of
-from tests.support.whole_program import Steps, User, use_program
+from tests.support.clients.administration import CONFIG, HOUR_MS, hourly_topic, offsets_of
+from tests.support.window.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.thorough]
 

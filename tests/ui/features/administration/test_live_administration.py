@@ -24,9 +24,9 @@ from kafkalab.ui.model.groups import group_words
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.stage import CLIENTS, GROUP, TOPIC, TOPICS
-from tests.support.administration import CONFIG, HOUR_MS, client_of, consumer, hourly_topic, offsets_of, write
-from tests.support.clicks import click_in_sidebar, click_tab
-from tests.support.live_window import LiveWindow, open_window
+from tests.support.clients.administration import CONFIG, HOUR_MS, client_of, consumer, hourly_topic, offsets_of, write
+from tests.support.window.clicks import click_in_sidebar, click_tab
+from tests.support.window.live_window import LiveWindow, open_window
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 

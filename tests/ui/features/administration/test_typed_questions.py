@@ -13,8 +13,8 @@ from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
 from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
-from tests.support.administration import client_of, hourly_topic, offsets_of
-from tests.support.live_window import LiveWindow
+from tests.support.clients.administration import client_of, hourly_topic, offsets_of
+from tests.support.window.live_window import LiveWindow
 from tests.ui.features.administration.test_live_administration import lab, live, settle
 
 __all__ = ["lab", "live"]

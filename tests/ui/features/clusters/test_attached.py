@@ -18,8 +18,8 @@ from kafkalab.ui.features.records.view import RecordsView
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.states import HealthLevel, NodeState
 from kafkalab.ui.shell.stage import CLIENTS, TOPIC
-from tests.support import apache_kafka
-from tests.support.whole_program import Steps, User, use_program
+from tests.support.apache import apache_kafka
+from tests.support.window.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300)]
 

@@ -14,7 +14,7 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.programs import Programs, ProgramSpec, ProgramState
 from kafkalab.ui.bridge.saved_clusters import Switch
-from tests.support.whole_program import Steps, User, use_program
+from tests.support.window.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300)]
 

@@ -24,7 +24,7 @@ from kafkalab.ui.features.clusters.forms import AttachForm
 from kafkalab.ui.shell.dialogs.connect import ConnectDialog
 from kafkalab.ui.shell.dialogs.login_lines import LoginLines
 from kafkalab.ui.shell.stage import TOPIC
-from tests.support.whole_program import Steps, User, use_program
+from tests.support.window.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300), pytest.mark.expects_warnings]
 

@@ -10,12 +10,12 @@ from pytestqt.qtbot import QtBot
 from shiboken6 import isValid
 
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.log.dir_lock import DirLock
+from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.clusters.forms import AttachForm, DeleteForm, DuplicateForm, NewClusterForm, RenameForm
 from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
 from kafkalab.ui.model.links import Link
-from tests.support.whole_program import Steps, User, use_program
+from tests.support.window.whole_program import Steps, User, use_program
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.timeout(300)]
 

@@ -10,7 +10,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QInputDialog, QMenu, QTabBar, QTreeView
 
 from kafkalab import Lab
-from kafkalab.records.formats import FormatChoice, Kind
+from kafkalab.records.formats import FormatChoice, FormatKind
 from kafkalab.records.reading.shown import TEXT_CHARACTERS
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import detail
@@ -18,8 +18,8 @@ from kafkalab.ui.features.records.model import FIRST_ROWS, KEY, TIME, VALUE
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.records_focus import focus_of, show_records
 from kafkalab.ui.shell.stage import CLUSTER, TOPIC
-from tests.support.live_window import open_window
-from tests.support.sample_records import orders, produce
+from tests.support.clients.sample_records import orders, produce
+from tests.support.window.live_window import open_window
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
@@ -242,7 +242,7 @@ def test_records_are_decoded_and_searched_by_a_schema(live, view, tmp_path):
     produce(live.lab, "readings", [{"value": b"\x0e"}, {"value": b"\x3c"}, {"value": b"\xff"}])
     live.wait(lambda: "readings" in live.context.cluster.topics)
     show_records(live.context, "readings")
-    view.bar.value_format.choose(FormatChoice(Kind.AVRO, str(schema)))
+    view.bar.value_format.choose(FormatChoice(FormatKind.AVRO, str(schema)))
     assert texts(live, view, VALUE)[0] == "▲ ff"
     enter(view.bar.search, "value.degrees > 20")
     assert list(map(json.loads, texts(live, view, VALUE))) == [{"degrees": 30}]

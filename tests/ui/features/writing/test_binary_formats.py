@@ -3,10 +3,10 @@
 import msgpack
 import pytest
 
-from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress, open_format
+from kafkalab.records.formats import FormatChoice, FormatKind, RegistryAddress, open_format
 from kafkalab.ui.widgets.format_chooser import ASK_REGISTRY, FormatChooser
 from kafkalab.ui.widgets.schema_dialogs import RegistryDialog
-from tests.support.schema_registry import registry as registry
+from tests.support.fakes.schema_registry import registry as registry
 from tests.ui.features.writing.test_editors import WAIT_MS, bytes_of
 from tests.ui.features.writing.test_editors import editor as editor
 from tests.ui.features.writing.test_editors import settings as settings
@@ -18,8 +18,8 @@ pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 @pytest.mark.parametrize(
     ("content", "kind", "typed", "edited"),
     [
-        (msgpack.packb({"n": 1}), Kind.MESSAGE_PACK, '{"n": 2}', msgpack.packb({"n": 2})),
-        (b"\x08\x01\x12\x03abc", Kind.HEX, "08 02 12 03 61 62 63", b"\x08\x02\x12\x03abc"),
+        (msgpack.packb({"n": 1}), FormatKind.MESSAGE_PACK, '{"n": 2}', msgpack.packb({"n": 2})),
+        (b"\x08\x01\x12\x03abc", FormatKind.HEX, "08 02 12 03 61 62 63", b"\x08\x02\x12\x03abc"),
     ],
     ids=["MessagePack", "Protobuf"],
 )
@@ -36,10 +36,10 @@ def test_a_format_that_only_reads_is_not_offered_for_writing(qtbot, store):
     qtbot.addWidget(reading)
     qtbot.addWidget(writing)
     reading.set_topic("t")
-    reading.activated.emit(reading.findData(Kind.PROTOBUF_FIELDS.value))
+    reading.activated.emit(reading.findData(FormatKind.PROTOBUF_FIELDS.value))
     writing.set_topic("t")
-    assert (store.choice("t", "value").kind, writing.choice().kind) == (Kind.PROTOBUF_FIELDS, Kind.HEX)
-    assert writing.findData(Kind.PROTOBUF_FIELDS.value) == -1
+    assert (store.choice("t", "value").kind, writing.choice().kind) == (FormatKind.PROTOBUF_FIELDS, FormatKind.HEX)
+    assert writing.findData(FormatKind.PROTOBUF_FIELDS.value) == -1
 
 
 def test_a_topics_subject_is_found_in_its_context(qtbot, store, registry):

@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import QMimeData
 from PySide6.QtTest import QTest
 
-from kafkalab.records.formats import FormatChoice, Kind, RegistryAddress
+from kafkalab.records.formats import FormatChoice, FormatKind, RegistryAddress
 from kafkalab.records.writing.drafts import Draft
 from kafkalab.ui.bridge.jobs import Jobs
 from kafkalab.ui.bridge.saved_items import SavedItems
@@ -62,7 +62,7 @@ def test_an_edit_changes_no_other_byte(qtbot, editor, content, typed):
     assert bytes_of(qtbot, editor) == b"x" + content
 
 
-@pytest.mark.parametrize(("kind", "text", "content"), [(Kind.HEX, "34 32", b"42"), (Kind.INT16, "42", b"\0\x2a")])
+@pytest.mark.parametrize(("kind", "text", "content"), [(FormatKind.HEX, "34 32", b"42"), (FormatKind.INT16, "42", b"\0\x2a")])
 def test_hex_shows_the_same_bytes_and_other_formats_convert(qtbot, editor, kind, text, content):
     editor.load(b"42", FormatChoice())
     assert bytes_of(qtbot, editor) == b"42"
@@ -110,7 +110,7 @@ def test_a_schema_is_chosen_and_remembered_for_its_topic_but_no_password(qtbot, 
     store.set_registry(RegistryAddress("http://registry.invalid", "app", "secret"))
 
     later = FormatStore(None, settings, store.jobs, "own")
-    assert other.choice() == later.choice("orders", "value") == FormatChoice(Kind.PROTOBUF, str(path), "B")
+    assert other.choice() == later.choice("orders", "value") == FormatChoice(FormatKind.PROTOBUF, str(path), "B")
     assert later.choice("payments", "value") == FormatChoice(
         registry=RegistryAddress("http://registry.invalid", "app"), subject="payments-value"
     )

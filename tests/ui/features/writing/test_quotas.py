@@ -9,12 +9,12 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import Cancelled
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.records.reading import logs
-from kafkalab.records.reading.query import Query
+from kafkalab.records.reading.query import RecordQuery
 from kafkalab.ui.features.writing import sending_dialog
 from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
-from tests.support.live_window import live as live
-from tests.support.our_tools import run_tool
+from tests.support.clients.our_tools import run_tool
 from tests.support.waiting import wait_for
+from tests.support.window.live_window import live as live
 from tests.ui.features.writing.test_writing import click, opened, produce, select_new_topic
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
@@ -56,7 +56,7 @@ def test_reading_says_so_and_can_be_stopped(live):
         told.append(reason)
         cancel.set()
 
-    with logs.open_logs(Query(live.lab.bootstrap_servers, "read"), cancel, on_wait) as source, pytest.raises(Cancelled):
+    with logs.open_logs(RecordQuery(live.lab.bootstrap_servers, "read"), cancel, on_wait) as source, pytest.raises(Cancelled):
         source.fetch(0, 0, 10_000)
     assert told[0].startswith("A quota slows this client")
 

@@ -11,7 +11,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMessageBox, QPushButton
 
 from kafkalab import Lab
-from kafkalab.records.formats import FormatChoice, Kind
+from kafkalab.records.formats import FormatChoice, FormatKind
 from kafkalab.ui.features.writing import sending_dialog
 from kafkalab.ui.features.writing.export_dialog import ExportDialog
 from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
@@ -23,11 +23,11 @@ from kafkalab.ui.shell.records_focus import focus_of, show_records
 from kafkalab.ui.shell.stage import TOPIC
 from kafkalab.ui.widgets.format_chooser import ASK_REGISTRY
 from kafkalab.ui.widgets.schema_dialogs import RegistryDialog
-from tests.support.consuming import read_to_end, take
-from tests.support.live_window import live as live
-from tests.support.live_window import open_window
-from tests.support.schema_registry import registry as registry
+from tests.support.clients.consuming import read_to_end, take
+from tests.support.fakes.schema_registry import registry as registry
 from tests.support.thorough import thorough
+from tests.support.window.live_window import live as live
+from tests.support.window.live_window import open_window
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
@@ -144,7 +144,7 @@ def test_mistakes_and_refusals_lose_nothing_that_was_typed(live):
     select_new_topic(live, "compacted", 2, config={"cleanup.policy": "compact"})
     dialog = opened(live, "records.write", WriteDialog)
     form = dialog.record
-    form.value.format.choose(FormatChoice(Kind.JSON))
+    form.value.format.choose(FormatChoice(FormatKind.JSON))
     QTest.keyClicks(form.value.text, '{"a": 1')
     live.wait(lambda: "line 1, column 8" in form.value.problem.text())
     assert submit(live, dialog).startswith("Value: Not JSON")

@@ -24,7 +24,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import CONFIG_CLIENT_METRICS, ConfigRecord
 from kafkalab.engine.record.compression import Codec, compress
 from kafkalab.engine.telemetry.levels import ClientMetric, PushedMetrics
-from tests.support.otlp_writer import metric, metrics_data
+from tests.support.clients.otlp_writer import metric, metrics_data
 
 INTERVAL_MS = 10_000
 DEFAULT_INTERVAL_MS = 300_000

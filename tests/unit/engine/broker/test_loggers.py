@@ -15,7 +15,7 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.recording_sink import RecordingSink
+from tests.support.fakes.recording_sink import RecordingSink
 from tests.unit.engine.broker.asking import ask
 
 LOGGER = 8

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalab.engine.broker.quotas import accounts
-from kafkalab.engine.broker.quotas.accounts import FETCH, PRODUCE, Accounts
+from kafkalab.engine.broker.quotas.accounts import FETCH, PRODUCE, QuotaAccounts
 from kafkalab.engine.broker.quotas.meters import Rate, TokenBucket, Windows
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.metadata.image import MetadataImage, QuotaEntityKey
@@ -24,10 +24,10 @@ BY_PRECEDENCE: list[QuotaEntityKey] = [
 ]
 
 
-def accounts_with(quotas: dict[QuotaEntityKey, dict[str, float]]) -> Accounts:
+def accounts_with(quotas: dict[QuotaEntityKey, dict[str, float]]) -> QuotaAccounts:
     image = MetadataImage()
     image.client_quotas = quotas
-    return Accounts(BrokerConfig({}), image)
+    return QuotaAccounts(BrokerConfig({}), image)
 
 
 @pytest.mark.parametrize("first", range(len(BY_PRECEDENCE)))

@@ -16,7 +16,7 @@ from kafkalab.engine.common.ids import INTERNAL_TOPICS, OFFSETS_TOPIC, TRANSACTI
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import TopicCreationFailed
-from tests.support.logged_events import LoggingSink
+from tests.support.fakes.logged_events import LoggingSink
 
 TOO_FEW = (Errors.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition 3 time(s).")
 

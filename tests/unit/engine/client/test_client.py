@@ -17,7 +17,7 @@ from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.fake_broker import FakeBroker
+from tests.support.fakes.fake_broker import FakeBroker
 
 ORDERS = TopicPartition("orders", 0)
 

@@ -16,7 +16,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Sending
-from tests.support.fake_broker import FakeBroker
+from tests.support.fakes.fake_broker import FakeBroker
 from tests.support.message_types import own_fields
 
 DAY_MS = 86_400_000

@@ -7,11 +7,11 @@ import pytest
 from kafkalab import Lab
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import ClientError
-from kafkalab.engine.cluster.attached.survey import Survey
+from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.cluster.attached.topics import survey_topics
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import PartitionKey
-from tests.support.fake_broker import FakeBroker
+from tests.support.fakes.fake_broker import FakeBroker
 from tests.support.waiting import wait_for
 
 
@@ -25,7 +25,7 @@ def test_an_attached_cluster_has_the_elr_of_all_pages() -> None:
             wait_for(
                 lambda: all(one.isr == (1,) for topic in client.metadata().topics.values() for one in topic.partitions), "broker 2 has left"
             )
-            survey_topics(survey := Survey(client, None), client.metadata(), {}, {})
+            survey_topics(survey := BrokerSurvey(client, None), client.metadata(), {}, {})
     assert [survey.levels[PartitionKey(name, index)].elr for name, count in sizes.items() for index in range(count)] == [(2,)] * 8
 
 
@@ -33,4 +33,4 @@ def test_a_cursor_that_does_not_move_ends_the_reading() -> None:
     page = {"next_cursor": {"topic_name": "a", "partition_index": 1}}
     broker = FakeBroker({ApiKey.DESCRIBE_TOPIC_PARTITIONS: lambda _: page})
     with broker, KafkaClient(lambda: [broker.address], "test") as client, pytest.raises(ClientError, match="repeats a page"):
-        Survey(client, None).describe_topics(["a"])
+        BrokerSurvey(client, None).describe_topics(["a"])

@@ -13,9 +13,9 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.apache_kafka import CLUSTER_ID, free_port
-from tests.support.lab_nodes import LabNodes
-from tests.support.raw_client import RawClient
+from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
+from tests.support.clients.raw_client import RawClient
+from tests.support.clusters.lab_nodes import LabNodes
 
 OPEN = {"authorizer.class.name": STANDARD_AUTHORIZER, "allow.everyone.if.no.acl.found": "true"}
 

@@ -18,7 +18,7 @@ from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
-from tests.support.fake_broker import FakeBroker
+from tests.support.fakes.fake_broker import FakeBroker
 
 BATCH = build_batch([Record(0, 1, None, b"ready")])
 

@@ -20,7 +20,7 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.states import NodeState
-from tests.support.fake_broker import FakeBroker
+from tests.support.fakes.fake_broker import FakeBroker
 
 
 def _metadata(port: int) -> dict[str, Any]:

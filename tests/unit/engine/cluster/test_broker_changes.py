@@ -12,11 +12,11 @@ from kafkalab.engine.cluster import host
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.evacuation import plan_evacuation
 from kafkalab.engine.cluster.lab import Lab
-from kafkalab.engine.cluster.layout import ClusterPlan, plan, with_broker, without_node
-from kafkalab.engine.cluster.listeners import plan_listeners
-from kafkalab.engine.cluster.ports import propose_port
+from kafkalab.engine.cluster.plan.layout import ClusterPlan, plan, with_broker, without_node
+from kafkalab.engine.cluster.plan.listeners import plan_listeners
+from kafkalab.engine.cluster.plan.ports import propose_port
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey, PartitionKey, PartitionLevel
-from tests.support.steady_load import Load, check
+from tests.support.clients.steady_load import Load, check
 
 QUICK = {"broker.heartbeat.interval.ms": 100, "offsets.topic.num.partitions": 1}
 

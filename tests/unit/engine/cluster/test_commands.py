@@ -7,7 +7,7 @@ import pytest
 import kafkalab
 from kafkalab.engine.cluster.command import Call, NodeId, command, commands_of
 from kafkalab.engine.cluster.commands import COMMANDS, ForwardedCommands, call, parse_order
-from kafkalab.engine.cluster.host_process import HOST_CALLS
+from kafkalab.engine.cluster.remote.host_process import HOST_CALLS
 
 
 class Added:

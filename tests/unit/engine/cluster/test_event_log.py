@@ -20,15 +20,15 @@ from kafkalab import Lab
 from kafkalab.engine import telemetry
 from kafkalab.engine.cluster import event_log
 from kafkalab.engine.cluster.event_log import PARTITION_LINES_MAX, EventLog
-from kafkalab.engine.cluster.log_format import LineFormatter
 from kafkalab.engine.cluster.options import Isolation
+from kafkalab.engine.cluster.processes.log_format import LineFormatter
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.rebalances import MemberStep
 from kafkalab.engine.telemetry.wording.voice import Voice
 from kafkalab.ui.language import ENGLISH, use_language
 from kafkalab.ui.model.cluster import ClusterModel
-from tests.support.logged_events import log_event
+from tests.support.fakes.logged_events import log_event
 from tests.support.waiting import wait_for
 
 FORGED = "a\n2030-01-01 00:00:00,000 ERROR b\r\x1b[2J\x85\u2028\u202e"

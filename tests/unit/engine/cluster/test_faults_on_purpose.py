@@ -13,9 +13,9 @@ from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
 from kafkalab.engine.telemetry.events import BrokerUnfenced, ClockJumped, Event, LinkCut, LinkHealed, LinkImpaired
-from kafkalab.engine.telemetry.hub import Reader
+from kafkalab.engine.telemetry.hub import HubSubscription
 from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel, LinksKey, LinksLevel, LinkState
-from tests.support.fake_nodes import FakeCluster
+from tests.support.fakes.fake_nodes import FakeCluster
 
 
 @pytest.fixture
@@ -32,11 +32,11 @@ def host(cluster: FakeCluster, tmp_path: Path) -> Iterator[ClusterHost]:
 
 
 @pytest.fixture
-def told(host: ClusterHost) -> Reader:
+def told(host: ClusterHost) -> HubSubscription:
     return host.hub.open_reader()
 
 
-def events(reader: Reader) -> list[Event]:
+def events(reader: HubSubscription) -> list[Event]:
     return reader.drain(10_000)[0]
 
 
@@ -45,7 +45,7 @@ def links(host: ClusterHost) -> tuple[LinkState, ...]:
     return level.links if isinstance(level, LinksLevel) else ()
 
 
-def test_only_the_two_ends_of_a_cut_link_are_told(host: ClusterHost, cluster: FakeCluster, told: Reader) -> None:
+def test_only_the_two_ends_of_a_cut_link_are_told(host: ClusterHost, cluster: FakeCluster, told: HubSubscription) -> None:
     host.isolate(1, 2)
     both = {LinkFault(1, 2, is_cut=True), LinkFault(2, 1, is_cut=True)}
     assert set(cluster.runners[1].link_faults) == set(cluster.runners[2].link_faults) == both
@@ -55,7 +55,7 @@ def test_only_the_two_ends_of_a_cut_link_are_told(host: ClusterHost, cluster: Fa
     assert isinstance(cut, LinkCut) and (cut.source, cut.target, cut.both_ways, cut.node_id) == (1, 2, True, -1)
 
 
-def test_one_way_is_one_direction(host: ClusterHost, cluster: FakeCluster, told: Reader) -> None:
+def test_one_way_is_one_direction(host: ClusterHost, cluster: FakeCluster, told: HubSubscription) -> None:
     host.cut(1, "clients")
     assert cluster.runners[1].link_faults == (LinkFault(1, CLIENTS, is_cut=True),)
     host.cut("clients", 2)
@@ -73,7 +73,9 @@ def test_a_node_can_be_isolated_from_all_others_at_once(host: ClusterHost, clust
     assert len(cluster.runners[103].link_faults) == 2
 
 
-def test_what_is_wrong_with_one_link_adds_up_and_is_taken_back_by_nothing(host: ClusterHost, cluster: FakeCluster, told: Reader) -> None:
+def test_what_is_wrong_with_one_link_adds_up_and_is_taken_back_by_nothing(
+    host: ClusterHost, cluster: FakeCluster, told: HubSubscription
+) -> None:
     host.delay(1, 2, 100, 20)
     host.slow(1, 2, 1_000, one_way=True)
     host.lose(2, 1, 0.25, one_way=True)
@@ -89,7 +91,7 @@ def test_what_is_wrong_with_one_link_adds_up_and_is_taken_back_by_nothing(host: 
     assert cluster.runners[1].link_faults == ()
 
 
-def test_healing_takes_one_link_those_of_one_or_all(host: ClusterHost, cluster: FakeCluster, told: Reader) -> None:
+def test_healing_takes_one_link_those_of_one_or_all(host: ClusterHost, cluster: FakeCluster, told: HubSubscription) -> None:
     host.isolate(1, 2)
     host.isolate(1, 3)
     host.cut(2, 3)
@@ -135,7 +137,7 @@ def test_what_makes_no_sense_is_refused(host: ClusterHost) -> None:
     assert links(host) == ()
 
 
-def test_a_clock_jumps_and_its_jumps_add_up(host: ClusterHost, cluster: FakeCluster, told: Reader) -> None:
+def test_a_clock_jumps_and_its_jumps_add_up(host: ClusterHost, cluster: FakeCluster, told: HubSubscription) -> None:
     host.jump_clock(2, 3_600)
     assert cluster.runners[2].clock_offset_ms == 3_600_000
     assert host.hub.levels()[ClockKey(2)] == ClockLevel(offset_seconds=3_600.0)
@@ -147,7 +149,9 @@ def test_a_clock_jumps_and_its_jumps_add_up(host: ClusterHost, cluster: FakeClus
     assert jumps == [(2, 3_600, 3_600.0), (2, -3_600.5, -0.5), (2, 0.5, 0.0)]
 
 
-def test_events_of_a_node_whose_clock_is_wrong_stand_where_they_happened(host: ClusterHost, cluster: FakeCluster, told: Reader) -> None:
+def test_events_of_a_node_whose_clock_is_wrong_stand_where_they_happened(
+    host: ClusterHost, cluster: FakeCluster, told: HubSubscription
+) -> None:
     host.jump_clock(101, 3_600)
     events(told)
     now_ms = time.time() * 1000

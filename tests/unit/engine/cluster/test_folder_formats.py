@@ -15,9 +15,9 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
 from tests.support.archives import unpack
-from tests.support.consuming import take
-from tests.support.our_tools import run_tool
-from tests.support.raw_client import RawClient
+from tests.support.clients.consuming import take
+from tests.support.clients.our_tools import run_tool
+from tests.support.clients.raw_client import RawClient
 from tests.support.waiting import wait_for
 
 FOLDERS = sorted((Path(__file__).parent / "folders").glob("format-*.tar.xz"))

@@ -16,10 +16,10 @@ import pytest
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError
 from kafkalab.engine.cluster.host import MANY_LOGS, ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.ports import is_port_free
+from kafkalab.engine.cluster.plan.ports import is_port_free
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
-from kafkalab.engine.telemetry.hub import Reader
+from kafkalab.engine.telemetry.hub import HubSubscription
 from kafkalab.engine.telemetry.levels import (
     BrokerKey,
     BrokerLevel,
@@ -33,7 +33,7 @@ from kafkalab.engine.telemetry.levels import (
     TopicKey,
     TopicLevel,
 )
-from tests.support.fake_nodes import FakeCluster, FakeRunner
+from tests.support.fakes.fake_nodes import FakeCluster, FakeRunner
 
 
 @pytest.fixture
@@ -65,7 +65,7 @@ def test_brokers_with_many_logs_wait_for_an_active_controller(
     waited: list[list[int]] = []
     open_reader = host.hub.open_reader
 
-    def opened(**options: int) -> Reader:
+    def opened(**options: int) -> HubSubscription:
         waited.append([runner.spec.node_id for runner in cluster.lives])
         # A new active controller reports the brokers that it knows.
         level = BrokerLevel(broker_epoch=7, fenced=False, in_controlled_shutdown=False, address="127.0.0.1:1", rack=None)

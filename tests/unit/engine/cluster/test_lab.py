@@ -11,10 +11,10 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import Lab
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, RequestRefused
-from kafkalab.engine.cluster.ports import is_port_free
+from kafkalab.engine.cluster.plan.ports import is_port_free
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodeStarted, PartitionChanged
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel
-from tests.support.consuming import take
+from tests.support.clients.consuming import take
 
 QUICK = {"broker.session.timeout.ms": 1_500, "broker.heartbeat.interval.ms": 300}
 WAIT_S = 60.0

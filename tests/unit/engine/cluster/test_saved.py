@@ -11,14 +11,14 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.layout import remembered_plan
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.plan.layout import remembered_plan
+from kafkalab.engine.cluster.plan.settings import node_settings
 from kafkalab.engine.cluster.saved.library import Library
 from kafkalab.engine.cluster.saved.presets import PRESETS
-from kafkalab.engine.cluster.settings import node_settings
 from kafkalab.engine.common.config import definition_of
-from kafkalab.engine.log.dir_lock import DirLock
-from tests.support.steady_load import Load, check
+from kafkalab.engine.log.disk.dir_lock import DirLock
+from tests.support.clients.steady_load import Load, check
 
 
 @pytest.fixture(scope="module")

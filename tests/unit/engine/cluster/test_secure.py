@@ -16,8 +16,8 @@ from kafkalab.engine.client.errors import ClientError
 from kafkalab.engine.client.login import CODE_LINES, Login
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.layout import remembered_plan
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.plan.layout import remembered_plan
 from kafkalab.engine.cluster.saved.folders import copy_cluster, delete_cluster
 from kafkalab.engine.cluster.secure.folder import AUTHORITY_KEY_FILE, FOLDER_NAME
 from kafkalab.engine.cluster.secure.keys import Keys, password_of

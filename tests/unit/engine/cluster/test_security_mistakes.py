@@ -8,15 +8,15 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.listeners import plan_listeners
+from kafkalab.engine.cluster.plan.listeners import plan_listeners
+from kafkalab.engine.cluster.plan.settings import node_settings, read_settings
 from kafkalab.engine.cluster.secure.setup import SecuritySetup
-from kafkalab.engine.cluster.settings import node_settings, read_settings
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.tls.stores import read_key, read_trusted
 from kafkalab.tools.config_hints import config_hint
 from kafkalab.tools.config_resources import Resource
-from tests.support.secured_listeners import AUTHORITY, SECRET
+from tests.support.clusters.secured_listeners import AUTHORITY, SECRET
 
 pytestmark = pytest.mark.expects_warnings
 

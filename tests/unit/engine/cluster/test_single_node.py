@@ -11,7 +11,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.single_node import single_node_spec
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.endpoints import Endpoint
-from kafkalab.engine.log.meta_properties import META_PROPERTIES_FILE, MetaProperties
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.server.node_spec import NodeSpec
 
 QUICK_START = {

@@ -18,7 +18,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.config.definition import ConfigSource
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.administration import CONFIG, client_of, consumer, hourly_topic, offsets_of, until
+from tests.support.clients.administration import CONFIG, client_of, consumer, hourly_topic, offsets_of, until
 
 
 @pytest.fixture(scope="module")

@@ -10,11 +10,11 @@ import pytest
 from kafkalab import Lab
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.security import ClientSecurity
-from kafkalab.engine.cluster.settings import read_settings
+from kafkalab.engine.cluster.plan.settings import read_settings
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.providers import fill_variables
-from tests.support.our_tools import run_tool
-from tests.support.secured_listeners import HOST, SECRET, jaas
+from tests.support.clients.our_tools import run_tool
+from tests.support.clusters.secured_listeners import HOST, SECRET, jaas
 
 PACKAGE = "org.apache.kafka.common.config.provider"
 PROVIDERS = {

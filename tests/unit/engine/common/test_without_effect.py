@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 import kafkalab.engine
-from kafkalab.engine.cluster.listeners import LISTENER_KEYS
-from kafkalab.engine.cluster.settings import OWNED_KEYS
+from kafkalab.engine.cluster.plan.listeners import LISTENER_KEYS
+from kafkalab.engine.cluster.plan.settings import OWNED_KEYS
 from kafkalab.engine.common.config import (
     BROKER_CONFIGS,
     GROUP_CONFIGS,

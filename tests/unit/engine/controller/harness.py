@@ -22,7 +22,7 @@ from kafkalab.engine.metadata.loader import MetadataLoader
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import MetadataRecord, decode_record
-from tests.support.recording_sink import RecordingSink
+from tests.support.fakes.recording_sink import RecordingSink
 
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk"
 

@@ -15,7 +15,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import BrokerRegistrationChangeRecord, PartitionChangeRecord, RegisterBrokerRecord
 from kafkalab.engine.telemetry.events import BrokerFenced, BrokerRegistered, BrokerUnfenced, PartitionChanged
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, PartitionKey, PartitionLevel
-from tests.support.logged_events import log_event
+from tests.support.fakes.logged_events import log_event
 from tests.unit.engine.controller.harness import ControllerHarness
 
 

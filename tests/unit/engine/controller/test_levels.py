@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.controller.partition_change import Circumstances, Target, partition_change
+from kafkalab.engine.controller.partition_change import Circumstances, PartitionTarget, partition_change
 from kafkalab.engine.metadata.image import PartitionRegistration
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import LEADER_UNCHANGED
@@ -71,7 +71,7 @@ def test_a_smaller_isr_increments_the_leader_epoch_below_a_level(level: int, rai
     given = Circumstances(is_acceptable=lambda _: True, metadata_version=level)
 
     def leader_after(isr: tuple[int, ...], before: PartitionRegistration) -> Any:
-        record = partition_change(DIRECTORY, 0, before, given, Target(isr=isr))
+        record = partition_change(DIRECTORY, 0, before, given, PartitionTarget(isr=isr))
         assert record is not None
         return record.leader
 

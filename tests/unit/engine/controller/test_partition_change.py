@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from kafkalab.engine.controller.partition_change import Circumstances, Election, Target, completed, election_kind, partition_change
+from kafkalab.engine.controller.partition_change import Circumstances, Election, PartitionTarget, completed, election_kind, partition_change
 from kafkalab.engine.metadata.image import PartitionRegistration
 from kafkalab.engine.protocol.metadata_records import LEADER_UNCHANGED, NO_LEADER, PartitionChangeRecord
 
@@ -37,7 +37,7 @@ def change(
         elr_enabled=elr,
         directory_of_new=lambda broker_id: uuid.UUID(int=broker_id),
     )
-    return partition_change(TOPIC_ID, 0, partition, given, Target(**target), election)
+    return partition_change(TOPIC_ID, 0, partition, given, PartitionTarget(**target), election)
 
 
 def changed(partition: PartitionRegistration, **how: Any) -> PartitionRegistration:

@@ -13,14 +13,14 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.transaction import transitions
 from kafkalab.engine.coordinator.transaction.markers import NO_LEADER, RETRY_MS, MarkerSender
-from kafkalab.engine.coordinator.transaction.transitions import Producer
+from kafkalab.engine.coordinator.transaction.transitions import ProducerIdAndEpoch
 from kafkalab.engine.protocol.transactions_topic import TransactionLogValue
 
 A, B, C = (TopicPartition("orders", partition) for partition in range(3))
 
 
 def prepared(*partitions: TopicPartition, producer_id: int = 7, is_commit: bool = True) -> TransactionLogValue:
-    value = transitions.new_producer(Producer(producer_id, 0), timeout_ms=60_000, now_ms=1)
+    value = transitions.new_producer(ProducerIdAndEpoch(producer_id, 0), timeout_ms=60_000, now_ms=1)
     value = transitions.add_partitions(value, partitions, version=2, now_ms=2)
     return transitions.prepare_end(value, is_commit=is_commit, version=2, now_ms=3)
 

@@ -13,7 +13,7 @@ from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC, TopicPartition
 from kafkalab.engine.common.time import ManualClock
-from kafkalab.engine.coordinator.transaction import Producer, TransactionCoordinator
+from kafkalab.engine.coordinator.transaction import ProducerIdAndEpoch, TransactionCoordinator
 from kafkalab.engine.metadata.image import MetadataDelta
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
@@ -22,14 +22,14 @@ from kafkalab.engine.protocol.transactions_topic import TransactionLogKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.events import TransactionTimedOut
 from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS, TransactionKey, TransactionLevel
-from tests.support.recording_sink import RecordingSink
+from tests.support.fakes.recording_sink import RecordingSink
 from tests.unit.engine.broker.asking import ask
 from tests.unit.engine.coordinator.lab import FakeLog
 from tests.unit.engine.coordinator.lab import Lab as GroupLab
 
 PARTITIONS = 4
-FIRST = Producer(1_000, 0)
-NEW = Producer(-1, -1)
+FIRST = ProducerIdAndEpoch(1_000, 0)
+NEW = ProducerIdAndEpoch(-1, -1)
 ORDERS = [{"name": "orders", "partitions": [0, 1]}]
 
 
@@ -111,7 +111,7 @@ class Lab:
             respond(codec.decode_response(ApiKey.WRITE_TXN_MARKERS, 2, encoded))
         return [marker for body, _ in markers for marker in body["markers"]]
 
-    def init(self, name: str | None = "t", *, timeout_ms: int = 60_000, version: int = 5, before: Producer = NEW) -> Any:
+    def init(self, name: str | None = "t", *, timeout_ms: int = 60_000, version: int = 5, before: ProducerIdAndEpoch = NEW) -> Any:
         body = {
             "transactional_id": name,
             "transaction_timeout": timeout_ms,
@@ -120,7 +120,7 @@ class Lab:
         }
         return ask(self.services, ApiKey.INIT_PRODUCER_ID, version, body)
 
-    def add(self, producer: Producer, *, version: int = 3, name: str = "t", topics: Any = None) -> dict[TopicPartition, int]:
+    def add(self, producer: ProducerIdAndEpoch, *, version: int = 3, name: str = "t", topics: Any = None) -> dict[TopicPartition, int]:
         """The error of each partition, as a client gets it."""
         body = {
             "v3_and_below_transactional_id": name,
@@ -130,7 +130,9 @@ class Lab:
         }
         return errors(ask(self.services, ApiKey.ADD_PARTITIONS_TO_TXN, version, body).results_by_topic_v3_and_below)
 
-    def end(self, producer: Producer, *, is_commit: bool = True, version: int = 5, name: str = "t") -> tuple[int, Producer]:
+    def end(
+        self, producer: ProducerIdAndEpoch, *, is_commit: bool = True, version: int = 5, name: str = "t"
+    ) -> tuple[int, ProducerIdAndEpoch]:
         body = {
             "transactional_id": name,
             "producer_id": producer.producer_id,
@@ -138,7 +140,7 @@ class Lab:
             "committed": is_commit,
         }
         answer = ask(self.services, ApiKey.END_TXN, version, body)
-        return answer.error_code, Producer(*(getattr(answer, field, -1) for field in ("producer_id", "producer_epoch")))
+        return answer.error_code, ProducerIdAndEpoch(*(getattr(answer, field, -1) for field in ("producer_id", "producer_epoch")))
 
     def describe(self, name: str = "t") -> Any:
         return ask(self.services, ApiKey.DESCRIBE_TRANSACTIONS, 0, {"transactional_ids": [name]}).transaction_states[0]
@@ -170,7 +172,7 @@ def test_a_transaction_over_the_wire() -> None:
     assert (described.transaction_state, described.transaction_timeout, described.producer_id) == ("Ongoing", 60_000, FIRST.producer_id)
     assert described.transaction_start_time == lab.clock.wall_ms()
     assert [(topic.topic, topic.partitions) for topic in described.topics] == [("orders", (0, 1))]
-    assert lab.end(FIRST) == (Errors.NONE, Producer(FIRST.producer_id, 1))
+    assert lab.end(FIRST) == (Errors.NONE, ProducerIdAndEpoch(FIRST.producer_id, 1))
     assert lab.describe().transaction_state == "PrepareCommit"
     (marker,) = lab.write_markers()
     assert (marker["producer_epoch"], marker["coordinator_epoch"], marker["transaction_version"]) == (1, 3, 2)
@@ -187,8 +189,8 @@ def test_every_version_of_init_producer_id(version: int) -> None:
     assert lab.init(version=version, timeout_ms=900_000).producer_epoch == 1
     if version >= 3:
         fenced = Errors.PRODUCER_FENCED if version >= 4 else Errors.INVALID_PRODUCER_EPOCH
-        assert lab.init(version=version, before=Producer(5, 0)).error_code == fenced
-        assert lab.init(version=version, before=Producer(5, -1)).error_code == Errors.INVALID_REQUEST
+        assert lab.init(version=version, before=ProducerIdAndEpoch(5, 0)).error_code == fenced
+        assert lab.init(version=version, before=ProducerIdAndEpoch(5, -1)).error_code == Errors.INVALID_REQUEST
 
 
 @pytest.mark.parametrize("version", range(4))
@@ -198,9 +200,9 @@ def test_zombies_and_strangers_cannot_add_partitions(version: int) -> None:
     lab.init()
     fenced = Errors.PRODUCER_FENCED if version >= 2 else Errors.INVALID_PRODUCER_EPOCH
     for epoch in (0, 2, -1):
-        assert lab.add(Producer(FIRST.producer_id, epoch), version=version) == both(fenced)
-    assert lab.add(Producer(5, 1), version=version) == both(Errors.INVALID_PRODUCER_ID_MAPPING)
-    current = Producer(FIRST.producer_id, 1)
+        assert lab.add(ProducerIdAndEpoch(FIRST.producer_id, epoch), version=version) == both(fenced)
+    assert lab.add(ProducerIdAndEpoch(5, 1), version=version) == both(Errors.INVALID_PRODUCER_ID_MAPPING)
+    current = ProducerIdAndEpoch(FIRST.producer_id, 1)
     assert lab.add(current, version=version, name="unknown") == both(Errors.INVALID_PRODUCER_ID_MAPPING)
     assert lab.add(current, version=version, name="") == both(Errors.INVALID_REQUEST)
     assert lab.add(current, version=version, topics=[{"name": "orders", "partitions": [0, 9]}]) == {
@@ -247,20 +249,20 @@ def test_every_version_of_end_txn(version: int) -> None:
     lab = Lab()
     lab.init()
     lab.add(FIRST)
-    after = Producer(FIRST.producer_id, 1) if version >= 5 else Producer(-1, -1)
+    after = ProducerIdAndEpoch(FIRST.producer_id, 1) if version >= 5 else ProducerIdAndEpoch(-1, -1)
     assert lab.end(FIRST, version=version) == (Errors.NONE, after)
     (marker,) = lab.write_markers()
     assert (marker["producer_epoch"], marker["transaction_version"]) == ((1, 2) if version >= 5 else (0, 0))
     fenced = Errors.PRODUCER_FENCED if version >= 2 else Errors.INVALID_PRODUCER_EPOCH
-    assert lab.end(Producer(FIRST.producer_id, 9), version=version)[0] == fenced
+    assert lab.end(ProducerIdAndEpoch(FIRST.producer_id, 9), version=version)[0] == fenced
     assert lab.end(FIRST, version=version, name="")[0] == Errors.INVALID_REQUEST
 
 
 def test_requests_wait_for_a_new_producer_id() -> None:
     lab = Lab()
-    answers: list[tuple[Errors, Producer | None]] = []
+    answers: list[tuple[Errors, ProducerIdAndEpoch | None]] = []
 
-    def answer(error: Errors, producer: Producer | None) -> None:
+    def answer(error: Errors, producer: ProducerIdAndEpoch | None) -> None:
         answers.append((error, producer))
 
     lab.unanswered_ids = []
@@ -271,7 +273,11 @@ def test_requests_wait_for_a_new_producer_id() -> None:
     late(None)
     first(7)
     second(8)
-    assert answers == [(Errors.COORDINATOR_LOAD_IN_PROGRESS, None), (Errors.NONE, Producer(7, 0)), (Errors.NONE, Producer(7, 1))]
+    assert answers == [
+        (Errors.COORDINATOR_LOAD_IN_PROGRESS, None),
+        (Errors.NONE, ProducerIdAndEpoch(7, 0)),
+        (Errors.NONE, ProducerIdAndEpoch(7, 1)),
+    ]
 
 
 def test_open_transactions_time_out() -> None:
@@ -351,7 +357,7 @@ def test_transactions_can_be_filtered() -> None:
         lab.init(name)
     lab.add(FIRST, name="a-1")
     lab.clock.advance(1_000)
-    lab.add(Producer(1_002, 0), name="b-1")
+    lab.add(ProducerIdAndEpoch(1_002, 0), name="b-1")
     assert lab.names(version=0) == {"a-1", "a-2", "b-1"}
     assert lab.names(state_filters=["Ongoing", "CompleteAbort"]) == {"a-1", "b-1"}
     assert lab.names(producer_id_filters=[1_001, 5]) == {"a-2"}

@@ -9,7 +9,7 @@ import pytest
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.coordinator.transaction.states import VALID_PREVIOUS, TransactionState
-from kafkalab.engine.coordinator.transaction.transitions import Producer, partitions_of, producer_of
+from kafkalab.engine.coordinator.transaction.transitions import ProducerIdAndEpoch, partitions_of, producer_of
 from kafkalab.engine.protocol.transactions_topic import TransactionLogValue
 from tests.unit.engine.coordinator.test_transactions import Lab
 
@@ -24,15 +24,15 @@ class World:
     def __init__(self, seed: int) -> None:
         self.rng = Random(seed)
         self.lab = Lab()
-        self.producers: dict[str, list[Producer]] = {name: [] for name in NAMES}
+        self.producers: dict[str, list[ProducerIdAndEpoch]] = {name: [] for name in NAMES}
         self.seen: dict[str, TransactionLogValue] = {}
 
     def step(self) -> None:
         lab, rng = self.lab, self.rng
         name = rng.choice(NAMES)
         known = self.producers[name][-3:]
-        producer = rng.choice(known) if known else Producer(1, 0)
-        after: Producer | None = None
+        producer = rng.choice(known) if known else ProducerIdAndEpoch(1, 0)
+        after: ProducerIdAndEpoch | None = None
         match rng.randrange(9):
             case 0:
                 after = lab.init(name, rng.choice((None, producer)))[1]

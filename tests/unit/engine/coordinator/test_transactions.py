@@ -17,11 +17,11 @@ from kafkalab.engine.coordinator.runtime import CoordinatorRuntime
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.coordinator.transaction.shard import WAIT_MS, WAITING_MAX, AddedPartitions, TransactionShard
 from kafkalab.engine.coordinator.transaction.states import VALID_PREVIOUS, TransactionState
-from kafkalab.engine.coordinator.transaction.transitions import EPOCH_MAX, Producer, partitions_of, producer_of
+from kafkalab.engine.coordinator.transaction.transitions import EPOCH_MAX, ProducerIdAndEpoch, partitions_of, producer_of
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS, TransactionLogKey, TransactionLogValue
 from kafkalab.engine.telemetry.hub import NullSink
-from tests.support.recording_sink import RecordingSink
+from tests.support.fakes.recording_sink import RecordingSink
 from tests.unit.engine.coordinator.lab import FakeLog
 
 ORDERS = TopicPartition("orders", 0)
@@ -103,7 +103,7 @@ class Lab:
             new_producer_id = self.next_id
             self.next_id += 1
 
-        def answer(error: Errors, producer: Producer | None) -> None:
+        def answer(error: Errors, producer: ProducerIdAndEpoch | None) -> None:
             answers.append((error, producer))
 
         try:
@@ -114,22 +114,24 @@ class Lab:
             return error.error, None
         return answers[0] if answers else NOT_ANSWERED
 
-    def init(self, name: str = "t", expected: Producer | None = None) -> tuple[Errors | None, Producer | None]:
+    def init(self, name: str = "t", expected: ProducerIdAndEpoch | None = None) -> tuple[Errors | None, ProducerIdAndEpoch | None]:
         return self._ask("init_producer", name, timeout_ms=60_000, expected=expected)
 
-    def add(self, producer: Producer, *partitions: TopicPartition, name: str = "t") -> Errors | None:
+    def add(self, producer: ProducerIdAndEpoch, *partitions: TopicPartition, name: str = "t") -> Errors | None:
         """None as long as the request waits."""
         answers = self.add_later(producer, *partitions, name=name)
         return answers[0] if answers else None
 
-    def add_later(self, producer: Producer, *partitions: TopicPartition, name: str = "t") -> list[Errors]:
+    def add_later(self, producer: ProducerIdAndEpoch, *partitions: TopicPartition, name: str = "t") -> list[Errors]:
         """A list that gets the answer."""
         answers: list[Errors] = []
         added = AddedPartitions(producer, frozenset(partitions or (ORDERS,)), self.version, answers.append)
         self.runtime.run(0, lambda shard: shard.add_partitions(name, added))
         return answers
 
-    def end(self, producer: Producer, *, is_commit: bool = True, name: str = "t") -> tuple[Errors | None, Producer | None]:
+    def end(
+        self, producer: ProducerIdAndEpoch, *, is_commit: bool = True, name: str = "t"
+    ) -> tuple[Errors | None, ProducerIdAndEpoch | None]:
         return self._ask("end_transaction", name, producer, is_commit=is_commit, version=self.version)
 
     def write_markers(self) -> None:
@@ -137,7 +139,7 @@ class Lab:
         for name, value in prepared:
             self.runtime.run(0, partial(TransactionShard.complete, transactional_id=name, prepared=value))
 
-    def exhaust(self, name: str = "t") -> Producer:
+    def exhaust(self, name: str = "t") -> ProducerIdAndEpoch:
         """A producer with the last epoch that clients get."""
         producer = self.init(name)[1]
         assert producer is not None
@@ -148,32 +150,32 @@ class Lab:
 
 def test_a_transaction_from_its_first_partition_to_its_last_marker() -> None:
     lab = Lab()
-    assert lab.init() == (Errors.NONE, Producer(1_000, 0))
+    assert lab.init() == (Errors.NONE, ProducerIdAndEpoch(1_000, 0))
     assert lab.state() is TransactionState.EMPTY
-    assert lab.add(Producer(1_000, 0), ORDERS) is Errors.NONE
+    assert lab.add(ProducerIdAndEpoch(1_000, 0), ORDERS) is Errors.NONE
     lab.clock.advance(5)
-    assert lab.add(Producer(1_000, 0), MORE) is Errors.NONE
+    assert lab.add(ProducerIdAndEpoch(1_000, 0), MORE) is Errors.NONE
     assert partitions_of(lab.value()) == {ORDERS, MORE}
     assert lab.value().transaction_start_timestamp_ms == 1_700_000_000_000
-    assert lab.end(Producer(1_000, 0)) == (Errors.NONE, Producer(1_000, 1))
+    assert lab.end(ProducerIdAndEpoch(1_000, 0)) == (Errors.NONE, ProducerIdAndEpoch(1_000, 1))
     assert lab.state() is TransactionState.PREPARE_COMMIT
     ((name, value),) = lab.prepared
-    assert (name, producer_of(value), partitions_of(value)) == ("t", Producer(1_000, 1), {ORDERS, MORE})
+    assert (name, producer_of(value), partitions_of(value)) == ("t", ProducerIdAndEpoch(1_000, 1), {ORDERS, MORE})
     assert lab.init() == (Errors.CONCURRENT_TRANSACTIONS, None)
     lab.write_markers()
     assert lab.state() is TransactionState.COMPLETE_COMMIT
     assert not partitions_of(lab.value())
-    assert lab.add(Producer(1_000, 1)) is Errors.NONE, "the next transaction, in the next epoch"
+    assert lab.add(ProducerIdAndEpoch(1_000, 1)) is Errors.NONE, "the next transaction, in the next epoch"
 
 
 def test_a_new_producer_fences_the_one_before() -> None:
     lab = Lab()
     _, old = lab.init()
     _, new = lab.init()
-    assert old is not None and new == Producer(old.producer_id, old.epoch + 1)
+    assert old is not None and new == ProducerIdAndEpoch(old.producer_id, old.epoch + 1)
     assert lab.add(old) is Errors.PRODUCER_FENCED
     assert lab.end(old) == (Errors.PRODUCER_FENCED, None)
-    assert lab.add(Producer(5, 0)) is Errors.INVALID_PRODUCER_ID_MAPPING
+    assert lab.add(ProducerIdAndEpoch(5, 0)) is Errors.INVALID_PRODUCER_ID_MAPPING
     assert lab.add(new, name="unknown") is Errors.INVALID_PRODUCER_ID_MAPPING
 
 
@@ -188,19 +190,19 @@ def test_a_new_producer_aborts_the_transaction_of_the_one_before() -> None:
     lab.write_markers()
     assert lab.end(old) == (Errors.INVALID_TXN_STATE, None)
     assert lab.state() is TransactionState.COMPLETE_ABORT
-    assert lab.init() == (Errors.NONE, Producer(old.producer_id, old.epoch + 2))
+    assert lab.init() == (Errors.NONE, ProducerIdAndEpoch(old.producer_id, old.epoch + 2))
 
 
 def test_a_producer_that_continues_after_an_error_says_what_it_had() -> None:
     lab = Lab()
     _, first = lab.init()
     assert first is not None
-    second = Producer(first.producer_id, 1)
+    second = ProducerIdAndEpoch(first.producer_id, 1)
     assert lab.init(expected=first) == (Errors.NONE, second)
     assert lab.init(expected=first) == (Errors.NONE, second), "a repetition, whose first response was lost"
-    assert lab.init(expected=second)[1] == Producer(first.producer_id, 2)
+    assert lab.init(expected=second)[1] == ProducerIdAndEpoch(first.producer_id, 2)
     assert lab.init(expected=first) == (Errors.PRODUCER_FENCED, None)
-    assert lab.init(expected=Producer(7, 0)) == (Errors.PRODUCER_FENCED, None)
+    assert lab.init(expected=ProducerIdAndEpoch(7, 0)) == (Errors.PRODUCER_FENCED, None)
 
 
 def test_the_end_of_a_transaction_may_be_asked_for_again() -> None:
@@ -208,7 +210,7 @@ def test_the_end_of_a_transaction_may_be_asked_for_again() -> None:
     _, producer = lab.init()
     assert producer is not None
     lab.add(producer)
-    after = Producer(producer.producer_id, producer.epoch + 1)
+    after = ProducerIdAndEpoch(producer.producer_id, producer.epoch + 1)
     assert lab.end(producer) == (Errors.NONE, after)
     assert lab.end(producer) == (Errors.CONCURRENT_TRANSACTIONS, None)
     assert lab.end(producer, is_commit=False) == (Errors.CONCURRENT_TRANSACTIONS, None)
@@ -216,7 +218,7 @@ def test_the_end_of_a_transaction_may_be_asked_for_again() -> None:
     assert lab.end(producer) == (Errors.NONE, after)
     assert lab.end(producer, is_commit=False) == (Errors.INVALID_TXN_STATE, None)
     assert lab.end(after) == (Errors.INVALID_TXN_STATE, None), "the next transaction has no partition yet"
-    assert lab.end(after, is_commit=False) == (Errors.NONE, Producer(producer.producer_id, producer.epoch + 2))
+    assert lab.end(after, is_commit=False) == (Errors.NONE, ProducerIdAndEpoch(producer.producer_id, producer.epoch + 2))
 
 
 def test_requests_wait_for_the_record_before() -> None:
@@ -268,13 +270,13 @@ def test_when_the_epochs_are_used_up_the_producer_gets_another_id() -> None:
     last = lab.exhaust()
     lab.add(last)
     error, after = lab.end(last)
-    assert (error, after) == (Errors.NONE, Producer(1_001, 0))
-    assert producer_of(lab.prepared[0][1]) == Producer(last.producer_id, EPOCH_MAX), "its markers fence the last epoch"
+    assert (error, after) == (Errors.NONE, ProducerIdAndEpoch(1_001, 0))
+    assert producer_of(lab.prepared[0][1]) == ProducerIdAndEpoch(last.producer_id, EPOCH_MAX), "its markers fence the last epoch"
     lab.write_markers()
     assert producer_of(lab.value()) == after
     assert lab.end(last) == (Errors.NONE, after), "asked again"
     last = lab.exhaust("other")
-    assert lab.init("other")[1] == Producer(1_003, 0)
+    assert lab.init("other")[1] == ProducerIdAndEpoch(1_003, 0)
 
 
 def test_a_leader_asks_whether_its_partition_belongs_to_the_transaction() -> None:
@@ -338,8 +340,8 @@ def test_clients_without_transaction_version_2_keep_their_epoch() -> None:
         assert producer_of(lab.value()) == producer
         assert lab.end(producer, is_commit=is_commit) == (Errors.NONE, producer), "asked again"
         assert lab.end(producer, is_commit=not is_commit) == (Errors.INVALID_TXN_STATE, None)
-    assert lab.end(Producer(producer.producer_id, 5)) == (Errors.PRODUCER_FENCED, None)
-    assert lab.end(Producer(5, 0)) == (Errors.INVALID_PRODUCER_ID_MAPPING, None)
+    assert lab.end(ProducerIdAndEpoch(producer.producer_id, 5)) == (Errors.PRODUCER_FENCED, None)
+    assert lab.end(ProducerIdAndEpoch(5, 0)) == (Errors.INVALID_PRODUCER_ID_MAPPING, None)
     assert lab.end(producer, name="unknown") == (Errors.INVALID_PRODUCER_ID_MAPPING, None)
 
 
@@ -349,10 +351,10 @@ def test_without_transaction_version_2_a_new_producer_fences_the_one_before() ->
     assert old is not None
     lab.add(old)
     assert lab.init() == (Errors.CONCURRENT_TRANSACTIONS, None)
-    assert producer_of(lab.prepared[0][1]) == Producer(old.producer_id, old.epoch + 1), "the epoch of the markers"
+    assert producer_of(lab.prepared[0][1]) == ProducerIdAndEpoch(old.producer_id, old.epoch + 1), "the epoch of the markers"
     lab.write_markers()
     assert lab.end(old) == (Errors.PRODUCER_FENCED, None)
-    assert lab.init()[1] == Producer(old.producer_id, old.epoch + 2)
+    assert lab.init()[1] == ProducerIdAndEpoch(old.producer_id, old.epoch + 2)
 
 
 def test_a_cluster_without_transaction_versions_writes_records_that_earlier_ones_read() -> None:

@@ -14,10 +14,10 @@ import pytest
 from kafkalab.engine.common.ids import TopicPartition, uuid_to_text
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.log import Log
-from kafkalab.engine.log.manager import LogManager
-from kafkalab.engine.log.meta_properties import MetaProperties
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
+from kafkalab.engine.log.files.meta_properties import MetaProperties
+from kafkalab.engine.log.manager.manager import LogManager
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import iter_records
 from kafkalab.engine.telemetry.hub import NullSink
 from tests.support.archives import unpack

@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.log import Log
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.log.reader import (
     LogDirReader,
     OffsetEntry,
@@ -23,7 +24,6 @@ from kafkalab.engine.log.reader import (
     read_time_index,
     read_transaction_index,
 )
-from kafkalab.engine.log.storage import StorageError
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.control import ControlType, encode_end_transaction_marker, encode_key
 from tests.unit.engine.log.conftest import TP, OpenLog

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.engine.log.storage import FileStorage, StorageError
+from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.metadata.bootstrap import BOOTSTRAP_FILE, bootstrap_file_content, read_bootstrap_file
 from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord, MetadataRecord
 

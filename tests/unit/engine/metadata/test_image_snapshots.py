@@ -6,7 +6,7 @@ import uuid
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.metadata.image import CONFIG_BROKER, CONFIG_TOPIC, ConfigResource, MetadataDelta, MetadataImage
 from kafkalab.engine.metadata.image_writer import image_records
 from kafkalab.engine.metadata.loader import MetadataLoader

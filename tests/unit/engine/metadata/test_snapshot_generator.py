@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.time import ManualClock
-from kafkalab.engine.log.storage import DataFile, FileStorage
+from kafkalab.engine.log.disk.storage import DataFile, FileStorage
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.metadata.image_writer import image_records
 from kafkalab.engine.metadata.loader import MetadataLoader

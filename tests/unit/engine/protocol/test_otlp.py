@@ -15,7 +15,7 @@ from kafkalab.engine.protocol.otlp import (
     read_metrics,
 )
 from kafkalab.engine.telemetry.levels import ClientMetric
-from tests.support.otlp_writer import field, metric, metrics_data
+from tests.support.clients.otlp_writer import field, metric, metrics_data
 
 
 def test_gauges_and_sums_are_read() -> None:

@@ -26,7 +26,7 @@ from kafkalab.engine.raft import (
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import LeaderState
 from kafkalab.engine.record.batch import STAMP_BYTES, iter_headers, stamp
-from tests.support.recording_sink import RecordingSink
+from tests.support.fakes.recording_sink import RecordingSink
 
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk"
 

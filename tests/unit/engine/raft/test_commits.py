@@ -12,8 +12,8 @@ from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.faulty_storage import FaultyStorage
-from kafkalab.engine.log.log import Log
+from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.raft import CommittedBatch, CommittedSnapshot
 from kafkalab.engine.raft.commits import READ_BYTES_MAX, RECORDS_PER_TURN_MAX, CommitFeed
 from kafkalab.engine.raft.metadata_log import values_batch

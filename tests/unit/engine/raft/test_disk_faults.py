@@ -12,15 +12,15 @@ from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.faulty_storage import FaultyStorage
-from kafkalab.engine.log.log import Log
+from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.raft import ElectionState, FileQuorumStateStore, RaftConfig, RaftNode
 from kafkalab.engine.raft.quorum_state_store import QUORUM_STATE_FILE
 from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
-from tests.support.quorum_requests import partition_request
+from tests.support.clusters.quorum_requests import partition_request
 from tests.unit.engine.raft.simulation import CLUSTER_ID, World
 
 # Disk failures are logged.

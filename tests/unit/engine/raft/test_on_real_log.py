@@ -10,8 +10,8 @@ import pytest
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.log import Log
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import iter_headers
 from kafkalab.engine.telemetry.events import LogTruncated
 from tests.unit.engine.raft.simulation import World

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.raft import ElectionState, RaftState
 from kafkalab.engine.raft.states import FollowerState, ResignedState, UnattachedState
 from kafkalab.engine.raft.voters import VoterKey

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
-from kafkalab.engine.log.faulty_storage import FaultyStorage
-from kafkalab.engine.log.storage import FileStorage, StorageError
+from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
+from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.raft import ElectionState, FileQuorumStateStore, QuorumStateError
 from kafkalab.engine.raft.quorum_state_store import QUORUM_STATE_FILE, decode_quorum_state
 

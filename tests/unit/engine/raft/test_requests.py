@@ -13,7 +13,7 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.raft import RaftNode, messages
 from kafkalab.engine.raft.metadata_log import MANY_RECORDS, committed_batches, values_batch
-from tests.support.quorum_requests import partition_request
+from tests.support.clusters.quorum_requests import partition_request
 from tests.unit.engine.raft.simulation import CLUSTER_ID, World
 
 

@@ -15,8 +15,8 @@ from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.faulty_storage import FaultyStorage
-from kafkalab.engine.log.log import Log
+from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.raft import RaftConfig
 from kafkalab.engine.raft.snapshot_fetcher import CHECKED_PER_TURN_MAX, SnapshotFetcher

@@ -11,8 +11,8 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC, METADATA_TOPIC_ID
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.log import Log
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
+from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.raft import RaftConfig, RaftNode

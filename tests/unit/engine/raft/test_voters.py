@@ -14,7 +14,7 @@ from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.raft import messages
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import LeaderState
-from tests.support.quorum_requests import partition_request
+from tests.support.clusters.quorum_requests import partition_request
 from tests.unit.engine.raft.dynamic import LISTENER, DynamicWorld
 from tests.unit.engine.raft.simulation import CLUSTER_ID
 

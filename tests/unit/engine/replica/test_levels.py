@@ -8,10 +8,10 @@ from typing import cast
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.producer_state import ProducerState
-from kafkalab.engine.log.segment import SegmentInfo
+from kafkalab.engine.log.producers.producer_state import ProducerState
+from kafkalab.engine.log.segments.segment import SegmentInfo
 from kafkalab.engine.replica.levels import ReplicaLevels, segments_level
-from kafkalab.engine.replica.partition import Partition
+from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import (
     LEVEL_INTERVAL_MS,
@@ -108,7 +108,7 @@ def test_all_nodes_are_sampled_at_the_same_times() -> None:
     heard = Heard(clock)
     for node_id, marked_ms in ((1, 0.1), (2, 120.0), (3, 249.0)):
         clock.advance(marked_ms - clock.now_ms())
-        ReplicaLevels(node_id=node_id, clock=clock, sink=heard).mark(cast(Partition, FakePartition()))
+        ReplicaLevels(node_id=node_id, clock=clock, sink=heard).mark(cast(HostedPartition, FakePartition()))
         clock.advance(LEVEL_INTERVAL_MS)
     assert heard.offsets == [(50.0, 7), (150.0, 7), (250.0, 7)]
     clock.advance(SEGMENTS_INTERVAL_MS)
@@ -120,10 +120,10 @@ def test_segments_and_offsets_are_sampled_at_the_same_time() -> None:
     heard = Heard(clock)
     levels = ReplicaLevels(node_id=1, clock=clock, sink=heard)
     partition = FakePartition()
-    levels.mark(cast(Partition, partition))
+    levels.mark(cast(HostedPartition, partition))
     clock.advance(SEGMENTS_INTERVAL_MS - 1)
     partition.log.log_end_offset = 8
-    levels.mark(cast(Partition, partition))
+    levels.mark(cast(HostedPartition, partition))
     clock.advance(1)
     assert heard.offsets[-1] == heard.segments[-1] == (SEGMENTS_INTERVAL_MS, 8)
     clock.advance(2 * SEGMENTS_INTERVAL_MS)

@@ -8,8 +8,8 @@ from typing import Any, cast
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.directories import LogDirectories
-from kafkalab.engine.log.manager import LogManager
+from kafkalab.engine.log.manager.directories import LogDirectories
+from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.replica.log_dirs import ReplicaInfo, describe_log_dirs
 
 FIRST, SECOND, BROKEN = (Path(f"/disk-{number}") for number in (1, 2, 3))

@@ -14,12 +14,12 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.manager import LogManager
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
+from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.record.batch import Record, build_batch, iter_records
 from kafkalab.engine.replica.assignments import ASSIGNMENTS_PER_REQUEST_MAX, DirectoryAssignments
-from kafkalab.engine.replica.moves import SLICE_BYTES, ReplicaMoves
-from kafkalab.engine.replica.partition import Partition
+from kafkalab.engine.replica.moves import SLICE_BYTES, LogDirMoves
+from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.replica.quota import ReplicationQuota
 from kafkalab.engine.telemetry.hub import NullSink
 
@@ -75,7 +75,7 @@ class Setting:
         self.ids = {path: uuid.UUID(int=50 + number) for number, path in enumerate(self.dirs)}
         self.clock = ManualClock()
         self.controller = Controller()
-        self.moved: list[Partition] = []
+        self.moved: list[HostedPartition] = []
         self.bytes_per_second = 1 << 60
         self.begin()
 
@@ -84,12 +84,12 @@ class Setting:
         self.manager.load()
         self.assignments = DirectoryAssignments(node_id=1, clock=self.clock, channel=self.controller, broker_epoch=lambda: 9)
         self.quota = ReplicationQuota(self.clock, lambda: self.bytes_per_second, sample_count=11, sample_ms=1_000.0)
-        self.moves = ReplicaMoves(
+        self.moves = LogDirMoves(
             clock=self.clock, log_manager=self.manager, assignments=self.assignments, on_moved=self.moved.append, quota=self.quota
         )
         log = self.manager.get_or_create(TP, TOPIC_ID, LogConfig(segment_bytes=5_000))
         host = SimpleNamespace(mark_changed=lambda partition: None, brokers=None, lag_time_max_ms=0.0)
-        self.partition = Partition(TP, TOPIC_ID, 1, log, host, high_watermark=0)
+        self.partition = HostedPartition(TP, TOPIC_ID, 1, log, host, high_watermark=0)
         self.moves.resume(self.partition)
 
     def append(self, count: int, epoch: int = 0) -> None:

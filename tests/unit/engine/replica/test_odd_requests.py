@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.log.epochs import LeaderEpochs
+from kafkalab.engine.log.partition.epochs import LeaderEpochs
 from kafkalab.engine.protocol.apis import ApiKey
 from tests.unit.engine.replica.world import Answer, World
 

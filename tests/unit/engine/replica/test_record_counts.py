@@ -9,7 +9,7 @@ import pytest
 from kafkalab.engine.replica import record_counts
 from kafkalab.engine.replica.levels import segments_level
 from kafkalab.engine.replica.record_counts import RecordCounts
-from tests.unit.engine.log.test_cleaner import House
+from tests.unit.engine.log.compaction.test_cleaner import House
 
 
 def write(house: House, records: int, keys: int) -> None:

@@ -19,7 +19,7 @@ from kafkalab.engine.record.batch import Record as Written
 from kafkalab.engine.record.batch import build_batch
 from kafkalab.engine.replica.deletion import delete_records
 from kafkalab.engine.replica.following import append_as_follower
-from kafkalab.engine.replica.partition import Partition
+from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.telemetry.events import LogTruncated
 from tests.unit.engine.replica.world import World
 
@@ -261,14 +261,14 @@ def test_kafka_14704_a_diverging_follower_takes_no_high_watermark_before_it_has_
     for value in (b"x", b"y", b"z"):
         write(world, 2, value)
     marks: list[tuple[int, bool]] = []
-    follow = Partition.follow_high_watermark
+    follow = HostedPartition.follow_high_watermark
 
-    def watched(partition: Partition, leader_high_watermark: int) -> None:
+    def watched(partition: HostedPartition, leader_high_watermark: int) -> None:
         follow(partition, leader_high_watermark)
         if partition.node_id == 1:
             marks.append((partition.high_watermark, world.values(1, TOPIC)[1:2] == [b"only 1"]))
 
-    monkeypatch.setattr(Partition, "follow_high_watermark", watched)
+    monkeypatch.setattr(HostedPartition, "follow_high_watermark", watched)
     world.mend()
     world.settle(2_000)
     assert world.values(1, TOPIC) == [b"a", b"x", b"y", b"z"]

@@ -10,7 +10,7 @@ import pytest
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.replica import reader
-from kafkalab.engine.replica.partition import Partition
+from kafkalab.engine.replica.partition import HostedPartition
 from tests.unit.engine.replica.world import World
 
 TOPIC = "wide"
@@ -34,7 +34,7 @@ def test_a_fetch_looks_only_at_changed_partitions(world: World, monkeypatch: pyt
     looked: list[int] = []
     note = reader.note_follower_fetch
 
-    def counted(partition: Partition, *args: Any) -> int:
+    def counted(partition: HostedPartition, *args: Any) -> int:
         looked.append(partition.topic_partition.partition)
         return note(partition, *args)
 

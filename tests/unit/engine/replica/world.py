@@ -29,8 +29,8 @@ from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.engine.log.manager import LogManager
-from kafkalab.engine.log.storage import Done, FileStorage
+from kafkalab.engine.log.disk.storage import Done, FileStorage
+from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
@@ -48,8 +48,8 @@ from kafkalab.engine.protocol.metadata_records import (
 )
 from kafkalab.engine.record.batch import Record, build_batch, iter_records
 from kafkalab.engine.replica.manager import ReplicaManager
-from kafkalab.engine.replica.partition import Partition
-from tests.support.recording_sink import RecordingSink
+from kafkalab.engine.replica.partition import HostedPartition
+from tests.support.fakes.recording_sink import RecordingSink
 
 LISTENER = "PLAINTEXT"
 
@@ -190,7 +190,7 @@ class Broker:
 
         self.world.clock.call_later(self.world.sync_ms, synced)
 
-    def partition(self, tp: tuple[str, int]) -> Partition:
+    def partition(self, tp: tuple[str, int]) -> HostedPartition:
         partition = self.manager.partition(tp)
         assert partition is not None
         return partition

@@ -8,7 +8,7 @@ import uuid
 import pytest
 
 from kafkalab.engine.common.acl_input import checked
-from kafkalab.engine.common.acls import Acl, AclOperation, Action, ResourceType, acl_host
+from kafkalab.engine.common.acls import Acl, AclAction, AclOperation, ResourceType, acl_host
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
@@ -18,9 +18,9 @@ from kafkalab.engine.security.authorizer import Authorizer, Denial
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import RefusalsKey, RefusalsLevel
 from kafkalab.engine.telemetry.refusals import NAME_KEPT_MAX
-from tests.support.guarded_cluster import acl
+from tests.support.clusters.guarded_cluster import acl
 
-DESCRIBE = Action("User:alice", "127.0.0.1", AclOperation.DESCRIBE, ResourceType.TOPIC, "orders")
+DESCRIBE = AclAction("User:alice", "127.0.0.1", AclOperation.DESCRIBE, ResourceType.TOPIC, "orders")
 EVERYTHING = acl("*", "All", "Topic", "*")
 
 

@@ -12,7 +12,7 @@ from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.security.jwt import SignedTokens, UnsecuredTokens, read_key_set
 from kafkalab.engine.security.oauthbearer import TokenRefused
 from kafkalab.engine.security.sasl_client import unsecured_token
-from tests.support.secured_listeners import (
+from tests.support.clusters.secured_listeners import (
     PROVIDER_KEY,
     key_set,
     signed_token,

@@ -18,7 +18,7 @@ from kafkalab.engine.broker.router import Router
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock
-from kafkalab.engine.log.storage import DataFile
+from kafkalab.engine.log.disk.storage import DataFile
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.server.connection_levels import LevelSampler
@@ -27,7 +27,7 @@ from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.server.listener import Listener
 from kafkalab.engine.server.loop_clock import LoopClock
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from tests.support.quorum_nodes import Controllers
+from tests.support.clusters.quorum_nodes import Controllers
 
 MAX_REQUEST_BYTES = 1_000_000
 MAX_IDLE_MS = 600_000

@@ -17,7 +17,7 @@ import pytest
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.server.connection import TURN_REQUESTS_MAX, WAITING_BYTES_MAX, Connection
+from kafkalab.engine.server.connection import TURN_REQUESTS_MAX, WAITING_BYTES_MAX, ServerConnection
 from kafkalab.engine.server.listener import IDLE_LOOK_MIN_MS
 from kafkalab.engine.telemetry.events import BadInput, HandshakeFailed, RequestFailed
 
@@ -200,7 +200,7 @@ async def test_a_connection_that_is_gone_leaves_nothing_behind(served: Served) -
 
 async def test_a_frame_in_single_bytes_costs_little_more_than_its_bytes(served: Served) -> None:
     transport = _Nowhere()
-    connection = Connection(served.listener, 1)
+    connection = ServerConnection(served.listener, 1)
     connection.connection_made(transport)
     frame = metadata(1, "a" * 100_000)
     for at in range(len(frame) - 1):
@@ -214,7 +214,7 @@ async def test_a_frame_in_single_bytes_costs_little_more_than_its_bytes(served: 
 
 async def test_many_requests_at_once_let_others_have_their_turn(served: Served) -> None:
     transport = _Nowhere()
-    connection = Connection(served.listener, 1)
+    connection = ServerConnection(served.listener, 1)
     connection.connection_made(transport)
     connection.data_received(b"".join(metadata(number, "a") for number in range(10 * TURN_REQUESTS_MAX)))
     assert len(transport.written) == TURN_REQUESTS_MAX
@@ -314,14 +314,14 @@ async def test_a_declared_length_costs_no_memory(served: Served) -> None:
 
 
 async def test_a_connection_that_comes_while_the_listener_closes_is_dropped(monkeypatch: pytest.MonkeyPatch) -> None:
-    made = Connection.connection_made
+    made = ServerConnection.connection_made
 
-    def made_late(connection: Connection, transport: asyncio.BaseTransport) -> None:
+    def made_late(connection: ServerConnection, transport: asyncio.BaseTransport) -> None:
         # It was accepted before, and its turn comes after.
         connection._listener.reset()
         made(connection, transport)
 
-    monkeypatch.setattr(Connection, "connection_made", made_late)
+    monkeypatch.setattr(ServerConnection, "connection_made", made_late)
     async with serving() as served, asyncio.timeout(WAIT_S):
         reader, writer = await asyncio.open_connection("127.0.0.1", served.port)
         # The loop that asyncio has for Windows ends the stream before it resets the connection.

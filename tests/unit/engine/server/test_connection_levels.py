@@ -10,7 +10,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.connection_levels import CONNECTION_INTERVAL_MS, LevelSampler
 from kafkalab.engine.server.node_network import NodeNetwork
 from kafkalab.engine.telemetry.levels import NodeKey, NodeLevel
-from tests.support.recording_sink import RecordingSink
+from tests.support.fakes.recording_sink import RecordingSink
 
 from .conftest import Served
 

@@ -11,8 +11,8 @@ import pytest
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
-from kafkalab.engine.log.meta_properties import MetaProperties
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
+from kafkalab.engine.log.files.meta_properties import MetaProperties
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.raft.initial_voters import parse_initial_voters
 from kafkalab.engine.raft.snapshot_records import SnapshotReader
@@ -20,9 +20,9 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore, parse
 from kafkalab.engine.raft.voters import VoterSet
 from kafkalab.engine.record.control import ControlType
 from kafkalab.engine.server.formatter import Formatter
-from tests.support.apache_kafka import free_port
-from tests.support.lab_nodes import LabNodes
-from tests.support.raw_client import RawClient
+from tests.support.apache.apache_kafka import free_port
+from tests.support.clients.raw_client import RawClient
+from tests.support.clusters.lab_nodes import LabNodes
 from tests.support.waiting import wait_for
 
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk"

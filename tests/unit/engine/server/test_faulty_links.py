@@ -17,8 +17,8 @@ import pytest
 
 from kafkalab.engine.faults import network as rules
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
-from kafkalab.engine.log.region import REGION_BYTES_MIN
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.region import REGION_BYTES_MIN
+from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.faulty_links import HELD_BYTES_MAX, NodeLinks, party_of, party_of_first_bytes

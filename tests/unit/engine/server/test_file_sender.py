@@ -14,10 +14,10 @@ import psutil
 import pytest
 
 from kafkalab.engine.common.time import ManualClock
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.server.connection import Connection
+from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.listener import IDLE_LOOK_MIN_MS
 from kafkalab.engine.server.node_runner import new_event_loop
 
@@ -94,7 +94,7 @@ def pass_time(served: Served, ms: float) -> None:
     cast(ManualClock, served.listener.clock).advance(ms)
 
 
-def only_connection(served: Served) -> Connection:
+def only_connection(served: Served) -> ServerConnection:
     (connection,) = served.listener._connections
     return connection
 

@@ -12,7 +12,7 @@ from kafkalab.engine.broker.router import Router
 from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.server.connection import GATHERED_REQUEST_BYTES_MAX, Connection
+from kafkalab.engine.server.connection import GATHERED_REQUEST_BYTES_MAX, ServerConnection
 from kafkalab.engine.telemetry.hub import TelemetryHub
 
 
@@ -47,7 +47,7 @@ def test_what_follows_two_requests_decides_when_their_responses_leave(rest: byte
     clock = ManualClock()
     handlers = dict.fromkeys((ApiKey.PRODUCE, ApiKey.METADATA), (handle, Mock()))
     router = Router(None, handlers, [API_SPECS[key] for key in handlers], node_id=1, clock=clock, sink=TelemetryHub())
-    connection = Connection(Mock(router=router, clock=clock, max_request_bytes=1_000_000), 1)
+    connection = ServerConnection(Mock(router=router, clock=clock, max_request_bytes=1_000_000), 1)
     connection.connection_made(
         Mock(
             get_extra_info=lambda _name: None,

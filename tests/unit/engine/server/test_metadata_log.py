@@ -9,7 +9,7 @@ import pytest
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.ids import METADATA_PARTITION
 from kafkalab.engine.common.time import ManualClock
-from kafkalab.engine.log.storage import FileStorage, StorageError
+from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.raft.quorum_state_store import ElectionState, FileQuorumStateStore
 from kafkalab.engine.raft.snapshot_records import snapshot_bytes
 from kafkalab.engine.raft.snapshot_store import SnapshotId

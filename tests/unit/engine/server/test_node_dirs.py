@@ -9,10 +9,10 @@ from random import Random
 import pytest
 
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
-from kafkalab.engine.log.dir_lock import DirLocked
-from kafkalab.engine.log.faulty_storage import FaultyStorage
-from kafkalab.engine.log.meta_properties import MetaProperties
-from kafkalab.engine.log.storage import StorageError
+from kafkalab.engine.log.disk.dir_lock import DirLocked
+from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.files.meta_properties import MetaProperties
 from kafkalab.engine.server.node_dirs import ForeignDirectory, NodeDirectories
 from kafkalab.engine.simulation.storage import MemoryStorage
 

@@ -10,7 +10,7 @@ from collections.abc import Callable
 import pytest
 
 from kafkalab import Lab
-from kafkalab.engine.log.manager import LogManager
+from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.server import node_runner
 from kafkalab.engine.server.disk_worker import DiskWorker
 from kafkalab.engine.server.node_runner import NodeRunner

@@ -6,12 +6,12 @@ import pytest
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
-from kafkalab.engine.log.storage import FileStorage
+from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.raft import FileQuorumStateStore
 from kafkalab.engine.raft.quorum_state_store import QUORUM_STATE_FILE
 from kafkalab.engine.server.node_spec import NodeFailed
-from tests.support.quorum_nodes import CLUSTER_ID, Controllers, vote_request
+from tests.support.clusters.quorum_nodes import CLUSTER_ID, Controllers, vote_request
 from tests.support.waiting import wait_for
 
 # A disk that refuses is told of in the log.

@@ -11,9 +11,9 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.raft import messages
-from tests.support.lab_nodes import LabNodes
-from tests.support.quorum_nodes import CLUSTER_ID, VOTERS, Controllers, vote_request
-from tests.support.quorum_requests import partition_request
+from tests.support.clusters.lab_nodes import LabNodes
+from tests.support.clusters.quorum_nodes import CLUSTER_ID, VOTERS, Controllers, vote_request
+from tests.support.clusters.quorum_requests import partition_request
 from tests.support.waiting import wait_for
 
 ANOTHER_CLUSTER = "YW5vdGhlci1jbHVzdGVyLQ"

@@ -10,7 +10,7 @@ import pytest
 from kafkalab import Lab
 from kafkalab.engine.server import machine, neighbours, node
 from kafkalab.engine.server.neighbours import Neighbour
-from tests.support import steady_load
+from tests.support.clients import steady_load
 
 
 @pytest.mark.expects_warnings

@@ -20,9 +20,9 @@ from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.tls.certificates import KeyEntry, to_pem
 from kafkalab.engine.tls.contexts import client_context, server_context
 from kafkalab.engine.tls.stores import read_key, read_trusted, trust_warnings
-from tests.support.apache_tools import Said
-from tests.support.our_tools import run_tool
-from tests.support.secured_listeners import one_node
+from tests.support.apache.apache_tools import Said
+from tests.support.clients.our_tools import run_tool
+from tests.support.clusters.secured_listeners import one_node
 
 pytestmark = pytest.mark.expects_warnings
 

@@ -10,8 +10,8 @@ import pytest
 from kafkalab.engine.record.batch import Record, build_batch, header_name, iter_records
 from kafkalab.records.files.exporting import export_records
 from kafkalab.records.files.importing import ImportOptions, RecordFile
-from kafkalab.records.formats import FormatChoice, FormatError, Kind
-from kafkalab.records.record import TopicRecord
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind
+from kafkalab.records.record import ListedRecord
 from kafkalab.records.writing.producer import NewRecord
 
 # As KafkaLab wrote them before it quoted cells that look like numbers.
@@ -68,7 +68,7 @@ def test_an_earlier_export_has_the_same_records(tmp_path, name, content):
 
 @pytest.mark.parametrize("text", ["007", "4111111111111111", "10.50", "1-2", "12:30", "1e5", "true", "Mar-1", "5%", "1.5E+12", "WAHR"])
 def test_a_cell_that_a_spreadsheet_would_convert_is_quoted(tmp_path, text):
-    export(tmp_path / "a.csv", TopicRecord("t", 0, 0, 0, text.encode(), b"42"))
+    export(tmp_path / "a.csv", ListedRecord("t", 0, 0, 0, text.encode(), b"42"))
     with (tmp_path / "a.csv").open(encoding="utf-8-sig", newline="") as file:
         (row,) = csv.DictReader(file)
     assert (row["key"], row["value"]) == (f"'{text}", "42")
@@ -79,7 +79,7 @@ def test_a_cell_that_a_spreadsheet_would_convert_is_quoted(tmp_path, text):
 def test_a_header_name_that_is_not_utf_8_keeps_its_bytes(tmp_path, name):
     batch = build_batch([Record(0, 0, None, b"v", ((header_name(b"caf\xe9"), b"x"),))])
     assert b"caf\xe9" in batch
-    export(tmp_path / name, TopicRecord("t", 0, 0, 0, None, b"v", next(iter_records(batch)).headers))
+    export(tmp_path / name, ListedRecord("t", 0, 0, 0, None, b"v", next(iter_records(batch)).headers))
     assert build_batch([Record(0, 0, None, b"v", imported(tmp_path / name)[0].headers)]) == batch
 
 
@@ -87,17 +87,17 @@ def test_a_decimal_keeps_its_digits_from_a_table_to_the_readable_copy(tmp_path):
     amount = {"type": "bytes", "logicalType": "decimal", "precision": 20, "scale": 2}
     (tmp_path / "a.avsc").write_text(json.dumps({"type": "record", "name": "A", "fields": [{"name": "amount", "type": amount}]}))
     (tmp_path / "in.csv").write_text("amount\n99999999999999.99\n")
-    avro = FormatChoice(Kind.AVRO, str(tmp_path / "a.avsc"))
+    avro = FormatChoice(FormatKind.AVRO, str(tmp_path / "a.avsc"))
     (record,) = RecordFile(ImportOptions(tmp_path / "in.csv", value_format=avro)).records()
     assert int.from_bytes(record.value[1:]) == 9999999999999999
-    export(tmp_path / "a.jsonl", TopicRecord("t", 0, 0, 0, None, record.value), value_format=avro)
+    export(tmp_path / "a.jsonl", ListedRecord("t", 0, 0, 0, None, record.value), value_format=avro)
     assert "99999999999999.99" in (tmp_path / "a.jsonl").read_text()
 
 
 def test_a_file_that_appears_during_the_export_is_kept(tmp_path):
     def records():
         path.write_text("mine")
-        yield TopicRecord("t", 0, 0, 0, None, b"v")
+        yield ListedRecord("t", 0, 0, 0, None, b"v")
 
     path = tmp_path / "a.jsonl"
     with pytest.raises(FormatError, match="was not replaced"):
@@ -110,5 +110,5 @@ def test_a_replaced_file_keeps_its_mode_and_its_link(tmp_path):
     path, link = tmp_path / "a.jsonl", tmp_path / "link.jsonl"
     path.touch(0o600)
     link.symlink_to(path)
-    export(link, TopicRecord("t", 0, 0, 0, None, b"v"))
+    export(link, ListedRecord("t", 0, 0, 0, None, b"v"))
     assert (link.is_symlink(), path.stat().st_mode & 0o777, imported(path)[0].value) == (True, 0o600, b"v")

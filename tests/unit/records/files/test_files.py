@@ -13,9 +13,9 @@ from kafkalab.engine.client.errors import Cancelled, ClientError
 from kafkalab.engine.record.batch import Record, build_batch, read_header
 from kafkalab.records.files import formulas
 from kafkalab.records.files.exporting import export_records
-from kafkalab.records.files.importing import ImportOptions, Layout, RecordFile
-from kafkalab.records.formats import FormatChoice, FormatError, Kind
-from kafkalab.records.record import Standing, TopicRecord
+from kafkalab.records.files.importing import ImportOptions, RecordFile, RowLayout
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind
+from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.writing.producer import NewRecord
 
 AWKWARD = st.text("=+-@'\";,\t\r\n a1\\\u2028\x85\ufeff한", max_size=8)
@@ -44,7 +44,7 @@ def imported(path, content=None, **options):
 @example([NewRecord(b"\xf8\x00", b"null" * 50_000, (), 0, -1)])
 def test_what_is_exported_is_imported_unchanged(tmp_path_factory, name, records):
     path = tmp_path_factory.getbasetemp() / name
-    assert export(path, [TopicRecord("t", r.partition, 0, r.timestamp_ms, r.key, r.value, r.headers) for r in records]) == len(records)
+    assert export(path, [ListedRecord("t", r.partition, 0, r.timestamp_ms, r.key, r.value, r.headers) for r in records]) == len(records)
     assert imported(path) == records
 
 
@@ -57,7 +57,7 @@ def test_escaping_can_be_undone(text):
 @pytest.mark.parametrize("delimiter", ",;\t")
 def test_no_cell_is_a_formula_whichever_delimiter_the_spreadsheet_expects(tmp_path, delimiter):
     texts = [b"=1+1", b"+1+1", b"-1+1", b"@SUM(1)", b" =1", b"\t=1", b"a;=1", b"a\n=1", b'a;"=1"', b"a,=1", b"\xf8\x00"]
-    export(tmp_path / "t.csv", [TopicRecord("-t", 0, 0, 0, text, text, (("h", text),)) for text in texts])
+    export(tmp_path / "t.csv", [ListedRecord("-t", 0, 0, 0, text, text, (("h", text),)) for text in texts])
     with (tmp_path / "t.csv").open(encoding="utf-8-sig", newline="") as file:
         assert [cell for row in csv.reader(file, delimiter=delimiter) for cell in row if cell.lstrip().startswith(tuple("=+-@"))] == []
 
@@ -66,7 +66,7 @@ def test_an_export_has_the_facts_of_the_batch_and_a_readable_copy(tmp_path):
     batch = build_batch(
         [Record(0, 0, None, None)], base_offset=5, leader_epoch=3, codec=1, producer_id=9, producer_epoch=2, base_sequence=10
     )
-    export(tmp_path / "t.jsonl", [TopicRecord("t", 1, 6, 7, b"k", b"\0\0\0\x2a", (), read_header(batch), Standing.COMMITTED)])
+    export(tmp_path / "t.jsonl", [ListedRecord("t", 1, 6, 7, b"k", b"\0\0\0\x2a", (), read_header(batch), Standing.COMMITTED)])
     assert json.loads((tmp_path / "t.jsonl").read_text()) == (
         {"topic": "t", "partition": 1, "offset": 6, "timestamp": 7, "timestamp_type": "CreateTime", "key": "k", "headers": []}
         | {"value": "AAAAKg==", "value_encoding": "base64", "value_decoded": 42, "compression": "gzip", "transaction": "committed"}
@@ -77,7 +77,7 @@ def test_an_export_has_the_facts_of_the_batch_and_a_readable_copy(tmp_path):
 @pytest.mark.parametrize("failure", [ClientError, Cancelled])
 def test_an_unfinished_export_leaves_the_older_file_and_nothing_else(tmp_path, failure):
     def records():
-        yield TopicRecord("t", 0, 0, 0, None, b"v")
+        yield ListedRecord("t", 0, 0, 0, None, b"v")
         if failure is ClientError:
             raise ClientError
         cancel.set()
@@ -117,14 +117,14 @@ def test_files_of_other_programs(tmp_path, name, content):
     [
         ("a.jsonl", '{"id": 7, "value": 1.10}', {"key_field": "id"}, b"7", b'{"id": 7, "value": 1.10}'),
         ("a.jsonl", '{"value": {"n": 0.12345678901234567890}}', {}, None, b'{"n":0.12345678901234567890}'),
-        ("a.jsonl", '{"key": 1, "value": 2}', {"layout": Layout.VALUES}, None, b'{"key": 1, "value": 2}'),
+        ("a.jsonl", '{"key": 1, "value": 2}', {"layout": RowLayout.VALUES}, None, b'{"key": 1, "value": 2}'),
         ("a.csv", "id,zip,total,note\n7,007,1.50,", {"key_field": "zip"}, b"007", b'{"id":7,"zip":"007","total":1.50,"note":null}'),
         ("a.csv", "id\n7", {"text_columns": frozenset({"id"})}, None, b'{"id":"7"}'),
         ("a.csv", ",n\n0,1.5E+3", {}, None, b'{"column_1":0,"n":1.5E+3}'),
         ("a.csv", "key,value\n,'=1", {}, None, b"'=1"),
-        ("a.csv", "key,value\n1,2", {"value_format": FormatChoice(Kind.INT16)}, b"1", b"\0\2"),
+        ("a.csv", "key,value\n1,2", {"value_format": FormatChoice(FormatKind.INT16)}, b"1", b"\0\2"),
         ("a.txt", "[INFO] 주문, ok\r\n\r\n".encode("cp949"), {"encoding": "cp949"}, None, "[INFO] 주문, ok".encode()),
-        ("a.json", "{broken", {"layout": Layout.LINES}, None, b"{broken"),
+        ("a.json", "{broken", {"layout": RowLayout.LINES}, None, b"{broken"),
     ],
 )
 def test_plain_data(tmp_path, name, content, options, key, value):

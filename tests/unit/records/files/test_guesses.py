@@ -4,7 +4,7 @@ import pytest
 
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import NO_HEADER, ImportOptions, Layout, Matter, Refusal
+from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, RowLayout
 from kafkalab.records.formats import FormatError
 
 RECORD = '{"key": "k", "value": "v"}\n'
@@ -58,14 +58,14 @@ def test_a_clear_table_raises_no_doubt(checked, content, delimiter, header_row, 
         ("a.csv", "Orders\n\nkey;value\nk;v", Matter.HEADER, 1, {"header_row": 3}),
         ("a.csv", "id;a,b\n1;c,d", Matter.DELIMITER, 1, {"delimiter": ";"}),
         ("a.csv", "a:b\n1:2", Matter.DELIMITER, 1, {"delimiter": ":"}),
-        ("a.csv", "key,value,note\nk,v,n", Matter.LAYOUT, 1, {"layout": Layout.RECORDS}),
-        ("a.csv", "timestamp,value\n1,2", Matter.LAYOUT, 1, {"layout": Layout.VALUES}),
-        ("a.txt", "id,n\n1,2", Matter.LAYOUT, 2, {"layout": Layout.LINES}),
-        ("a.txt", "% Reached the end\n" + RECORD, Matter.LAYOUT, 2, {"layout": Layout.LINES}),
-        ("a.jsonl", '{"value": 21.5}', Matter.LAYOUT, 1, {"layout": Layout.RECORDS}),
-        ("a.jsonl", RECORD + '{"id": 1}\n' * 2, Matter.LAYOUT, 3, {"layout": Layout.VALUES}),
-        ("a.jsonl", '{"id": 1}\n' * 500 + RECORD, Matter.LAYOUT, 501, {"layout": Layout.VALUES}),
-        ("a.json", '{"records": [' + RECORD.strip() + "]}", Matter.LAYOUT, 1, {"layout": Layout.VALUES}),
+        ("a.csv", "key,value,note\nk,v,n", Matter.LAYOUT, 1, {"layout": RowLayout.RECORDS}),
+        ("a.csv", "timestamp,value\n1,2", Matter.LAYOUT, 1, {"layout": RowLayout.VALUES}),
+        ("a.txt", "id,n\n1,2", Matter.LAYOUT, 2, {"layout": RowLayout.LINES}),
+        ("a.txt", "% Reached the end\n" + RECORD, Matter.LAYOUT, 2, {"layout": RowLayout.LINES}),
+        ("a.jsonl", '{"value": 21.5}', Matter.LAYOUT, 1, {"layout": RowLayout.RECORDS}),
+        ("a.jsonl", RECORD + '{"id": 1}\n' * 2, Matter.LAYOUT, 3, {"layout": RowLayout.VALUES}),
+        ("a.jsonl", '{"id": 1}\n' * 500 + RECORD, Matter.LAYOUT, 501, {"layout": RowLayout.VALUES}),
+        ("a.json", '{"records": [' + RECORD.strip() + "]}", Matter.LAYOUT, 1, {"layout": RowLayout.VALUES}),
         ("a.csv", "id,n\n1,2\n3,n/a\n", Matter.MIXED_COLUMNS, 2, {"text_columns": frozenset("n"), "header_row": 1}),
         ("a.csv", "id;n\n1;1.234\n", Matter.MIXED_COLUMNS, 1, {"text_columns": frozenset("n")}),
         ("a.csv", "key,value,timestamp\nk,v,2026-03-01 12:00", Matter.LOCAL_TIMES, 1, {"keep_timestamps": False}),
@@ -93,7 +93,7 @@ def test_the_first_entry_does_not_decide_the_layout(checked):
     ("options", "first"),
     [
         ({}, ("7", "a")),
-        ({"header_row": NO_HEADER, "layout": Layout.VALUES}, (None, '{"column_1":7,"column_2":"a"}')),
+        ({"header_row": NO_HEADER, "layout": RowLayout.VALUES}, (None, '{"column_1":7,"column_2":"a"}')),
         ({"column_names": ("id", "text"), "key_field": "id"}, ("7", '{"id":7,"text":"a"}')),
         ({"column_names": ("value", "key")}, ("a", "7")),
         ({"column_names": ("key", "value"), "header_row": 1}, ("8", "b")),
@@ -104,7 +104,7 @@ def test_a_table_without_a_header(checked, options, first):
 
 
 def test_the_output_of_a_console_consumer_with_keys(checked):
-    survey = checked("a.txt", 'k\t{"a": 1, "b": 2}\n', delimiter="\t", header_row=NO_HEADER, layout=Layout.RECORDS)
+    survey = checked("a.txt", 'k\t{"a": 1, "b": 2}\n', delimiter="\t", header_row=NO_HEADER, layout=RowLayout.RECORDS)
     assert (pairs(survey), survey.doubts) == ([("k", '{"a": 1, "b": 2}')], [])
 
 
@@ -148,7 +148,7 @@ def test_the_description_has_delimiter_header_and_layout(checked):
         ("a.csv", "id,n\n1,a\0", {}, "Line 2.*zero byte"),
         ("a.csv", "id,id\n1,2", {}, "name “id”"),
         ("a.csv", "id,n\n1,2", {"header_row": 9}, "Line 9 is no header"),
-        ("a.csv", "1,2,3", {"header_row": NO_HEADER, "layout": Layout.RECORDS}, "Name the columns"),
+        ("a.csv", "1,2,3", {"header_row": NO_HEADER, "layout": RowLayout.RECORDS}, "Name the columns"),
         ("a.csv", "key,value,timestamp\nk,v,1969-01-01 12:00", {}, "not a timestamp"),
         ("a.jsonl", RECORD, {"key_field": "id"}, "only if each object"),
     ],
@@ -163,11 +163,11 @@ def test_a_record_is_refused_from_the_first_byte_over_the_limit(checked):
     # The batch's header has 61 bytes, and the record 9 more than its value.
     limits = Limits("t", 1, 1000)
     assert checked("a.txt", "a\n" + "x" * 930, limits).count == 2
-    with pytest.raises(Refusal, match=r"Line 2.*1,001 bytes.*is 1,000"):
+    with pytest.raises(FileRefusal, match=r"Line 2.*1,001 bytes.*is 1,000"):
         checked("a.txt", "a\n" + "x" * 931, limits)
 
 
 def test_a_record_that_fits_only_compressed(checked):
     assert "Lines: 1" in checked("a.txt", "x" * 5000, Limits("t", 1, 1000, (1, 1))).notes[0]
-    with pytest.raises(Refusal, match=r"max\.message\.bytes"):
+    with pytest.raises(FileRefusal, match=r"max\.message\.bytes"):
         checked("a.txt", "x" * 5000, Limits("t", 1, 1000, (1, 0)))

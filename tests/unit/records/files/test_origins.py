@@ -6,7 +6,7 @@ import pytest
 
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.options import ImportOptions, Matter
-from kafkalab.records.formats import FormatChoice, FormatError, Kind
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind
 from kafkalab.records.writing.producer import NewRecord
 
 NOON_MS = 1_772_366_400_000
@@ -114,7 +114,7 @@ def test_json_that_redpanda_console_has_rewritten_is_a_doubt(checked):
 def test_decoded_data_needs_a_format(checked, content):
     with pytest.raises(FormatError, match="has decoded this record"):
         checked(content)
-    assert checked(content, value_format=FormatChoice(Kind.JSON)).preview[0].value == b'{"n":7}'
+    assert checked(content, value_format=FormatChoice(FormatKind.JSON)).preview[0].value == b'{"n":7}'
 
 
 @pytest.mark.parametrize(

@@ -5,20 +5,20 @@ from confluent_kafka.serialization import IntegerSerializer
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from kafkalab.records.formats import FormatChoice, FormatError, Kind, decode_or_guess, guess, open_format
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, decode_or_guess, guess, open_format
 
 
 @pytest.mark.parametrize(
     ("content", "kind", "data"),
     [
-        (b' {"a": [1]}', Kind.JSON, {"a": [1]}),
-        (b"{broken", Kind.TEXT, "{broken"),
-        (b"1234", Kind.TEXT, "1234"),
-        ("주문".encode(), Kind.TEXT, "주문"),
-        (b"", Kind.TEXT, ""),
-        (IntegerSerializer()(-7), Kind.INT32, -7),
-        ((1_700_000_000_000).to_bytes(8), Kind.INT64, 1_700_000_000_000),
-        (b"\xc3\x28\x01", Kind.HEX, "c3 28 01"),
+        (b' {"a": [1]}', FormatKind.JSON, {"a": [1]}),
+        (b"{broken", FormatKind.TEXT, "{broken"),
+        (b"1234", FormatKind.TEXT, "1234"),
+        ("주문".encode(), FormatKind.TEXT, "주문"),
+        (b"", FormatKind.TEXT, ""),
+        (IntegerSerializer()(-7), FormatKind.INT32, -7),
+        ((1_700_000_000_000).to_bytes(8), FormatKind.INT64, 1_700_000_000_000),
+        (b"\xc3\x28\x01", FormatKind.HEX, "c3 28 01"),
     ],
 )
 def test_bytes_are_read_as_what_they_look_like(content, kind, data):
@@ -34,17 +34,22 @@ def test_a_guess_encodes_to_the_same_bytes(content):
 
 
 def test_endless_nesting_is_text():
-    assert guess(b"[" * 500_000).choice.kind is Kind.TEXT
+    assert guess(b"[" * 500_000).choice.kind is FormatKind.TEXT
 
 
 @pytest.mark.parametrize("text", ["00ff1A", "0x00, 0xff, 0x1a", "00:ff:1a", r"\x00\xff\x1a", "00 ff\n1a\n"])
 def test_hex_is_taken_as_tools_print_it(text):
-    assert open_format(FormatChoice(Kind.HEX)).encode(text) == b"\x00\xff\x1a"
+    assert open_format(FormatChoice(FormatKind.HEX)).encode(text) == b"\x00\xff\x1a"
 
 
 @pytest.mark.parametrize(
     ("kind", "text", "reason"),
-    [(Kind.JSON, '{\n"a" 1}', "line 2"), (Kind.JSON, "[NaN]", "no NaN"), (Kind.INT16, "32768", "to 32767"), (Kind.HEX, "abc", "two hexa")],
+    [
+        (FormatKind.JSON, '{\n"a" 1}', "line 2"),
+        (FormatKind.JSON, "[NaN]", "no NaN"),
+        (FormatKind.INT16, "32768", "to 32767"),
+        (FormatKind.HEX, "abc", "two hexa"),
+    ],
 )
 def test_text_that_does_not_fit_is_refused(kind, text, reason):
     with pytest.raises(FormatError, match=reason):
@@ -52,5 +57,5 @@ def test_text_that_does_not_fit_is_refused(kind, text, reason):
 
 
 def test_bytes_that_do_not_fit_are_shown_with_the_reason():
-    decoded = decode_or_guess(open_format(FormatChoice(Kind.INT32)), b"hello")
+    decoded = decode_or_guess(open_format(FormatChoice(FormatKind.INT32)), b"hello")
     assert (decoded.text, decoded.problem) == ("hello", "An int32 has 4 bytes, not 5.")

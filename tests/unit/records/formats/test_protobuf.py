@@ -8,7 +8,7 @@ import pytest
 from google.protobuf import descriptor_pb2, descriptor_pool, json_format, message_factory
 
 from kafkalab.engine.protocol.primitives import uvarint
-from kafkalab.records.formats import FormatChoice, FormatError, Kind, decode_or_guess, open_format, proto_compiler, protobuf
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, decode_or_guess, open_format, proto_compiler, protobuf
 from kafkalab.records.formats.schema import EXAMPLE_CHARACTERS_MAX
 
 PROTO3 = 'syntax = "proto3"; package t; '
@@ -67,7 +67,7 @@ def opened(tmp_path):
         for name, content in {"main.proto": source, **(others or {})}.items():
             (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / name).write_bytes(content if isinstance(content, bytes) else content.encode())
-        return open_format(FormatChoice(Kind.PROTOBUF, str(tmp_path / "main.proto")))
+        return open_format(FormatChoice(FormatKind.PROTOBUF, str(tmp_path / "main.proto")))
 
     return write
 

@@ -14,12 +14,12 @@ import pytest
 from fastavro.schema import fingerprint, to_parsing_canonical_form
 
 from kafkalab.engine.record.batch import encode_varint
-from kafkalab.records.formats import FormatChoice, FormatError, Kind, decode_or_guess, open_format
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, decode_or_guess, open_format
 from kafkalab.records.formats.frames import UNPACKED_BYTES_MAX
 
 AUTOMATIC = open_format(FormatChoice())
-PACK = open_format(FormatChoice(Kind.MESSAGE_PACK))
-FIELDS = open_format(FormatChoice(Kind.PROTOBUF_FIELDS))
+PACK = open_format(FormatChoice(FormatKind.MESSAGE_PACK))
+FIELDS = open_format(FormatChoice(FormatKind.PROTOBUF_FIELDS))
 TICKET = {"type": "record", "name": "Ticket", "fields": [{"name": "seat", "type": "int"}]}
 VERSION = uuid.UUID("b7b4a7f0-9c96-4e4a-a687-fb5de9ef0c63")
 APICURIO, GLUE, GLUE_ZLIB = b"\0" + (300).to_bytes(8), b"\3\0" + VERSION.bytes, b"\3\5" + VERSION.bytes
@@ -41,7 +41,7 @@ def file_format(tmp_path, kind, source):
 def test_an_avro_container_is_shown_by_its_own_schema(tmp_path, codec):
     records = [{"seat": seat} for seat in range(5)]
     assert AUTOMATIC.decode(container(records, codec))[::4] == (records, "")
-    assert file_format(tmp_path, Kind.AVRO, '"long"').decode(container(records[:1], codec)).data == records[0]
+    assert file_format(tmp_path, FormatKind.AVRO, '"long"').decode(container(records[:1], codec)).data == records[0]
 
 
 @pytest.mark.parametrize("codec", CODECS[1:])
@@ -99,7 +99,7 @@ def test_message_pack_is_shown_and_written():
 )
 def test_what_json_lacks_is_shown_but_edited_as_hex(packed, shown):
     decoded = AUTOMATIC.decode(b"\x81\xa3odd" + packed)
-    assert (decoded.data, decoded.choice.kind) == ({"odd": shown}, Kind.HEX)
+    assert (decoded.data, decoded.choice.kind) == ({"odd": shown}, FormatKind.HEX)
 
 
 @pytest.mark.parametrize(
@@ -115,7 +115,7 @@ def test_protobuf_is_shown_by_field_number():
     content += b"\x29" + struct.pack("<q", 12) + b"\x32\x02\xff\xfe"
     decoded = AUTOMATIC.decode(content)
     assert decoded.data == {"1": -1, "2": ["hi", "ho"], "3": {"1": "ten letter"}, "4": 0.1, "5": 12, "6": "//4="}
-    assert decoded.choice.kind is Kind.HEX
+    assert decoded.choice.kind is FormatKind.HEX
     assert AUTOMATIC.decode(b"\x08\x07").label == "hex" and FIELDS.decode(b"\x08\x07").data == {"1": 7}
     assert FIELDS.decode(b"\x0b\x10\x01\x0c").data == {"1": {"2": 1}}
     assert FIELDS.decode(b"\0\0\0\0\x09\x02\x02\x08\x07")[::3] == ({"1": 7}, "Protobuf fields #9")
@@ -139,13 +139,13 @@ def test_text_numbers_and_random_bytes_are_not_mistaken():
 @pytest.mark.parametrize(
     ("header", "label"), [(APICURIO, "Apicurio #300"), (GLUE, "AWS Glue #b7b4a7f0"), (GLUE_ZLIB, "AWS Glue #b7b4a7f0")]
 )
-@pytest.mark.parametrize("kind", [Kind.AVRO, Kind.JSON_SCHEMA, Kind.PROTOBUF])
+@pytest.mark.parametrize("kind", [FormatKind.AVRO, FormatKind.JSON_SCHEMA, FormatKind.PROTOBUF])
 def test_a_schema_file_reads_behind_other_frames_and_an_edit_keeps_the_frame(tmp_path, header, label, kind):
     source, payload = {
-        Kind.AVRO: (TICKET, b"\x0e"),
-        Kind.JSON_SCHEMA: ({"type": "object"}, b'{"seat": 7}'),
+        FormatKind.AVRO: (TICKET, b"\x0e"),
+        FormatKind.JSON_SCHEMA: ({"type": "object"}, b'{"seat": 7}'),
         # Glue counts the messages in the order of their names, and Apicurio names one.
-        Kind.PROTOBUF: (
+        FormatKind.PROTOBUF: (
             "package p; message Zone {} message Ticket { optional int32 seat = 1; } message Act {}",
             (b"\x08\x0a\x06Ticket" if header == APICURIO else b"\x01") + b"\x08\x07",
         ),
@@ -157,7 +157,7 @@ def test_a_schema_file_reads_behind_other_frames_and_an_edit_keeps_the_frame(tmp
 
 
 def test_a_single_object_of_another_schema_is_pointed_out(tmp_path):
-    chosen = file_format(tmp_path, Kind.AVRO, TICKET)
+    chosen = file_format(tmp_path, FormatKind.AVRO, TICKET)
     content = b"\xc3\x01" + bytes.fromhex(fingerprint(to_parsing_canonical_form(TICKET), "CRC-64-AVRO")) + b"\x0e"
     decoded = chosen.decode(content)
     assert (decoded.data, decoded.problem) == ({"seat": 7}, "")
@@ -175,6 +175,6 @@ def test_without_a_schema_a_frame_is_named_and_json_or_protobuf_behind_it_is_sho
 
 
 def test_glues_decompression_is_bounded(tmp_path):
-    chosen = file_format(tmp_path, Kind.AVRO, TICKET)
+    chosen = file_format(tmp_path, FormatKind.AVRO, TICKET)
     assert "more than 16 MB" in decode_or_guess(chosen, GLUE_ZLIB + zlib.compress(bytes(UNPACKED_BYTES_MAX + 1))).problem
     assert "damaged" in decode_or_guess(chosen, GLUE_ZLIB + zlib.compress(b"\x0e")[:-2]).problem

@@ -15,9 +15,9 @@ from confluent_kafka.schema_registry.protobuf import ProtobufSerializer
 from confluent_kafka.serialization import MessageField, SerializationContext
 from google.type.phone_number_pb2 import PhoneNumber
 
-from kafkalab.records.formats import FormatChoice, FormatError, Kind, RegistryAddress, automatic, open_format
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress, automatic, open_format
 from kafkalab.records.formats.registry import MISSES_MAX, SchemaRegistry, parse_address
-from tests.support.schema_registry import registry as registry
+from tests.support.fakes.schema_registry import registry as registry
 
 AVRO = json.dumps({"type": "record", "name": "Order", "fields": [{"name": "id", "type": ["null", "long"]}]})
 JSON_SCHEMA = json.dumps({"title": "Order", "type": "object", "properties": {"id": {"type": "integer"}}})
@@ -143,7 +143,7 @@ def test_a_remote_reference_is_not_fetched_and_a_registrys_schema_reads_no_file(
     local.write_text("{}")
     registry.add("remote", path.read_text(), "JSON")
     registry.add("local", {"$ref": local.as_uri()}, "JSON")
-    for choice in (FormatChoice(Kind.JSON_SCHEMA, str(path)), registry.choice("remote"), registry.choice("local")):
+    for choice in (FormatChoice(FormatKind.JSON_SCHEMA, str(path)), registry.choice("remote"), registry.choice("local")):
         with pytest.raises(FormatError, match="Nothing is downloaded"):
             open_format(choice).encode("{}")
     assert "/remote.json" not in registry.requests

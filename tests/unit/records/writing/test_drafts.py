@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from kafkalab.records.formats import FormatError
 from kafkalab.records.writing.drafts import Draft, Typed
 from kafkalab.records.writing.partitioner import partition_of
-from kafkalab.records.writing.sending import Pace
+from kafkalab.records.writing.sending import SendingPace
 from kafkalab.records.writing.templates import GENERATORS, Template, Turn
 
 
@@ -46,7 +46,7 @@ def test_a_wrong_generator_is_named_with_its_field(text):
 
 @pytest.mark.parametrize("per_second", [0.5, 7, 10_000])
 def test_the_pace_holds_and_an_outage_brings_no_burst(per_second):
-    pace, sent = Pace(per_second, 0.0), 0
+    pace, sent = SendingPace(per_second, 0.0), 0
     for tick in range(1001):
         due = pace.due(tick * 0.03)
         pace.spend(due)

@@ -12,11 +12,11 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.compression import Codec
-from kafkalab.records.formats import FormatChoice, FormatError, Kind
+from kafkalab.records.formats import FormatChoice, FormatError, FormatKind
 from kafkalab.records.writing.drafts import Draft, Typed
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import ROUND_RECORDS_MAX, Sending
-from tests.support.consuming import read_to_end
+from tests.support.clients.consuming import read_to_end
 
 
 @pytest.fixture(scope="module")
@@ -57,7 +57,7 @@ def test_batches_are_split_to_the_topics_limit_and_a_larger_record_is_refused(la
 
 def test_the_records_before_a_bad_one_are_written(lab, client):
     lab.create_topic("shorts", 1, 1)
-    draft = Draft(None, Typed("{{seq 32766}}", FormatChoice(Kind.INT16)), is_template=True)
+    draft = Draft(None, Typed("{{seq 32766}}", FormatChoice(FormatKind.INT16)), is_template=True)
     with pytest.raises(FormatError, match="Value: Write a whole number"):
         Sending("shorts", draft.records(), 5).run(client)
     assert read_to_end(lab.bootstrap_servers, "shorts") == [b"\x7f\xfe", b"\x7f\xff"]

@@ -16,11 +16,11 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.offsets import LATEST, list_offsets, partitions_of
 from kafkalab.engine.telemetry.levels import ClosedConnectionLevel, ConnectionLevel, GroupKey
 from kafkalab.workload.programs.presets import PARTITIONS, PRESETS
-from kafkalab.workload.programs.program import Program, ProgramState
+from kafkalab.workload.programs.program import ClientProgram, ProgramState
 from kafkalab.workload.programs.spec import ProgramSpec
 from tests.support.waiting import wait_for
 
-Run = Callable[..., list[Program]]
+Run = Callable[..., list[ClientProgram]]
 LINGERING = {"linger.ms": "100000", "rate": "500", "queue.buffering.max.kbytes": "4"}
 
 
@@ -33,11 +33,11 @@ def lab() -> Iterator[Lab]:
 
 @pytest.fixture
 def run(lab: Lab) -> Iterator[Run]:
-    programs: list[Program] = []
+    programs: list[ClientProgram] = []
 
-    def start(*specs: ProgramSpec) -> list[Program]:
+    def start(*specs: ProgramSpec) -> list[ClientProgram]:
         lab.create_topic(specs[0].topic, PARTITIONS)
-        programs.extend(map(Program, specs))
+        programs.extend(map(ClientProgram, specs))
         for program in programs:
             program.start(lab.bootstrap_servers)
         return programs

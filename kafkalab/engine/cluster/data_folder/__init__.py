@@ -1,0 +1,1 @@
+"""Looks into the data folder of a cluster that does not run."""

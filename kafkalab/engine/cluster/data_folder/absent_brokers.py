@@ -1,0 +1,72 @@
+"""Finds brokers that a data folder contains but that are not started, and the partitions that are missing without them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+
+from kafkalab.engine.cluster.data_folder.stored_metadata import StoredMetadata, metadata_directory, read_stored_metadata
+from kafkalab.engine.cluster.plan.layout import ClusterPlan, remembered_plan
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.files.meta_properties import log_directories
+from kafkalab.engine.log.reader import PartitionReader
+
+
+@dataclass(frozen=True, slots=True)
+class AbsentBrokers:
+    """The brokers that are not started, and how many partitions are affected."""
+
+    broker_ids: tuple[int, ...]
+    only_there: int = 0
+    """Partitions without a replica on any other broker."""
+    without_leader: int = 0
+    """Partitions whose other replicas may not lead, because they may lack records."""
+
+    @property
+    def cost(self) -> str:
+        """Which partitions cannot be read; empty if all can."""
+        found = []
+        if self.only_there:
+            found.append(f"{_partitions(self.only_there)} {'is' if self.only_there == 1 else 'are'} only there")
+        if self.without_leader:
+            found.append(
+                f"{_partitions(self.without_leader)} {'has' if self.without_leader == 1 else 'have'} no other replica that may lead"
+            )
+        return ", and ".join(found)
+
+
+def _partitions(count: int) -> str:
+    return "1 partition" if count == 1 else f"{count} partitions"
+
+
+def find_absent_brokers(data_dir: Path, cluster: ClusterPlan) -> AbsentBrokers | None:
+    """The brokers that the folder's cluster had and that are not in the plan; None if there are none.
+
+    :raises HostError: when ``cluster.json`` is invalid.
+    """
+    started = {node.node_id for node in cluster.brokers}
+    known = remembered_plan(data_dir) or cluster
+    absent = {node.node_id for node in known.brokers if not node.has_left} - started
+    if not absent and not cluster.is_left_by_kafka:
+        return None
+    stored = _newest_metadata(data_dir, known)
+    if cluster.is_left_by_kafka and stored is not None:
+        absent = stored.image.brokers.keys() - started
+    if not absent:
+        return None
+    return AbsentBrokers(tuple(sorted(absent)), *((0, 0) if stored is None else stored.partitions_out_of_reach(absent)))
+
+
+def _newest_metadata(data_dir: Path, known: ClusterPlan) -> StoredMetadata | None:
+    """The metadata of the controller with the longest log; None if no log can be read."""
+    found: list[tuple[int, Path]] = []
+    for node in known.controllers:
+        folder = data_dir / node.directory_name
+        # It is in the only log directory, or in the first of several.
+        for log_dir in (log_directories(folder, 1)[0], log_directories(folder, 2)[0]):
+            if metadata_directory(log_dir).is_dir():
+                found.append((PartitionReader(metadata_directory(log_dir)).end_offset, log_dir))
+    try:
+        return read_stored_metadata(max(found)[1]) if found else None
+    except StorageError:
+        return None  # The node reports the error when it starts.

@@ -1,0 +1,136 @@
+"""Recognizes a data folder that is a log directory of Apache Kafka, and opens it if its node is a whole cluster.
+
+That is the case if the node is a broker and the only controller (``process.roles=broker,controller``), as in Kafka's quick
+start. For any other folder the error says what it is and how to read it.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Collection, Mapping
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.cluster.data_folder.stored_metadata import metadata_directory, read_stored_metadata
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan, NodePlan, listed, remembered_plan
+from kafkalab.engine.common.config import ConfigError, read_properties
+from kafkalab.engine.common.ids import uuid_to_text
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
+from kafkalab.engine.log.reader import LogDirReader
+
+_log = logging.getLogger(__name__)
+
+COMBINED: Final = frozenset({BROKER, CONTROLLER})
+_FOR_EVER: Final = (
+    ("log.retention.ms", "-1", ("log.retention.ms", "log.retention.minutes", "log.retention.hours")),
+    ("offsets.retention.minutes", str(2**31 - 1), ("offsets.retention.minutes",)),
+)
+"""Settings with their values, and the settings that override them."""
+
+
+def keeping_records(config: Mapping[str, str]) -> dict[str, str]:
+    """Settings that keep all records of such a node, unless ``config`` sets a retention.
+
+    The node's ``server.properties`` is not in the folder. With Kafka's defaults, records and offsets that are older than a week
+    would be deleted a minute after the start.
+    """
+    kept = {name: value for name, value, instead in _FOR_EVER if not config.keys() & set(instead)}
+    return {**kept, **config}
+
+
+def find_kafka_node(data_dir: Path) -> ClusterPlan | None:
+    """The single-node cluster of Apache Kafka in this folder; None if there is none.
+
+    :raises HostError: when the folder belongs to Apache Kafka and cannot be started by itself.
+    """
+    known = remembered_plan(data_dir)
+    has_node = (data_dir / META_PROPERTIES_FILE).exists()
+    if known is not None and not known.is_left_by_kafka:
+        return None  # KafkaLab has a cluster of its own there and continues with that.
+    if not has_node:
+        if _partitions(data_dir):
+            raise _refusal(data_dir, "holds logs of Apache Kafka, and nothing that says of which cluster")
+        return None
+    identity = _identity(data_dir)
+    if "node.id" not in identity:
+        whose = f"broker {identity.get('broker.id', 'unknown')}"
+        raise _refusal(data_dir, f"is {whose}'s of an Apache Kafka cluster with ZooKeeper, which has the topics and cannot be started here")
+    node_id, cluster_id = int(identity["node.id"]), identity["cluster.id"]
+    rack = _check_alone(data_dir, node_id, identity.get("directory.id"))
+    if known is not None and (known.cluster_id, known.nodes[0].node_id) == (cluster_id, node_id):
+        return known
+    return ClusterPlan(cluster_id, (NodePlan(node_id, COMBINED, (), is_folder_itself=True, rack=rack),))
+
+
+def tell_of_kafka_node(data_dir: Path, found: ClusterPlan | None) -> None:
+    """Log whether the node of Apache Kafka in the folder is started."""
+    if found is not None:
+        _log.info("%s is node %d of Apache Kafka's cluster %s, and is started as that", data_dir, found.nodes[0].node_id, found.cluster_id)
+    elif (data_dir / META_PROPERTIES_FILE).exists():
+        _log.warning("%s holds a node of Apache Kafka too, which is not started: KafkaLab has a cluster of its own there", data_dir)
+
+
+def _identity(data_dir: Path) -> Mapping[str, str]:
+    """``meta.properties`` as any version has written it."""
+    path = data_dir / META_PROPERTIES_FILE
+    try:
+        found = {one.key: one.value for one in read_properties(path)}
+    except ConfigError as error:
+        raise HostError(f"{error}.") from error
+    if "node.id" in found and not (found["node.id"].isdecimal() and found.get("cluster.id")):
+        raise HostError(f"{path} does not say which node of which cluster it belongs to. Mend it or choose another folder.")
+    return found
+
+
+def _check_alone(data_dir: Path, node_id: int, directory_id: str | None) -> str | None:
+    """Check that the node is a broker, the only voter, and has no other directory; returns its rack.
+
+    :raises HostError: when it is not.
+    """
+    if not metadata_directory(data_dir).is_dir():
+        if _partitions(data_dir):
+            raise _refusal(data_dir, f"is one of several log directories of node {node_id} of Apache Kafka, and the metadata is in another")
+        return None  # Formatted and never started.
+    try:
+        stored = read_stored_metadata(data_dir)
+    except StorageError as error:
+        raise HostError(f"{error}. Mend it or choose another folder.") from error
+    others = stored.voter_ids - {node_id}
+    if others:
+        kind = "node" if node_id in stored.voter_ids else "broker"
+        raise _refusal(data_dir, f"is {kind} {node_id}'s of an Apache Kafka cluster, which does not start without {_controllers(others)}")
+    brokers = stored.image.brokers
+    if not brokers:
+        return None
+    if node_id not in brokers:
+        names = f"{'broker' if len(brokers) == 1 else 'brokers'} {listed(brokers)}"
+        raise _refusal(data_dir, f"is controller {node_id}'s of an Apache Kafka cluster; the records are with {names}")
+    directories = {uuid_to_text(one) for one in brokers[node_id].log_dirs}
+    if directories - {directory_id}:
+        raise _refusal(data_dir, f"is one of {len(directories)} log directories of node {node_id} of Apache Kafka, which needs all of them")
+    return brokers[node_id].rack
+
+
+def _controllers(ids: Collection[int]) -> str:
+    return f"{'controller' if len(ids) == 1 else 'controllers'} {listed(ids)}"
+
+
+def _partitions(data_dir: Path) -> list[Path]:
+    """The directories of partitions, with those of Kafka's internal topics last."""
+    try:
+        found = [(tp.topic.startswith("__"), reader.directory) for tp, reader in LogDirReader(data_dir).partitions().items()]
+    except OSError:
+        return []
+    return [path for _, path in sorted(found) if any(path.glob("*.log"))]
+
+
+def _refusal(data_dir: Path, what: str) -> HostError:
+    around = remembered_plan(data_dir.parent)
+    if around is not None and data_dir.name in [node.directory_name for node in around.nodes]:
+        return HostError(f"The data folder {data_dir} {what}. Start the whole cluster, which is in {data_dir.parent}.")
+    example = next(iter(_partitions(data_dir)), data_dir)
+    quoted = f'"{example}"' if " " in str(example) else str(example)
+    look = f"Look into it with: kafkalab dump-log --files {quoted} --print-data-log; or choose another folder."
+    return HostError(f"The data folder {data_dir} {what}. {look}")

@@ -1,0 +1,59 @@
+"""Finds and deletes the files that nodes have written, and no others.
+
+A data folder may be any folder of the user. A file counts as a node's only by Kafka's names, at the place where Kafka keeps it.
+Links are neither followed nor counted.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.log.files.partition_files import PARTITION_FILE
+
+_LOG_DIRECTORY: Final = re.compile(r"dir-\d+")
+_PARTITION_DIRECTORY: Final = re.compile(r"[\w.-]+-\d+(\.[0-9a-f]+-(delete|future|stray))?")
+_OF_LOG_DIRECTORY: Final = re.compile(
+    r"(meta\.properties|bootstrap\.checkpoint|\.lock|\.kafka_cleanshutdown|(recovery-point|log-start|cleaner|replication)-offset-checkpoint)"
+    r"(\.tmp|\.part)?"
+)
+
+
+def paths_of_node(folder: Path) -> Iterator[Path]:
+    """The files and directories of a node, each directory after what it contains.
+
+    :raises OSError: when a directory cannot be read.
+    """
+    if not _is_real_directory(folder):
+        return
+    for path in sorted(folder.iterdir()):
+        if _is_file(path, _OF_LOG_DIRECTORY):
+            yield path
+        elif _PARTITION_DIRECTORY.fullmatch(path.name) and _is_real_directory(path):
+            yield from (file for file in sorted(path.iterdir()) if _is_file(file, PARTITION_FILE))
+            # "dir-1" is a log directory, or partition 1 of a topic "dir".
+            yield from paths_of_node(path) if _LOG_DIRECTORY.fullmatch(path.name) else (path,)
+    yield folder
+
+
+def delete_node_files(folder: Path) -> None:
+    """Delete the files of a node that does not run, and its directories unless they contain other files.
+
+    :raises OSError: when a file cannot be deleted.
+    """
+    for path in paths_of_node(folder):
+        if path.is_file():
+            path.unlink()
+        elif not any(path.iterdir()):
+            path.rmdir()
+
+
+def _is_file(path: Path, names: re.Pattern[str]) -> bool:
+    return names.fullmatch(path.name) is not None and path.is_file() and not path.is_symlink()
+
+
+def _is_real_directory(path: Path) -> bool:
+    # Unlike is_symlink(), this also recognizes the junctions of Windows.
+    return path.is_dir() and path.resolve() == path.parent.resolve() / path.name

@@ -1,0 +1,112 @@
+"""Reads the metadata of a cluster that does not run from the files of one node, without changing them."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.ids import METADATA_PARTITION
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.reader import PartitionReader, StoredBatch, read_batches
+from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
+from kafkalab.engine.metadata.loader import MetadataLoader
+from kafkalab.engine.protocol.metadata_records import decode_record
+from kafkalab.engine.protocol.primitives import DecodeError
+from kafkalab.engine.raft.listener import CommittedBatch
+from kafkalab.engine.raft.quorum_state_store import QUORUM_STATE_FILE
+from kafkalab.engine.raft.snapshot_store import SnapshotId, parse_snapshot_name
+from kafkalab.engine.record.control import ControlType, decode_key
+from kafkalab.engine.record.quorum_records import decode_voters
+
+_WHOLE: Final = ""
+"""The suffix of complete snapshots."""
+
+
+@dataclass(slots=True)
+class StoredMetadata:
+    """The metadata that one node has, including uncommitted records."""
+
+    image: MetadataImage = field(default_factory=MetadataImage)
+    voter_ids: frozenset[int] = frozenset()
+    """The voters of the quorum; empty if the files do not tell."""
+
+    def partitions_out_of_reach(self, absent: Collection[int]) -> tuple[int, int]:
+        """Counts the partitions that cannot be read without these brokers.
+
+        :returns: how many have replicas on no other broker, and how many have others, but none that may lead, because they may
+            lack records.
+        """
+        gone = frozenset(absent)
+        only_there = without_leader = 0
+        for topic in self.image.topics_by_id.values():
+            for partition in topic.partitions.values():
+                may_lead = {*partition.isr, *partition.eligible_leader_replicas, *partition.last_known_elr}
+                if gone.issuperset(partition.replicas):
+                    only_there += 1
+                elif gone.issuperset(may_lead):
+                    without_leader += 1
+        return only_there, without_leader
+
+
+def metadata_directory(log_dir: Path) -> Path:
+    """The directory of the metadata log in a log directory."""
+    return log_dir / str(METADATA_PARTITION)
+
+
+def read_stored_metadata(log_dir: Path) -> StoredMetadata:
+    """Read the newest snapshot and the log after it.
+
+    :raises StorageError: when there is no metadata log, or it cannot be read; the message names the directory.
+    """
+    directory = metadata_directory(log_dir)
+    found = StoredMetadata(voter_ids=_static_voters(directory))
+    try:
+        snapshot = _newest_snapshot(directory)
+        if snapshot is not None:
+            _take_snapshot(found, directory / snapshot.file_name, snapshot)
+        loader = MetadataLoader(found.image)
+        for batch in PartitionReader(directory).batches(found.image.offset + 1):
+            if not batch.is_valid:
+                break
+            values = tuple(_values_of(found, batch))
+            header = batch.header
+            loader.handle_commit([CommittedBatch(header.base_offset, header.partition_leader_epoch, values, header.is_control)])
+    except (OSError, ApiError, DecodeError) as error:
+        raise StorageError(f"{directory} cannot be read: {error}") from error
+    return found
+
+
+def _newest_snapshot(directory: Path) -> SnapshotId | None:
+    names = (parse_snapshot_name(path.name) for path in directory.iterdir())
+    return max((name[0] for name in names if name is not None and name[1] == _WHOLE), default=None)
+
+
+def _take_snapshot(found: StoredMetadata, path: Path, snapshot: SnapshotId) -> None:
+    delta = MetadataDelta()
+    for batch in read_batches(path):
+        for value in _values_of(found, batch):
+            found.image.replay(decode_record(value), delta, offset=snapshot.end_offset - 1)
+    found.image.offset, found.image.epoch = snapshot.end_offset - 1, snapshot.epoch
+
+
+def _values_of(found: StoredMetadata, batch: StoredBatch) -> Iterator[bytes]:
+    """The metadata records of a batch. Voters in a control record are noted."""
+    for record in batch.records():
+        if batch.header.is_control:
+            if decode_key(record.key) is ControlType.KRAFT_VOTERS:
+                found.voter_ids = frozenset(voter.voter_id for voter in decode_voters(record.value))
+        else:
+            yield record.value or b""
+
+
+def _static_voters(directory: Path) -> frozenset[int]:
+    """The voters in quorum-state, where a node writes its static voters for information."""
+    try:
+        state = json.loads((directory / QUORUM_STATE_FILE).read_bytes())
+        return frozenset(int(voter["voterId"]) for voter in state.get("currentVoters", ()))
+    except (OSError, ValueError, TypeError, KeyError, AttributeError):
+        return frozenset()

@@ -1,0 +1,1 @@
+"""Runs the nodes of a cluster, and gives them faults."""

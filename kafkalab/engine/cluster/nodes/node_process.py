@@ -1,0 +1,56 @@
+"""The process of one node; :class:`~kafkalab.engine.cluster.nodes.process_runner.ProcessRunner` starts it and calls the runner in it."""
+
+from __future__ import annotations
+
+import signal
+import sys
+from functools import partial
+from typing import Final
+
+from kafkalab.engine.cluster.processes.collector import collect_rarely
+from kafkalab.engine.cluster.processes.frames import RemoteCall
+from kafkalab.engine.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
+from kafkalab.engine.server.node_runner import NodeRunner
+from kafkalab.engine.server.node_spec import NodeSpec
+from kafkalab.engine.telemetry.hub import TelemetryHub
+
+START_TIMEOUT_S: Final = 60.0
+ORPHAN_STOP_TIMEOUT_S: Final = 2.0
+TERMINATED_STOP_TIMEOUT_S: Final = 30.0
+TELEMETRY_INTERVAL_S: Final = 0.005
+SWITCH_INTERVAL_S: Final = 0.0005
+ENDING_CALLS: Final = frozenset({"stop", "power_loss"})
+"""These take time, and a power loss does not wait for a stop that is under way. Other calls are carried out in their order."""
+
+
+def main() -> int:
+    """Run one node until it is told to stop, ends itself, or the parent is gone."""
+    with parent_link() as link:
+        start = link.take()
+        return _run(link, start, *start.args) if isinstance(start, RemoteCall) else 0
+
+
+def _run(link: ParentLink, start: RemoteCall, spec: NodeSpec) -> int:
+    sys.setswitchinterval(SWITCH_INTERVAL_S)
+    collect_rarely()
+    hub = TelemetryHub()
+    link.report(hub.open_reader(), interval_s=TELEMETRY_INTERVAL_S)
+    runner = NodeRunner(spec, hub)
+    runner.on_exit = lambda _reason: link.end(LinkEnd.WORK_ENDED)
+    runner.start()
+    # Faults can be set while the node starts.
+    link.carry_out_in_thread(start, partial(runner.wait_ready, START_TIMEOUT_S))
+    while isinstance(message := link.take(), RemoteCall):
+        carry_out = link.carry_out_in_thread if message.name in ENDING_CALLS else link.carry_out
+        carry_out(message, partial(getattr(runner, message.name), *message.args, **message.named))
+    if message is LinkEnd.TERMINATED:
+        runner.stop(TERMINATED_STOP_TIMEOUT_S)
+    elif message is LinkEnd.PARENT_GONE:
+        # All nodes of the host end now: none is left to take leaderships over.
+        runner.stop(ORPHAN_STOP_TIMEOUT_S, hands_over=False)
+    link.send("exit", (runner.failure, int(signal.SIGTERM) if message is LinkEnd.TERMINATED else None))
+    return 1 if message is LinkEnd.WORK_ENDED and runner.failure is not None else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,188 @@
+"""A node in a process of its own: a kill is SIGKILL, a pause SIGSTOP, and nodes can use all cores of the machine."""
+
+from __future__ import annotations
+
+import logging
+import os
+import signal
+import threading
+import time
+from collections.abc import Callable, Mapping
+from concurrent.futures import Future, wait
+from contextlib import suppress
+from typing import Any, Final
+
+from kafkalab.engine.cluster.processes.child_process import ChildEnded, ChildProcess
+from kafkalab.engine.faults.disk import DiskFault
+from kafkalab.engine.faults.network import LinkFault
+from kafkalab.engine.server.node import KafkaNode
+from kafkalab.engine.server.node_runner import FILES_WAIT_S
+from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
+from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.levels import LogsKey, LogsLevel
+
+_log = logging.getLogger(__name__)
+
+KILL_WAIT_S: Final = 10.0
+EXIT_WAIT_S: Final = 2.0
+COMMAND_WAIT_S: Final = 5.0
+PAUSE_POLL_S: Final = 0.1
+_HAS_STOP_SIGNAL: Final = hasattr(signal, "SIGSTOP")
+
+
+class ProcessRunner:
+    """A :class:`~kafkalab.engine.cluster.nodes.runner.Runner` whose node is a child process.
+
+    The process runs :mod:`kafkalab.engine.cluster.nodes.node_process`; its methods are those of
+    :class:`~kafkalab.engine.server.node_runner.NodeRunner`.
+    """
+
+    def __init__(self, spec: NodeSpec, sink: TelemetrySink) -> None:
+        self.spec = spec
+        self.on_exit: Callable[[str | None], None] | None = None
+        self.exit_signal: int | None = None
+        """The signal that ended the process, where it was not sent by this runner."""
+        self.failure: str | None = None
+        self._sink = sink
+        self._child: ChildProcess | None = None
+        self._started: Future[None] = Future()
+        self._gone = threading.Event()
+        self._is_end_ordered = False
+        self._is_paused = False
+        self._is_closing_logs = False
+
+    @property
+    def pid(self) -> int | None:
+        """The child's process id, once it was started."""
+        return self._child.pid if self._child is not None else None
+
+    @property
+    def is_alive(self) -> bool:
+        """Whether the process has not ended yet."""
+        return self._child is not None and not self._gone.is_set()
+
+    def start(self) -> None:
+        """Start the process; the node in it is ready later."""
+        assert self._child is None, "a runner lives once"
+        self._child = ChildProcess("kafkalab.engine.cluster.nodes.node_process")
+        self._child.listen(self._take, self._ended)
+        self._started = self._child.call("start", self.spec)
+
+    def wait_ready(self, timeout: float) -> None:
+        """Wait until the node listens.
+
+        :raises NodeFailed: when it could not start, or not in time.
+        """
+        try:
+            self._started.result(timeout)
+        except TimeoutError as e:
+            raise NodeFailed(f"node {self.spec.node_id} did not start within {timeout:g} s") from e
+        except ChildEnded:
+            pass
+        if self._gone.is_set():
+            raise NodeFailed(self.failure or f"the process of node {self.spec.node_id} ended")
+
+    def stop(self, timeout: float, *, hands_over: bool = True) -> None:
+        """Controlled shutdown. The process is killed after the timeout, unless it is closing its logs by then."""
+        self._is_end_ordered = True
+        self._call("stop", timeout, hands_over=hands_over)
+        # The node's own timeout comes first: what is left is for the process to end.
+        if not self._gone.wait(timeout + EXIT_WAIT_S) and not (self._is_closing_logs and self._gone.wait(FILES_WAIT_S)):
+            self.kill()
+
+    def kill(self) -> None:
+        """SIGKILL, and wait for the process to be gone."""
+        self._is_end_ordered = True
+        if self._child is not None and not self._gone.is_set():
+            self._child.kill()
+            if not self._gone.wait(KILL_WAIT_S):
+                _log.error("process %s of node %s outlives SIGKILL", self._child.pid, self.spec.node_id)
+
+    def power_loss(self, torn_tail_bytes: int = 0) -> None:
+        """Kill the process once it has thrown away what was not synced: only it knows what that is."""
+        self._is_end_ordered = True
+        lost = self._call("power_loss", torn_tail_bytes)
+        self.resume()
+        if not wait([lost], KILL_WAIT_S).done:
+            _log.error("the process of node %s keeps what it had not synced: it did not answer", self.spec.node_id)
+        self.kill()
+
+    def set_disk_faults(self, faults: tuple[DiskFault, ...]) -> None:
+        """Have these faults on the node's disks and no others. A paused process is not waited for."""
+        self._set("set_disk_faults", faults)
+
+    def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
+        """Have these faults on the node's links and no others. A paused process is not waited for."""
+        self._set("set_link_faults", faults)
+
+    def set_clock_offset(self, offset_ms: int) -> None:
+        """Set how much the node's wall clock is ahead. A paused process is not waited for."""
+        self._set("set_clock_offset", offset_ms)
+
+    def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
+        """Call a function with the running node, in its process, and return its result."""
+        return self._call("visit", function, timeout).result(timeout)
+
+    def _set(self, method: str, value: Any) -> None:
+        answer = self._call(method, value)
+        deadline = time.monotonic() + COMMAND_WAIT_S
+        while self.is_alive and not self._is_paused and time.monotonic() < deadline:
+            if wait([answer], PAUSE_POLL_S).done:
+                return
+
+    def pause(self) -> None:
+        """Stop the process; on Windows, which cannot, its event loop. Nothing is answered after this returns."""
+        self._is_paused = True
+        if not _HAS_STOP_SIGNAL:
+            wait([self._call("pause")], COMMAND_WAIT_S)
+            return
+        self._signal(signal.SIGSTOP)
+        # The signal takes effect some time after it was sent.
+        if self._child is not None and not self._gone.is_set() and hasattr(os, "waitid"):
+            with suppress(ChildProcessError):
+                os.waitid(os.P_PID, self._child.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+
+    def resume(self) -> None:
+        """Let a paused process go on."""
+        self._is_paused = False
+        if _HAS_STOP_SIGNAL:
+            self._signal(signal.SIGCONT)
+        else:
+            self._call("resume")
+
+    def _signal(self, number: int) -> None:
+        if self._child is not None and not self._gone.is_set():
+            self._child.send_signal(number)
+
+    def _call(self, method: str, *args: Any, **named: Any) -> Future[Any]:
+        assert self._child is not None, "a command before the start"
+        return self._child.call(method, *args, **named)
+
+    # --- in the thread that reads from the child -----------------------------------------------------
+
+    def _take(self, kind: str, value: Any) -> None:
+        if kind == "telemetry":
+            self._pass_on(*value)
+        else:
+            assert kind == "exit", kind
+            self.failure, self.exit_signal = value
+
+    def _pass_on(self, events: list[Any], levels: Mapping[Any, Any], dropped: int) -> None:
+        logs = levels.get(LogsKey(self.spec.node_id))
+        self._is_closing_logs = self._is_closing_logs or (isinstance(logs, LogsLevel) and logs.work == "closing")
+        for key, level in levels.items():
+            self._sink.level(key, level)
+        for event in events:
+            self._sink.emit(event)
+        if dropped:
+            _log.warning("node %s dropped %s events before they reached the host", self.spec.node_id, dropped)
+
+    def _ended(self, status: int) -> None:
+        if not self._is_end_ordered:
+            if status < 0:
+                self.exit_signal = -status
+            elif status > 0:
+                self.failure = self.failure or f"its process ended with exit status {status}"
+        self._gone.set()
+        if self.on_exit is not None:
+            self.on_exit(self.failure)

@@ -1,0 +1,1 @@
+"""What is decided before nodes start: ids, listeners, ports and settings."""

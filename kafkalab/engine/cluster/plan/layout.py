@@ -1,0 +1,586 @@
+"""The nodes of a cluster and their listeners: planned once, then kept in ``cluster.json``.
+
+Brokers have the ids 1 to N, controllers 101 to 100 + N; in combined mode the nodes 1 to N are both. A port in the options is
+that of broker 1, and the others follow it. Without one, each node takes a free port and keeps it.
+"""
+
+from __future__ import annotations
+
+import json
+import logging
+import os
+import re
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from pathlib import Path
+from random import Random
+from typing import Any, Final
+
+from kafkalab.engine.cluster.errors import HostError, PortInUse
+from kafkalab.engine.cluster.plan.listeners import OWN_LISTENER, OWN_TLS_LISTENER, ListenerPlans, plan_listeners
+from kafkalab.engine.cluster.plan.ports import PORT_MAX, busy_address, free_ports, is_port_free, propose_port
+from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENER, LOOPBACK, Address, Endpoint, address_text
+from kafkalab.engine.common.ids import random_uuid, uuid_to_text
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, log_directories
+
+_log = logging.getLogger(__name__)
+
+FILE_NAME: Final = "cluster.json"
+FILE_VERSION: Final = 1
+FIRST_CONTROLLER_ID: Final = 101
+NODES_MAX: Final = 99
+"""The largest number of brokers, and of controllers: broker ids stay below those of controllers."""
+LOG_DIRS_MAX: Final = 16
+OWN_LISTENER_ABOVE: Final = 10_000
+"""The preferred distance of the listener for clients on this machine from the configured port."""
+
+THIS_DIRECTORY: Final = "."
+_CLUSTER_ID: Final = re.compile(r"[\w.+/=-]{1,255}", re.ASCII)
+"""Kafka 4 takes any text. These characters need no escapes in ``meta.properties``."""
+
+BROKER: Final = "broker"
+CONTROLLER: Final = "controller"
+
+
+@dataclass(frozen=True, slots=True)
+class NodePlan:
+    """One node with its roles and listeners."""
+
+    node_id: int
+    roles: frozenset[str]
+    listeners: tuple[Endpoint, ...]
+    """First those for clients and other brokers, then that of a controller. The first of all gives the node's address."""
+    has_joined: bool = False
+    """A node that was added later, and is started whatever the options. Such a controller finds the voters in the metadata log."""
+    has_left: bool = False
+    """A node that was removed and is not started any more. Its id is not used again."""
+    is_folder_itself: bool = False
+    """A node of Apache Kafka: the cluster's folder itself is its log directory."""
+    rack: str | None = None
+    """The rack of a broker."""
+
+    @property
+    def role(self) -> str:
+        """``broker``, ``controller`` or ``broker,controller``."""
+        return ",".join(sorted(self.roles))
+
+    @property
+    def broker_listeners(self) -> tuple[Endpoint, ...]:
+        """The listeners for clients and other brokers."""
+        return tuple(listener for listener in self.listeners if listener.name != CONTROLLER_LISTENER)
+
+    @property
+    def controller_listener(self) -> Endpoint | None:
+        """The listener for other controllers and for brokers."""
+        return next((listener for listener in self.listeners if listener.name == CONTROLLER_LISTENER), None)
+
+    @property
+    def broker_port(self) -> int | None:
+        """The port of its first listener for clients."""
+        return next((listener.port for listener in self.broker_listeners), None)
+
+    @property
+    def controller_port(self) -> int | None:
+        """The port of its listener for the quorum."""
+        return None if self.controller_listener is None else self.controller_listener.port
+
+    @property
+    def port(self) -> int:
+        """The port of its first listener."""
+        return self.listeners[0].port
+
+    @property
+    def address(self) -> str:
+        """The address for clients; for a controller, that of its only listener."""
+        first = self.listeners[0]
+        return address_text(*(first.advertised or first.local_address))
+
+    @property
+    def own_address(self) -> Address | None:
+        """The address for KafkaLab's own clients, which does not depend on the network."""
+        listeners = sorted(self.broker_listeners, key=lambda listener: listener.name != OWN_TLS_LISTENER)
+        return next((listener.advertised for listener in listeners if listener.serves_this_machine), None)
+
+    @property
+    def directory_name(self) -> str:
+        """The node's folder in that of the cluster."""
+        if self.is_folder_itself:
+            return THIS_DIRECTORY
+        return f"node-{self.node_id}" if len(self.roles) == 2 else f"{self.role}-{self.node_id}"
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterPlan:
+    """All nodes of a cluster, ordered by id, then those that were added since its start."""
+
+    cluster_id: str
+    nodes: tuple[NodePlan, ...]
+    inter_broker_listener: str = BROKER_LISTENER
+
+    @property
+    def is_left_by_kafka(self) -> bool:
+        """Whether it is the single node of a folder of Apache Kafka, which has no place for other nodes."""
+        return any(node.is_folder_itself for node in self.nodes)
+
+    @property
+    def voters(self) -> dict[int, Address]:
+        """The addresses of the initial voters, by controller id."""
+        return {
+            node.node_id: node.controller_listener.local_address
+            for node in self.nodes
+            if node.controller_listener is not None and not node.has_joined
+        }
+
+    @property
+    def controller_addresses(self) -> tuple[Address, ...]:
+        """The addresses of all controllers, including those that were added later."""
+        return tuple(node.controller_listener.local_address for node in self.nodes if node.controller_listener is not None)
+
+    @property
+    def brokers(self) -> tuple[NodePlan, ...]:
+        """The nodes that are brokers."""
+        return tuple(node for node in self.nodes if BROKER in node.roles)
+
+    @property
+    def controllers(self) -> tuple[NodePlan, ...]:
+        """The nodes that are controllers."""
+        return tuple(node for node in self.nodes if CONTROLLER in node.roles)
+
+    @property
+    def peers(self) -> dict[int, Address]:
+        """Local addresses of brokers whose inter-broker listener advertises an address for other machines.
+
+        Brokers that advertise another port than their own are left out: traffic between them is meant to pass a proxy.
+        """
+        found = {}
+        for node in self.brokers:
+            listener = next(one for one in node.broker_listeners if one.name == self.inter_broker_listener)
+            told = listener.advertised
+            if told is not None and told[1] == listener.port and not listener.serves_this_machine:
+                found[node.node_id] = listener.local_address
+        return found
+
+
+def roles_of_nodes(brokers: int, controllers: int, *, combined: bool) -> dict[int, frozenset[str]]:
+    """The roles of each node by its id.
+
+    :raises HostError: when there would be no broker, no controller, or too many of either.
+    """
+    for name, count in (("brokers", brokers), ("controllers", controllers)):
+        if not 1 <= count <= NODES_MAX:
+            raise HostError(f"The number of {name} was {count}; it can be 1 to {NODES_MAX}.")
+    roles: dict[int, set[str]] = {node_id: {BROKER} for node_id in range(1, brokers + 1)}
+    first = 1 if combined else FIRST_CONTROLLER_ID
+    for node_id in range(first, first + controllers):
+        roles.setdefault(node_id, set()).add(CONTROLLER)
+    return {node_id: frozenset(names) for node_id, names in sorted(roles.items())}
+
+
+def roles_in_folder(data_dir: Path, brokers: int, controllers: int, *, combined: bool) -> dict[int, frozenset[str]]:
+    """The roles of the nodes that a start in this folder has: with those that were added, without those that were removed.
+
+    :raises HostError: when a number is out of its range, or ``cluster.json`` is invalid.
+    """
+    roles = roles_of_nodes(brokers, controllers, combined=combined)
+    known = remembered_plan(data_dir)
+    for node in () if known is None else known.nodes:
+        if node.has_left:
+            roles.pop(node.node_id, None)
+        elif node.has_joined:
+            roles[node.node_id] = node.roles
+    return roles
+
+
+def check_cluster_id(cluster_id: str) -> None:
+    """Check an id that the user chose.
+
+    :raises HostError: when it is not allowed.
+    """
+    if not _CLUSTER_ID.fullmatch(cluster_id):
+        raise HostError(
+            f"The cluster id was {cluster_id!r}; it can have 1 to 255 letters, digits and ._-+/=. kafkalab random-uuid makes one."
+        )
+
+
+def check_options(brokers: int, controllers: int, *, combined: bool, log_dirs: int, listeners: ListenerPlans) -> None:
+    """Check the options as far as that is possible without the data folder.
+
+    :raises HostError: when a number is out of its range.
+    """
+    roles_of_nodes(brokers, controllers, combined=combined)
+    if not 1 <= log_dirs <= LOG_DIRS_MAX:
+        raise HostError(f"The number of log directories was {log_dirs}; it can be 1 to {LOG_DIRS_MAX}.")
+    last = (brokers - 1) * listeners.step
+    for asked in listeners.brokers:
+        if not 0 <= asked.port <= PORT_MAX - last:
+            what = "The port" if asked is listeners.main else f"The port of listener {asked.name}"
+            raise HostError(f"{what} was {asked.port}; with {brokers} brokers it can be 0 (any free ports) to {PORT_MAX - last}.")
+
+
+def plan(
+    data_dir: Path,
+    *,
+    brokers: int,
+    controllers: int,
+    combined: bool,
+    listeners: ListenerPlans,
+    rng: Random,
+    log_dirs: int = 1,
+    racks: Sequence[str] = (),
+    left_by_kafka: ClusterPlan | None = None,
+    cluster_id: str | None = None,
+) -> ClusterPlan:
+    """The cluster of a folder, as it ran there before or a new one. Writes ``cluster.json``.
+
+    :param racks: the racks of the brokers in the order of their ids, used in turn. An empty string is no rack. Without any,
+        brokers keep their racks.
+    :param left_by_kafka: the node of Apache Kafka in the folder, which is started as it is, whatever the other options.
+    :param cluster_id: the id that the cluster must have. None takes that of the folder, or a new one.
+    :raises PortInUse: when another program uses a configured port.
+    :raises HostError: when the folder has a cluster that does not match the options, or ``cluster.json`` is invalid.
+    """
+    check_options(brokers, controllers, combined=combined, log_dirs=log_dirs, listeners=listeners)
+    if left_by_kafka is None:
+        roles = roles_of_nodes(brokers, controllers, combined=combined)
+        known = remembered_plan(data_dir)
+    else:
+        roles = {node.node_id: node.roles for node in left_by_kafka.nodes}
+        known = left_by_kafka
+    places = {node_id: place for place, node_id in enumerate(sorted(node_id for node_id, names in roles.items() if BROKER in names))}
+    gone: set[int] = set()
+    if known is not None:
+        if cluster_id not in (None, known.cluster_id):
+            raise HostError(
+                f"The data folder {data_dir} holds cluster {known.cluster_id}; asked for was {cluster_id}. "
+                f"A cluster keeps its id: start it with --cluster-id {known.cluster_id}, or choose another folder."
+            )
+        roles |= {node.node_id: node.roles for node in known.nodes if node.has_joined}
+        gone = {node.node_id for node in known.nodes if node.has_left}
+        _check_log_dirs(data_dir, known, log_dirs)
+        _check_same_quorum(data_dir, known, {node_id for node_id, names in roles.items() if CONTROLLER in names}, roles)
+    if not any(BROKER in names for node_id, names in roles.items() if node_id not in gone):
+        raise HostError(f"The brokers {listed(places)} were removed from the cluster in {data_dir}: start it with more brokers.")
+    remembered = {node.node_id: node for node in known.nodes} if known is not None else {}
+
+    kept = {listener.port for node in remembered.values() for listener in node.listeners}
+    ports = _Ports(_check_broker_ports(listeners, [place for node_id, place in places.items() if node_id not in gone]), kept, rng)
+    voters = {node_id: remembered.get(node_id) for node_id, names in roles.items() if CONTROLLER in names}
+    quorum = _quorum_ports(listeners.controller, voters, ports)
+    nodes = []
+    for node_id, names in sorted(roles.items()):
+        if node_id in gone:
+            continue
+        old, place = remembered.get(node_id), places.get(node_id, node_id - 1)
+        own = _broker_listeners(listeners, place, old, ports, is_added=node_id not in places) if BROKER in names else []
+        if CONTROLLER in names:
+            own.append(_on_port(listeners.controller, ports.take(listeners.controller.host, quorum.get(node_id))))
+        node = replace(old or NodePlan(node_id, names, ()), roles=names, listeners=tuple(own))
+        if racks and node_id in places:
+            node = replace(node, rack=racks[place % len(racks)] or None)
+        nodes.append(node)
+    # Brokers that are not started this time stay in the file, with their ports and folders.
+    cluster_id = known.cluster_id if known is not None else cluster_id or uuid_to_text(random_uuid(rng))
+    result = ClusterPlan(cluster_id, tuple(nodes), listeners.inter_broker)
+    absent = tuple(node for node_id, node in remembered.items() if node_id not in roles or node_id in gone)
+    remember_plan(data_dir, replace(result, nodes=tuple(sorted((*result.nodes, *absent), key=lambda node: node.node_id))))
+    return result
+
+
+class _Ports:
+    """Gives each port to one listener."""
+
+    def __init__(self, taken: set[int], kept: Collection[int], rng: Random) -> None:
+        """``kept`` are the ports of nodes that may start again later; new listeners do not get them."""
+        self.taken = taken
+        self._kept = kept
+        self._rng = rng
+
+    def is_open(self, port: int, old: int | None) -> bool:
+        """Whether a listener with this old port may ask for a port: it exists, and is not kept for another listener."""
+        return port <= PORT_MAX and (port == old or port not in self._kept)
+
+    def take(self, host: str, old: int | None, preferred: int | None = None) -> int:
+        """The listener's old port, or else the preferred one, or else any; always one that is free."""
+        wishes = (old, preferred if preferred not in self._kept else None)
+        port = next((wish for wish in wishes if wish and wish not in self.taken and is_port_free(host, wish)), None)
+        if port is None:
+            port = next(free_ports(host, self.taken, self._kept, self._rng))
+        self.taken.add(port)
+        return port
+
+
+def _check_broker_ports(listeners: ListenerPlans, places: Sequence[int]) -> set[int]:
+    """The configured ports of the brokers at these places, counted from 0.
+
+    :raises PortInUse: when another program uses one.
+    """
+    taken: set[int] = set()
+    span = range(0, (max(places, default=0) + 1) * listeners.step, listeners.step)
+    for asked in listeners.brokers:
+        is_main = asked is listeners.main
+        if asked.port:
+            for port in (asked.port + span[place] for place in places):
+                if (address := busy_address(asked.host, port)) is not None:
+                    proposed = propose_port(asked.host, asked.port, span)
+                    raise PortInUse(address, port, proposed, span[-1] + 1, listener=None if is_main else asked.name)
+                taken.add(port)
+    return taken
+
+
+def _broker_listeners(
+    listeners: ListenerPlans, brokers_before: int, old: NodePlan | None, ports: _Ports, *, is_added: bool
+) -> list[Endpoint]:
+    above = brokers_before * listeners.step
+    own = []
+    for asked in listeners.brokers:
+        port = asked.port + above
+        if not asked.port:
+            base = listeners.main.port
+            preferred = base + OWN_LISTENER_ABOVE + above if asked.name == OWN_LISTENER and base else None
+            port = ports.take(asked.host, _port_of(old, asked.name), preferred)
+        elif is_added:
+            # The options promise no port to an added broker: it takes another one if the next in the row is busy.
+            port = ports.take(asked.host, port if ports.is_open(port, _port_of(old, asked.name)) else _port_of(old, asked.name))
+        own.append(_on_port(asked, port, above))
+    return own
+
+
+def _on_port(asked: Endpoint, port: int, above: int = 0) -> Endpoint:
+    """The listener of one node. An advertised port that is not the listener's own moves by the same distance."""
+    moved = asked.moved_to(port)
+    if moved.advertised is None or moved.advertised[1] == port:
+        return moved
+    return replace(moved, advertised=(moved.advertised[0], moved.advertised[1] + above))
+
+
+def _quorum_ports(asked: Endpoint, controllers: Mapping[int, NodePlan | None], ports: _Ports) -> dict[int, int]:
+    """The ports of controllers by their ids: their old ports, or else consecutive ones from the configured port on.
+
+    Voters know each other by their ports, so a controller keeps its port when the settings change. New ports avoid those of
+    brokers, which clients know.
+    """
+    known = {node_id: port for node_id, old in controllers.items() if (port := _port_of(old, CONTROLLER_LISTENER)) is not None}
+    if not asked.port:
+        return known
+    first = asked.port
+    while busy := ports.taken.intersection(range(first, first + len(controllers))):
+        first = max(busy) + 1
+    wanted = {node_id: first + i for i, node_id in enumerate(sorted(controllers))}
+    if any(wanted[node_id] != port for node_id, port in known.items()):
+        _log.info("controllers keep the ports by which their quorum knows them: %s", ", ".join(map(str, known.values())))
+    for node_id, port in wanted.items():
+        if node_id not in known and (address := busy_address(asked.host, port)) is not None:
+            raise PortInUse(address, port, None, 1, listener=asked.name)
+    return {**wanted, **known}
+
+
+def _port_of(node: NodePlan | None, name: str) -> int | None:
+    return None if node is None else next((listener.port for listener in node.listeners if listener.name == name), None)
+
+
+def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> ClusterPlan:
+    """Add a controller to the plan and to ``cluster.json``.
+
+    :raises HostError: when there are too many, or no port is free.
+    """
+    known = remembered_plan(data_dir) or cluster
+    first = max(FIRST_CONTROLLER_ID, *(node.node_id + 1 for node in known.nodes))
+    if first >= FIRST_CONTROLLER_ID + NODES_MAX:
+        raise HostError(f"There are no more than {NODES_MAX} controllers, those that have left among them.")
+    like = cluster.controllers[0].controller_listener
+    assert like is not None, "controllers have a listener"
+    port = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng).take(like.host, None)
+    added = NodePlan(first, frozenset({CONTROLLER}), (_on_port(like, port),), has_joined=True)
+    remember_plan(data_dir, replace(known, nodes=(*known.nodes, added)))
+    return replace(cluster, nodes=(*cluster.nodes, added))
+
+
+def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, racks: Sequence[str], rng: Random) -> ClusterPlan:
+    """Add a broker to the plan, as its last node, and to ``cluster.json``.
+
+    :param racks: the racks that brokers get in turn.
+    :raises HostError: when there are too many, or no port is free.
+    """
+    known = remembered_plan(data_dir) or cluster
+    place = max(node.node_id for node in known.nodes if node.node_id < FIRST_CONTROLLER_ID)
+    if place >= NODES_MAX:
+        raise HostError(f"There are no more than {NODES_MAX} brokers, those that have left among them.")
+    ports = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng)
+    own = _broker_listeners(listeners, place, None, ports, is_added=True)
+    added = NodePlan(place + 1, frozenset({BROKER}), tuple(own), has_joined=True, rack=racks[place % len(racks)] or None if racks else None)
+    remember_plan(data_dir, replace(known, nodes=(*known.nodes, added)))
+    return replace(cluster, nodes=(*cluster.nodes, added))
+
+
+def without_node(data_dir: Path, cluster: ClusterPlan, node_id: int) -> ClusterPlan:
+    """Remove a node from the plan, and mark it as removed in ``cluster.json``."""
+    known = remembered_plan(data_dir) or cluster
+    left = tuple(replace(node, has_left=True) if node.node_id == node_id else node for node in known.nodes)
+    remember_plan(data_dir, replace(known, nodes=left))
+    return replace(cluster, nodes=tuple(node for node in cluster.nodes if node.node_id != node_id))
+
+
+def with_rack(data_dir: Path, cluster: ClusterPlan, node_id: int, rack: str | None) -> ClusterPlan:
+    """Change the rack of a broker in the plan and in ``cluster.json``."""
+
+    def moved(plan: ClusterPlan) -> ClusterPlan:
+        return replace(plan, nodes=tuple(replace(node, rack=rack) if node.node_id == node_id else node for node in plan.nodes))
+
+    remember_plan(data_dir, moved(remembered_plan(data_dir) or cluster))
+    return moved(cluster)
+
+
+def _check_same_quorum(data_dir: Path, known: ClusterPlan, voters: Collection[int], roles: dict[int, frozenset[str]]) -> None:
+    # A quorum with other static voters could elect two leaders in one epoch.
+    old = {node.node_id for node in known.controllers}
+    both = {node.node_id: node.roles for node in known.nodes}
+    changed = [node_id for node_id, names in roles.items() if both.get(node_id, names) != names]
+    if old != set(voters) or changed:
+        first = sum(not node.has_joined for node in known.controllers)
+        combined = bool(old & {node.node_id for node in known.brokers})
+        raise HostError(
+            f"The data folder {data_dir} holds a cluster whose controllers are {listed(old)}; asked for were {listed(voters)}. "
+            f"Its quorum cannot be changed so: start it with {first} controllers{', combined' if combined else ', not combined'}, "
+            "or choose another folder."
+        )
+
+
+def _check_log_dirs(data_dir: Path, known: ClusterPlan, asked: int) -> None:
+    # Data in a directory that no node opens would seem lost. Additional directories are made, as Kafka does.
+    for node in known.nodes:
+        found = log_dirs_of(data_dir / node.directory_name)
+        if found > asked or (found == 1 and asked > 1):
+            raise HostError(
+                f"The data folder {data_dir} holds nodes with {found} log {'directory' if found == 1 else 'directories'} each; "
+                f"asked for {'was' if asked == 1 else 'were'} {asked}. What is in them would not be found: start it with {found}"
+                f"{'' if found == 1 else ' or more'}, or choose another folder."
+            )
+
+
+def log_dirs_of(folder: Path) -> int:
+    """How many log directories the folder of a node contains."""
+    return max((count for count in range(1, LOG_DIRS_MAX + 1) if _holds_a_log_dir(log_directories(folder, count)[-1])), default=0)
+
+
+def _holds_a_log_dir(folder: Path) -> bool:
+    return (folder / META_PROPERTIES_FILE).exists()
+
+
+def listed(ids: Collection[int]) -> str:
+    """Ids as text, in order."""
+    return ", ".join(str(node_id) for node_id in sorted(ids))
+
+
+def remembered_plan(data_dir: Path) -> ClusterPlan | None:
+    """The cluster in ``cluster.json`` with all its nodes; None without that file.
+
+    :raises HostError: when the file is invalid.
+    """
+    path = data_dir / FILE_NAME
+    try:
+        text = path.read_text(encoding="utf-8")
+    except FileNotFoundError:
+        return None
+    except OSError as e:
+        raise HostError(f"{path} cannot be read: {e.strerror}.") from e
+    except UnicodeDecodeError as e:
+        raise HostError(f"{path} cannot be read: it is not UTF-8.") from e
+    try:
+        return _parse(json.loads(text))
+    except (ValueError, TypeError, KeyError, AttributeError) as e:
+        raise HostError(f"{path} is not what KafkaLab wrote there: {_flaw(e)}. Mend it or choose another folder.") from e
+
+
+def _flaw(error: Exception) -> str:
+    if isinstance(error, json.JSONDecodeError):
+        return f"it is no JSON from line {error.lineno}, column {error.colno} on"
+    if isinstance(error, KeyError):
+        return f"the field {error.args[0]} is missing"
+    return str(error) if isinstance(error, ValueError) else "a part of it has the wrong type"
+
+
+def _parse(data: Any) -> ClusterPlan:
+    if isinstance(data["version"], int) and data["version"] > FILE_VERSION:
+        raise HostError(
+            f"The cluster in this folder is of a newer KafkaLab: its format is {data['version']}, and this version knows {FILE_VERSION}. "
+            "Update KafkaLab or choose another folder."
+        )
+    if data["version"] != FILE_VERSION:
+        raise ValueError(f"version is {data['version']!r}, known is {FILE_VERSION}")
+    nodes = []
+    for key, value in data["nodes"].items():
+        names = frozenset(value["roles"])
+        if not names or names - {BROKER, CONTROLLER}:
+            raise ValueError(f"roles of node {key} are {sorted(names)!r}")
+        broker_port = _port(value["broker_port"]) if BROKER in names else None
+        controller_port = _port(value["controller_port"]) if CONTROLLER in names else None
+        listeners = tuple(_listener(one) for one in value.get("listeners", ())) or _usual_listeners(broker_port, controller_port)
+        nodes.append(
+            NodePlan(
+                int(key),
+                names,
+                listeners,
+                has_joined=bool(value.get("has_joined", False)),
+                has_left=bool(value.get("has_left", False)),
+                is_folder_itself=value.get("directory") == THIS_DIRECTORY,
+                rack=None if value.get("rack") is None else str(value["rack"]),
+            )
+        )
+    found = ClusterPlan(str(data["cluster_id"]), tuple(sorted(nodes, key=lambda node: node.node_id)))
+    if not found.nodes:
+        raise ValueError("there are no nodes")
+    if not found.is_left_by_kafka and not _CLUSTER_ID.fullmatch(found.cluster_id):
+        raise ValueError(f"{found.cluster_id!r} is no cluster id")
+    return found
+
+
+def _port(value: object) -> int:
+    if not isinstance(value, int) or not 0 < value <= PORT_MAX:
+        raise ValueError(f"{value!r} is no port")
+    return value
+
+
+def _listener(data: Any) -> Endpoint:
+    advertised = data["advertised"]
+    told = None if advertised is None else (str(advertised[0]), _port(advertised[1]))
+    return Endpoint(str(data["name"]), str(data["host"]), _port(data["port"]), told)
+
+
+def _usual_listeners(broker_port: int | None, controller_port: int | None) -> tuple[Endpoint, ...]:
+    """The default listeners of a node, of which the file has only the ports."""
+    plans = plan_listeners({})
+    ports = ((plans.main, broker_port), (plans.controller, controller_port))
+    return tuple(plan.moved_to(port) for plan, port in ports if port is not None)
+
+
+def remember_plan(data_dir: Path, cluster: ClusterPlan) -> None:
+    """Replace ``cluster.json``."""
+    path = data_dir / FILE_NAME
+    nodes: dict[str, dict[str, object]] = {}
+    for node in cluster.nodes:
+        entry: dict[str, object] = {"roles": sorted(node.roles)}
+        # Older versions read the configured listener here, not the one for this machine beside it.
+        asked_for = [listener.port for listener in node.broker_listeners if listener.name != OWN_LISTENER]
+        if asked_for:
+            entry["broker_port"] = asked_for[0]
+        if node.controller_port is not None:
+            entry["controller_port"] = node.controller_port
+        if node.listeners != _usual_listeners(node.broker_port, node.controller_port):
+            entry["listeners"] = [asdict(listener) for listener in node.listeners]
+        if node.has_joined:
+            entry["has_joined"] = True
+        if node.has_left:
+            entry["has_left"] = True
+        if node.is_folder_itself:
+            entry["directory"] = THIS_DIRECTORY
+        if node.rack is not None:
+            entry["rack"] = node.rack
+        nodes[str(node.node_id)] = entry
+    data = {"version": FILE_VERSION, "cluster_id": cluster.cluster_id, "host": LOOPBACK, "nodes": nodes}
+    temporary = path.with_name(f".kafkalab-{path.name}.tmp")
+    with temporary.open("w", encoding="utf-8") as file:
+        json.dump(data, file, indent=2)
+        file.write("\n")
+        file.flush()
+        os.fsync(file.fileno())
+    temporary.replace(path)

@@ -1,0 +1,55 @@
+"""Which machines can connect to a cluster, and by which addresses."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from types import MappingProxyType
+
+from kafkalab.engine.cluster.plan.layout import ClusterPlan
+from kafkalab.engine.cluster.plan.listeners import OWN_TLS_LISTENER, PLAINTEXT
+from kafkalab.engine.cluster.plan.own_addresses import network_address
+from kafkalab.engine.common.endpoints import Endpoint, ListenerReach, address_text, is_loopback, is_wildcard
+from kafkalab.engine.server.bind_addresses import bind_addresses
+
+
+def reach_of(cluster: ClusterPlan, protocols: Mapping[str, str] = MappingProxyType({})) -> tuple[ListenerReach, ...]:
+    """The listeners for users, each for all brokers together. The first gives the cluster's address on this machine."""
+    by_name: dict[str, list[Endpoint]] = {}
+    for node in cluster.brokers:
+        for listener in node.broker_listeners:
+            by_name.setdefault(listener.name, []).append(listener)
+    return tuple(
+        ListenerReach(
+            name=name,
+            host=listeners[0].host,
+            bootstrap_servers=",".join(address_text(*one.advertised) for one in listeners if one.advertised is not None),
+            is_wide=_is_wide(listeners[0].host),
+            serves_this_machine=listeners[0].serves_this_machine,
+            protocol=protocols.get(name, PLAINTEXT),
+        )
+        for name, listeners in by_name.items()
+        if name != OWN_TLS_LISTENER
+    )
+
+
+def warning_of_reach(cluster: ClusterPlan, protocols: Mapping[str, str] = MappingProxyType({})) -> str:
+    """A warning if other machines can connect to a plaintext listener; else empty."""
+    said = []
+    for reach in reach_of(cluster, protocols):
+        if reach.is_wide and reach.protocol == PLAINTEXT:
+            where = "all addresses of this machine" if is_wildcard(reach.host) else reach.host
+            first, *others = reach.bootstrap_servers.split(",")
+            told = f"tells its clients {first}{', …' if others else ''}" if first else "tells its clients no address"
+            is_chosen = is_wildcard(reach.host) and reach.bootstrap_servers.startswith(f"{network_address()}:")
+            said.append(f"{reach.name} listens on {where} and {told}{' (--advertised-host names another)' if is_chosen else ''}")
+    quorum = [node.controller_listener for node in cluster.controllers if node.controller_listener is not None]
+    if quorum and _is_wide(quorum[0].host) and protocols.get(quorum[0].name, PLAINTEXT) == PLAINTEXT:
+        said.append("controllers listen there too" if said else f"controllers listen on {quorum[0].host}")
+    return f"Other machines can connect, without password or encryption: {'; '.join(said)}." if said else ""
+
+
+def _is_wide(host: str) -> bool:
+    with suppress(OSError):
+        return not all(is_loopback(address) for address in bind_addresses(host))
+    return True

@@ -1,0 +1,132 @@
+"""The settings of nodes: Kafka's defaults, with a few changes that suit a local cluster, under those of the user."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Collection, Iterable, Mapping
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.cluster.plan.listeners import LISTENER_KEYS, LISTENERS
+from kafkalab.engine.common.config import (
+    BrokerConfig,
+    ConfigError,
+    Property,
+    definition_of,
+    find_definition,
+    likely_mistake,
+    nearest_names,
+    parse_key_value,
+    read_properties,
+    refuse_promises_of_safety,
+)
+from kafkalab.engine.common.config.providers import fill_variables, has_variable, is_provider_setting
+
+_log = logging.getLogger(__name__)
+
+REPLICATION_FACTOR_MAX: Final = 3
+UNKNOWN_KEYS_NAMED_MAX: Final = 100
+"""The log names this many unknown keys of a file and counts the others."""
+KEY_SHOWN_MAX: Final = 80
+LIKENESS_OF_SLIPS: Final = 0.9
+"""An unknown key that is at least this similar to a known one is probably a typing error."""
+
+OWNED_KEYS: Final = frozenset(
+    {
+        "broker.id",
+        "controller.quorum.bootstrap.servers",
+        "controller.quorum.voters",
+        "log.dir",
+        "log.dirs",
+        "metadata.log.dir",
+        "node.id",
+        "process.roles",
+    }
+)
+"""The identity and the directories of a node, which the host sets."""
+
+
+def lab_defaults(brokers: int) -> dict[str, str]:
+    """The settings that differ from Kafka's defaults; the README lists them."""
+    replication_factor = str(min(REPLICATION_FACTOR_MAX, brokers))
+    return {
+        "default.replication.factor": replication_factor,
+        "offsets.topic.replication.factor": replication_factor,
+        "transaction.state.log.replication.factor": replication_factor,
+        # One broker may be away.
+        "transaction.state.log.min.isr": "2" if brokers >= REPLICATION_FACTOR_MAX else "1",
+        "group.initial.rebalance.delay.ms": "0",
+    }
+
+
+def node_settings(config: Mapping[str, str], brokers: int) -> dict[str, str]:
+    """The settings of every node: those of the user over the lab's defaults. Variables are filled in, so the result is never stored.
+
+    :raises ConfigError: when a key is unknown or reserved for the host, or a value is not allowed or asks for security that
+        KafkaLab does not provide.
+    """
+    for key in sorted(OWNED_KEYS & config.keys()):
+        raise ConfigError(key, config[key], f"{key} cannot be set: KafkaLab gives each node its own")
+    config = fill_variables(config)
+    # Listeners are planned for all nodes together, and each node gets its own.
+    settings = {**lab_defaults(brokers), **{key: value for key, value in config.items() if key not in LISTENER_KEYS}}
+    BrokerConfig(settings)
+    refuse_promises_of_safety(settings, names_listeners=LISTENERS in config)
+    return settings
+
+
+def read_settings(pairs: Iterable[str], config_file: Path | None, *, owned_keys: Collection[str] = OWNED_KEYS) -> dict[str, str]:
+    """The settings of a command line: a ``server.properties``, and ``KEY=VALUE`` pairs that override it.
+
+    :param owned_keys: skipped in the file. Empty for a node that starts by itself, without a host.
+    :raises ConfigError: when the file or a pair cannot be read, or a value in the file is not allowed and not overridden.
+    """
+    given = dict(parse_key_value(pair) for pair in pairs)
+    return given if config_file is None else {**settings_in(config_file, read_properties(config_file), given, owned_keys), **given}
+
+
+def settings_in(path: Path, found: Iterable[Property], replaced: Collection[str], owned_keys: Collection[str]) -> dict[str, str]:
+    """Of the settings that were found in a file, those that apply to all brokers of a cluster.
+
+    The identity and directories of a single node, and unknown keys, are skipped and logged. Apache Kafka 4 starts with old files
+    that have unknown keys, too.
+    """
+    settings: dict[str, Property] = {}
+    owned: set[str] = set()
+    unknown: dict[str, None] = {}
+    unnamed = 0
+    for setting in found:
+        if setting.key in owned_keys:
+            owned.add(setting.key)
+        elif find_definition(setting.key) is not None or is_provider_setting(setting.key):
+            settings[setting.key] = setting
+        elif len(unknown) < UNKNOWN_KEYS_NAMED_MAX:
+            unknown[setting.key] = None
+        else:
+            unnamed += setting.key not in unknown
+    if owned:
+        _log.info("%s: passed over %s, which KafkaLab gives each node itself", path, ", ".join(sorted(owned)))
+    if unknown:
+        more = f" and {unnamed} more" if unnamed else ""
+        _log.warning("%s: passed over what no broker of Kafka 4 knows: %s%s", path, ", ".join(map(_with_proposal, sorted(unknown))), more)
+    for key, value, line_number in settings.values():
+        if key not in replaced and not is_provider_setting(key) and not has_variable(value):
+            _check(path, key, value, line_number)
+    return {key: setting.value for key, setting in settings.items()}
+
+
+def _check(path: Path, key: str, value: str, line_number: int) -> None:
+    try:
+        definition_of(key).parse(value)
+    except ConfigError as e:
+        raise ConfigError(key, None, f"{path}, line {line_number}: {e}") from None
+    if hint := likely_mistake(value):
+        _log.warning("%s, line %d: %s: %s", path, line_number, key if definition_of(key).is_sensitive else f"{key} is {value}", hint)
+
+
+def _with_proposal(key: str) -> str:
+    near = nearest_names(key, likeness_min=LIKENESS_OF_SLIPS)
+    shown = key if len(key) <= KEY_SHOWN_MAX else f"{key[:KEY_SHOWN_MAX]}…"
+    # The file may be of another kind, and control characters must not reach the terminal.
+    shown = shown if shown.isprintable() else repr(shown)
+    return f"{shown} ({near[0]}?)" if near else shown

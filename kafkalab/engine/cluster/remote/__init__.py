@@ -1,0 +1,1 @@
+"""A cluster host in a child process, and its proxy."""

@@ -1,0 +1,23 @@
+"""What a cluster host knows of its cluster from the start on."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+
+from kafkalab.engine.client.security import ClusterAccess
+from kafkalab.engine.common.endpoints import ListenerReach
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HostFacts:
+    """The properties of :class:`~kafkalab.engine.cluster.host.ClusterHost` of the same names."""
+
+    bootstrap_servers: str
+    access: ClusterAccess
+    reach: tuple[ListenerReach, ...]
+    cluster_id: str
+    data_dir: Path
+    node_ids: tuple[int, ...]
+    broker_ids: tuple[int, ...]
+    controller_ids: tuple[int, ...]

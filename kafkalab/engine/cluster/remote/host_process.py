@@ -1,0 +1,120 @@
+"""The process of a whole cluster: the window draws in another one, and does not wait for nodes that are busy.
+
+:class:`~kafkalab.engine.cluster.remote.remote_host.RemoteClusterHost` starts it and calls the host in it. The engine is loaded before
+the first call comes, so the process can be started while the options are still being read.
+"""
+
+from __future__ import annotations
+
+import importlib
+import sys
+import threading
+from functools import partial
+from typing import Any, Final
+
+from kafkalab.engine.cluster.commands import COMMANDS
+from kafkalab.engine.cluster.host import ClusterHost
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.processes.collector import collect_rarely
+from kafkalab.engine.cluster.processes.frames import RemoteCall
+from kafkalab.engine.cluster.processes.parent_link import ParentLink, parent_link
+from kafkalab.engine.cluster.remote.host_facts import HostFacts
+
+TELEMETRY_INTERVAL_S: Final = 0.025
+"""The window reads telemetry thirty times a second."""
+
+HOST_CALLS: Final = frozenset({"start", "wait_until_ready", "wait_until_healthy", "wait_until_all_gone", "kill_all", "describe", *COMMANDS})
+"""Calls that are methods of the host."""
+CHANGES_NODES: Final = frozenset({"start", "add_broker", "remove_broker", "add_controller", "remove_controller"})
+
+
+class HostProcess:
+    """The host and the built-in traffic, as the parent calls them."""
+
+    def __init__(self, link: ParentLink) -> None:
+        self._link = link
+        self._host: ClusterHost | None = None
+        self._workload: Any = None
+        self._making_workload = threading.Lock()
+        self._closing = threading.Lock()
+
+    def open(self, options: ClusterOptions) -> None:
+        """Make the host. The first call.
+
+        :raises HostError: when no such cluster can be.
+        :raises ConfigError: when a setting is unknown or its value not allowed.
+        """
+        host = self._host = ClusterHost(options)
+        host.has_window = host.has_own_process = True
+        self._link.report(host.hub.open_reader(), interval_s=TELEMETRY_INTERVAL_S, status=self._workload_status)
+        collect_rarely()
+
+    def carry_out(self, call: RemoteCall) -> Any:
+        """Do what the parent asks for."""
+        if call.name not in HOST_CALLS:
+            return getattr(self, call.name)(*call.args, **call.named)
+        try:
+            return getattr(self._host, call.name)(*call.args, **call.named)
+        finally:
+            if call.name in CHANGES_NODES:
+                self._tell_facts()
+
+    def close(self) -> None:
+        """Stop the traffic, then the nodes in order; returns when it is done, also where another call began it."""
+        with self._closing:
+            if self._workload is not None:
+                self._workload.close()
+            if self._host is not None:
+                self._host.close()
+
+    def make_workload(self, address: str) -> None:
+        """Make the traffic from ``module:Class``, once. The class is not imported here: the engine is below it."""
+        assert self._host is not None
+        with self._making_workload:
+            if self._workload is None:
+                module, _, name = address.partition(":")
+                self._workload = getattr(importlib.import_module(module), name)(
+                    self._host.own_bootstrap_servers, security=self._host.access.security
+                )
+
+    def call_workload(self, method: str, *args: Any) -> Any:
+        """Call a method of the traffic."""
+        answer = getattr(self._workload, method)(*args)
+        self._link.send_status()
+        return answer
+
+    def _workload_status(self) -> Any:
+        return self._workload.status() if self._workload is not None else None
+
+    def _tell_facts(self) -> None:
+        host = self._host
+        if host is None or not host.node_ids:
+            return
+        if self._workload is not None:
+            self._workload.bootstrap_servers = host.own_bootstrap_servers
+        facts = HostFacts(
+            bootstrap_servers=host.bootstrap_servers,
+            access=host.access,
+            reach=host.reach,
+            cluster_id=host.cluster_id,
+            data_dir=host.data_dir,
+            node_ids=host.node_ids,
+            broker_ids=host.broker_ids,
+            controller_ids=host.controller_ids,
+        )
+        self._link.send("facts", facts)
+
+
+def main() -> int:
+    """Run a cluster until the parent closes it or is gone."""
+    with parent_link() as link:
+        process = HostProcess(link)
+        while isinstance(call := link.take(), RemoteCall):
+            # A kill does not wait for a controlled shutdown that was called before it.
+            link.carry_out_in_thread(call, partial(process.carry_out, call))
+        process.close()
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,259 @@
+"""The cluster host as the window's process has it: a proxy for the one in a child process.
+
+It offers what :class:`kafkalab.engine.cluster.host.ClusterHost` does, with the same errors, and loads none of the engine.
+The child runs :mod:`kafkalab.engine.cluster.remote.host_process`. When a command returns, the local hub has all telemetry that the
+child's hub had when it answered.
+"""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+from kafkalab.engine.client.security import ClusterAccess
+from kafkalab.engine.cluster.commands import ForwardedCommands
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.plan.layout import roles_of_nodes
+from kafkalab.engine.cluster.processes.child_process import ChildEnded, ChildProcess
+from kafkalab.engine.cluster.remote.host_facts import HostFacts
+from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.levels import ClockKey, ConnectionKey, LinksKey, LogsKey, NodeKey, QuorumKey, ReplicaKey, SegmentsKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.cluster.command import Call
+    from kafkalab.engine.cluster.snapshot import ClusterSnapshot
+
+_log = logging.getLogger(__name__)
+
+_OF_ONE_LIFE: Final = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey | LinksKey | ClockKey
+KILL_WAIT_S: Final = 5.0
+"""A process that has not killed its nodes in this time is killed itself."""
+
+
+def start_host_process() -> ChildProcess:
+    """Start the child, which loads the engine while this process does something else."""
+    return ChildProcess("kafkalab.engine.cluster.remote.host_process")
+
+
+class RemoteClusterHost(ForwardedCommands):
+    """A cluster in a child process. Errors are those of :class:`ClusterHost`.
+
+    :param process: a child that was started before.
+    :param hub: where its telemetry goes; a host that replaces one whose process died continues with the same hub.
+    :param on_ended: called from a thread of this host when the child ended although it was not closed.
+    """
+
+    def __init__(
+        self,
+        options: ClusterOptions | None = None,
+        *,
+        process: ChildProcess | None = None,
+        hub: TelemetryHub | None = None,
+        on_ended: Callable[[str], None] | None = None,
+    ) -> None:
+        options = options if options is not None else ClusterOptions()
+        self.hub = hub if hub is not None else TelemetryHub()
+        self.workload_status: Any = None
+        """The latest status of the built-in traffic."""
+        self._on_ended = on_ended
+        self._facts: HostFacts | None = None
+        self._known_nodes: tuple[int, ...] = ()
+        self._gone_nodes: set[int] = set()
+        self._started = False
+        self._closing = threading.Event()
+        self._child = process if process is not None else start_host_process()
+        self._child.listen(self._take, self._ended)
+        try:
+            self._ask("open", options)
+            self._known_nodes = tuple(roles_of_nodes(options.brokers, options.controllers, combined=options.combined))
+        except BaseException:
+            self._closing.set()
+            self._child.close()
+            raise
+
+    # --- the cluster as a whole ------------------------------------------------------------------
+
+    def start(self) -> None:
+        """Start every node, and return when each listens.
+
+        :raises ClusterStartError: when some did not; the others run.
+        :raises HostError: when nothing was started: a busy port, a folder in use, a broken file.
+        """
+        self._started = True
+        self._ask("start")
+
+    def wait_until_ready(self, timeout: float) -> None:
+        """Wait until every broker that runs is in service and a record could be produced with acks=all.
+
+        :raises HostError: when it did not come to that in time; it says what is missing.
+        """
+        self._ask("wait_until_ready", timeout)
+
+    def wait_until_healthy(self, timeout: float) -> None:
+        """Wait until all nodes run, all brokers are in service, and all partitions are led and fully in sync.
+
+        :raises HostError: when it did not come to that in time; it says what is missing.
+        """
+        self._ask("wait_until_healthy", timeout)
+
+    def wait_until_all_gone(self, timeout: float | None = None) -> bool:
+        """Wait until no node is alive; False after the timeout."""
+        try:
+            return bool(self._ask("wait_until_all_gone", timeout))
+        except HostError:
+            return self.failure is not None
+
+    def close(self) -> None:
+        """Stop the brokers, then the controllers, release the data folder, and end the child. Does nothing if the host is closed."""
+        self._closing.set()
+        with suppress(HostError):
+            self._ask("close")
+        self._child.close()
+
+    def kill_all(self) -> None:
+        """Kill every node at once, as a power cut does to a machine."""
+        try:
+            self._ask("kill_all", answer_within_s=KILL_WAIT_S)
+        except TimeoutError:
+            _log.error("process %s does not answer: killing it", self.pid)
+            self._child.kill()
+        except HostError:
+            if self.failure is None:
+                raise
+
+    @property
+    def pid(self) -> int:
+        """The child's process id."""
+        return self._child.pid
+
+    @property
+    def failure(self) -> str | None:
+        """Why the child is gone; None while it runs."""
+        if self._child.end is None:
+            return None
+        return "The cluster was closed." if self._closing.is_set() else f"The process of the cluster ended ({self._child.end})."
+
+    @property
+    def is_alive(self) -> bool:
+        """Whether the child runs."""
+        return self.failure is None and not self._closing.is_set()
+
+    @property
+    def is_closing(self) -> bool:
+        """Whether :meth:`close` was called."""
+        return self._closing.is_set()
+
+    @property
+    def bootstrap_servers(self) -> str:
+        """The addresses of all brokers, as clients on this machine want them."""
+        return self._known().bootstrap_servers
+
+    @property
+    def access(self) -> ClusterAccess:
+        """How the window's clients connect."""
+        return self._known().access
+
+    @property
+    def reach(self) -> tuple[ListenerReach, ...]:
+        """For each listener, which machines can connect and which addresses it advertises."""
+        return self._known().reach
+
+    @property
+    def cluster_id(self) -> str:
+        """The cluster's id in Kafka's text form."""
+        return self._known().cluster_id
+
+    @property
+    def data_dir(self) -> Path:
+        """The folder that contains the nodes' folders."""
+        return self._known().data_dir
+
+    @property
+    def node_ids(self) -> tuple[int, ...]:
+        """The ids of all nodes, in order; empty before the start."""
+        return self._facts.node_ids if self._facts is not None else ()
+
+    @property
+    def broker_ids(self) -> tuple[int, ...]:
+        """The ids of the brokers."""
+        return self._facts.broker_ids if self._facts is not None else ()
+
+    @property
+    def controller_ids(self) -> tuple[int, ...]:
+        """The ids of the controllers."""
+        return self._facts.controller_ids if self._facts is not None else ()
+
+    def describe(self) -> ClusterSnapshot:
+        """A snapshot of the cluster."""
+        snapshot: ClusterSnapshot = self._ask("describe")
+        return snapshot
+
+    def carry_out(self, call: Call) -> Any:
+        """Carry out a command in the child."""
+        return self._ask(call.name, *call.args, **call.named)
+
+    # --- the built-in traffic, which runs in the child -------------------------------------------------
+
+    def make_workload(self, address: str) -> None:
+        """Make an object of the class ``module:Class`` in the child with the bootstrap servers, unless there is one. It is closed
+        before the cluster."""
+        self._ask("make_workload", address)
+
+    def call_workload(self, method: str, *args: Any) -> Any:
+        """Call a method of that object."""
+        return self._ask("call_workload", method, *args)
+
+    # --- inside ----------------------------------------------------------------------------------------
+
+    def _known(self) -> HostFacts:
+        if self._facts is None:
+            raise HostError("The cluster was not started.")
+        return self._facts
+
+    def _ask(self, method: str, *args: Any, answer_within_s: float | None = None, **named: Any) -> Any:
+        try:
+            return self._child.call(method, *args, **named).result(answer_within_s)
+        except ChildEnded as e:
+            raise HostError(self.failure) from e
+
+    def _take(self, kind: str, value: Any) -> None:
+        if kind == "telemetry":
+            events, levels, dropped = value
+            for event in events:
+                if isinstance(event, NodeStarted):
+                    self._gone_nodes.discard(event.node_id)
+                elif isinstance(event, NodeStopped | NodeKilled | NodeCrashed):
+                    self._gone_nodes.add(event.node_id)
+            self.hub.take_in(events, levels, dropped)
+        elif kind == "status":
+            self.workload_status = value
+        else:
+            assert kind == "facts", kind
+            self._facts = value
+
+    def _ended(self, status: int) -> None:
+        """The child is gone. If that was not ordered, its nodes ended with it."""
+        was_ordered = self._closing.is_set()
+        if self._started and (status or not was_ordered):
+            self._report_killed_nodes(str(self._child.end))
+        if not was_ordered:
+            why = str(self.failure)
+            _log.error("%s", why)
+            if self._on_ended is not None:
+                self._on_ended(why)
+
+    def _report_killed_nodes(self, cause: str) -> None:
+        at_ms = time.time() * 1000
+        dead = [node_id for node_id in self.node_ids or self._known_nodes if node_id not in self._gone_nodes]
+        events: list[Event] = [NodeKilled(at_ms=at_ms, node_id=node_id, cause=cause) for node_id in dead]
+        # What a node reported of itself goes with it, and what was made to fail with the host that made it.
+        own = [key for key in self.hub.levels() if isinstance(key, _OF_ONE_LIFE)]
+        self.hub.take_in(events, dict.fromkeys(own), 0)

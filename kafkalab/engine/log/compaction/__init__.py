@@ -1,0 +1,1 @@
+"""The log cleaner, which keeps the latest record of each key."""

@@ -1,0 +1,78 @@
+"""The transactions that a compaction finds in a log.
+
+Compaction stays below the last stable offset, so all these transactions have ended. Records of aborted ones are removed at once. A
+marker is kept while a batch of its transaction is, and then for ``delete.retention.ms``, so that a consumer that has read records
+of the transaction also reads its marker.
+"""
+
+from __future__ import annotations
+
+import heapq
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from kafkalab.engine.log.segments.txn_index import AbortedTransaction
+from kafkalab.engine.record.batch import BatchHeader
+from kafkalab.engine.record.control import ControlType
+
+
+class _Ongoing(NamedTuple):
+    entry: AbortedTransaction
+    has_batches: bool
+
+
+class CleanedTransactions:
+    """Gets every batch in order, and before the batches of a segment the aborted transactions that concern it."""
+
+    __slots__ = ("_aborted", "_committed", "_pending", "retained")
+
+    def __init__(self) -> None:
+        # A heap of aborted transactions that begin later, by first offset.
+        self._pending: list[tuple[int, int, AbortedTransaction]] = []
+        self._aborted: dict[int, _Ongoing] = {}
+        self._committed: set[int] = set()
+        self.retained: list[AbortedTransaction] = []
+        """Aborted transactions that still have batches. The caller writes them to the new transaction index and clears the list."""
+
+    def add_aborted(self, transactions: Iterable[AbortedTransaction]) -> None:
+        for entry in transactions:
+            heapq.heappush(self._pending, (entry.first_offset, entry.producer_id, entry))
+
+    def on_marker(self, header: BatchHeader, control_type: ControlType | None) -> bool:
+        """Whether a marker is obsolete: no batch of its transaction is left. ``control_type`` is None for an empty control batch."""
+        self._reach(header.last_offset)
+        if control_type is None:
+            return True
+        if control_type is ControlType.ABORT:
+            ongoing = self._aborted.pop(header.producer_id, None)
+            if ongoing is not None and ongoing.has_batches:
+                self.retained.append(ongoing.entry)
+                return False
+            return True
+        if control_type is ControlType.COMMIT:
+            if header.producer_id in self._committed:
+                self._committed.discard(header.producer_id)
+                return False
+            return True
+        return False
+
+    def on_records(self, header: BatchHeader) -> bool:
+        """Whether a batch of records belongs to an aborted transaction."""
+        if self._pending:
+            self._reach(header.last_offset)
+        if not header.is_transactional:
+            return False
+        ongoing = self._aborted.get(header.producer_id)
+        if ongoing is None:
+            self._committed.add(header.producer_id)
+            return False
+        if not ongoing.has_batches:
+            self._aborted[header.producer_id] = ongoing._replace(has_batches=True)
+        return True
+
+    def _reach(self, offset: int) -> None:
+        pending = self._pending
+        while pending and pending[0][0] <= offset:
+            entry = heapq.heappop(pending)[2]
+            # A transaction that spans segments was added for each of them.
+            self._aborted.setdefault(entry.producer_id, _Ongoing(entry, False))

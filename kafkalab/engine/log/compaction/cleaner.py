@@ -1,0 +1,309 @@
+"""The log cleaner: compacts one log after the other, the dirtiest first, without blocking its node.
+
+A compaction runs in the node's event loop, in slices of about a millisecond. While clients are served the cleaner uses a fixed share
+of the loop's time and sleeps between slices; without requests it hardly pauses. Files are synced without blocking the loop.
+
+A log with a corrupt batch is not compacted any more, and the reason is reported. Errors of the disk go to the log manager. The end
+of the compacted part is in ``cleaner-offset-checkpoint``; without that file the whole log counts as dirty.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import logging
+from collections.abc import Callable, Container, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Final, Self
+
+from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.log.compaction.cleanable import LogToClean, log_to_clean
+from kafkalab.engine.log.compaction.cleaner_pace import CleanerPace
+from kafkalab.engine.log.compaction.cleaning import READ_BYTES, Cleaning, CleaningAborted, SyncFiles
+from kafkalab.engine.log.compaction.cleaning_stats import CleaningStats
+from kafkalab.engine.log.compaction.offset_map import OffsetMap
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.partition.log import Log
+
+_log: Final = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CleanerConfig:
+    """The broker's ``log.cleaner.*``; the defaults are Kafka's."""
+
+    enabled: bool = True
+    io_max_bytes_per_second: float = 1.7976931348623157e308
+    dedupe_buffer_bytes: int = 134_217_728
+    load_factor: float = 0.9
+    read_bytes: int = READ_BYTES
+    backoff_ms: int = 15_000
+
+    @classmethod
+    def from_broker(cls, config: BrokerConfig) -> Self:
+        """One log is compacted at a time, so more threads only divide the memory. Without threads the cleaner is off."""
+        threads = config.get_int("log.cleaner.threads")
+        return cls(
+            enabled=config.get_boolean("log.cleaner.enable") and threads > 0,
+            io_max_bytes_per_second=config.get_double("log.cleaner.io.max.bytes.per.second"),
+            dedupe_buffer_bytes=config.get_int("log.cleaner.dedupe.buffer.size") // max(1, threads),
+            load_factor=config.get_double("log.cleaner.io.buffer.load.factor"),
+            read_bytes=config.get_int("log.cleaner.io.buffer.size") // max(1, threads) // 2,
+            backoff_ms=config.get_int("log.cleaner.backoff.ms"),
+        )
+
+
+class LogCleaner:
+    """Compacts the logs with ``compact`` in their ``cleanup.policy``, from :meth:`start` to :meth:`stop`.
+
+    :param moving: logs that are being copied and must not change: a copy with one part from before a compaction and the rest from
+        after it would count as compacted, and its first part would never be compacted.
+    """
+
+    def __init__(
+        self,
+        logs: Mapping[TopicPartition, Log],
+        clock: Clock,
+        storage: Storage,
+        config: CleanerConfig,
+        *,
+        moving: Container[TopicPartition] = frozenset(),
+    ) -> None:
+        self.config = config
+        """May be replaced at any time. A running compaction keeps its settings, except the rate."""
+        self.uncleanable: dict[TopicPartition, str] = {}
+        """Logs that are not compacted until the next start, and why."""
+        self.on_compacted: Callable[[Log, CleaningStats], None] | None = None
+        """Called after each compaction with the new ``first_dirty_offset``, which must be written to the checkpoint."""
+        self.on_uncleanable: Callable[[Log, str], None] | None = None
+        self._logs = logs
+        self._moving = moving
+        self._clock = clock
+        self._storage = storage
+        self._last_stable_offset: Callable[[Log], int | None] = lambda log: None
+        self._delete_old: Callable[[Log], None] = lambda log: None
+        self._activity: Callable[[], int] | None = None
+        self._seen_activity = -1
+        self._cleaning: Cleaning | None = None
+        self._steps: Iterator[int | SyncFiles] = iter(())
+        self._timer: Timer | None = None
+        self._began_ms = 0.0
+        self._pace = CleanerPace()
+        # Counts compactions, so that the callback of a sync is ignored when its compaction was aborted.
+        self._run = 0
+
+    def start(
+        self,
+        *,
+        last_stable_offset: Callable[[Log], int | None],
+        delete_old: Callable[[Log], None],
+        activity: Callable[[], int] | None = None,
+    ) -> None:
+        """Begin to look for dirty logs.
+
+        :param last_stable_offset: the last stable offset of a log; None while it is unknown.
+        :param delete_old: applies retention to a compacted log that is not being compacted.
+        :param activity: a number that changes as long as clients are served.
+        """
+        self._last_stable_offset = last_stable_offset
+        self._delete_old = delete_old
+        self._activity = activity
+        self._later(self.config.backoff_ms, self._look_for_work)
+
+    def stop(self) -> None:
+        """Abort the running compaction and remove its files."""
+        if self._timer is not None:
+            self._timer.cancel()
+            self._timer = None
+        self._abort()
+
+    def abandon(self) -> None:
+        """Stop as a killed process does, and leave the files."""
+        if self._timer is not None:
+            self._timer.cancel()
+            self._timer = None
+        self._cleaning = None
+        self._steps = iter(())
+        self._run += 1
+
+    def forget(self, tp: TopicPartition) -> None:
+        """A log is about to be deleted or replaced."""
+        self.uncleanable.pop(tp, None)
+        self.interrupt(tp)
+
+    def interrupt(self, tp: TopicPartition) -> None:
+        """A log must not change any more: abort its compaction."""
+        if self._cleaning is not None and self._cleaning.log.topic_partition == tp:
+            self._abort()
+            self._later(0.0, self._look_for_work)
+
+    @property
+    def is_cleaning(self) -> TopicPartition | None:
+        """The log that is being compacted now."""
+        return None if self._cleaning is None else self._cleaning.log.topic_partition
+
+    # --- selection -------------------------------------------------------------------------------------
+
+    def _later(self, delay_ms: float, action: Callable[[], None]) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer = self._clock.call_later(delay_ms, action)
+
+    def _look_for_work(self) -> None:
+        self._timer = None
+        dirtiest = self._dirtiest() if self.config.enabled else None
+        if self.config.enabled:
+            for log in [log for tp, log in self._logs.items() if self._may_touch(tp, log)]:
+                if dirtiest is None or log is not dirtiest.log:
+                    # The log manager was told of an error of the disk.
+                    with contextlib.suppress(ApiError):
+                        self._delete_old(log)
+        if dirtiest is None:
+            self._later(self.config.backoff_ms, self._look_for_work)
+            return
+        log = dirtiest.log
+        _log.debug(
+            "%s: compacting from offset %d to %d", log.topic_partition, dirtiest.first_dirty_offset, dirtiest.first_uncleanable_offset
+        )
+        config = self.config
+        self._cleaning = Cleaning(
+            log,
+            self._storage,
+            first_dirty_offset=dirtiest.first_dirty_offset,
+            first_uncleanable_offset=dirtiest.first_uncleanable_offset,
+            offset_map=OffsetMap(config.dedupe_buffer_bytes, config.load_factor),
+            wall_ms=self._clock.wall_ms(),
+            read_bytes=config.read_bytes,
+        )
+        self._steps = self._cleaning.steps()
+        self._run += 1
+        self._began_ms = self._clock.now_ms()
+        self._pace.begin(self._began_ms)
+        self._later(0.0, self._work)
+
+    def _may_touch(self, tp: TopicPartition, log: Log) -> bool:
+        return log.config.compacted and tp not in self.uncleanable and tp not in self._moving
+
+    def _dirtiest(self) -> LogToClean | None:
+        found: LogToClean | None = None
+        wall_ms = self._clock.wall_ms()
+        for tp, log in self._logs.items():
+            if not self._may_touch(tp, log):
+                continue
+            last_stable_offset = self._last_stable_offset(log)
+            if last_stable_offset is None:
+                continue
+            try:
+                candidate = log_to_clean(log, last_stable_offset, wall_ms)
+            except OSError as error:
+                self._disk_failed(log, error)
+                continue
+            if candidate.is_due and (found is None or candidate.cleanable_ratio > found.cleanable_ratio):
+                found = candidate
+        return found
+
+    # --- work ---------------------------------------------------------------------------------------
+
+    def _work(self) -> None:
+        """Take steps until the slice is over, the work is done, or files must be synced."""
+        self._timer = None
+        cleaning = self._cleaning
+        if cleaning is None:
+            return
+        log = cleaning.log
+        if self._logs.get(log.topic_partition) is not log or not log.config.compacted:
+            # It was deleted, or its cleanup.policy has changed.
+            self._finish()
+            return
+        began_ms = self._clock.now_ms()
+        slice_ms = self._pace.next_slice_ms(began_ms)
+        slice_bytes = self._pace.slice_bytes(self.config.io_max_bytes_per_second)
+        moved = 0
+        try:
+            for step in self._steps:
+                if isinstance(step, SyncFiles):
+                    self._wait_for(step)
+                    return
+                moved += step
+                if moved >= slice_bytes or self._clock.now_ms() - began_ms >= slice_ms:
+                    self._rest(moved, began_ms)
+                    return
+        except CleaningAborted as why:
+            _log.info("compaction aborted: %s", why)
+            self._finish()
+        except OSError as error:
+            self._disk_failed(log, error)
+            self._finish()
+        except ApiError as error:
+            if error.error is not Errors.KAFKA_STORAGE_ERROR:
+                self._mark_uncleanable(log, error.message or error.error.name)
+            self._finish()
+        else:
+            self._done(cleaning)
+
+    def _rest(self, moved: int, began_ms: float) -> None:
+        """Pause for as long as the share and the rate limit require."""
+        now_ms = self._clock.now_ms()
+        activity = self._seen_activity if self._activity is None else self._activity()
+        is_busy, self._seen_activity = activity != self._seen_activity, activity
+        pause_ms = self._pace.next_pause_ms(
+            now_ms,
+            worked_ms=now_ms - began_ms,
+            moved_bytes=moved,
+            bytes_per_second=self.config.io_max_bytes_per_second,
+            is_busy=is_busy,
+        )
+        self._later(pause_ms, self._work)
+
+    def _wait_for(self, step: SyncFiles) -> None:
+        run = self._run
+
+        def synced(error: OSError | None) -> None:
+            if run != self._run or self._cleaning is None:
+                return
+            if error is not None:
+                self._disk_failed(self._cleaning.log, error)
+                self._finish()
+            else:
+                self._later(0.0, self._work)
+
+        self._storage.sync_later(step.files, (step.directory,), synced)
+
+    def _done(self, cleaning: Cleaning) -> None:
+        log, stats = cleaning.log, cleaning.stats
+        stats.duration_ms = self._clock.now_ms() - self._began_ms
+        log.first_dirty_offset = cleaning.end_offset
+        self._cleaning = None
+        if stats.records_without_key:
+            _log.warning("%s: removed %d records without a key", log.topic_partition, stats.records_without_key)
+        if self.on_compacted is not None:
+            self.on_compacted(log, stats)
+        # There may be more dirty logs, and old segments to delete.
+        self._later(0.0, self._look_for_work)
+
+    def _finish(self) -> None:
+        """The compaction was aborted or failed: look for work again after the backoff."""
+        self._abort()
+        self._later(self.config.backoff_ms, self._look_for_work)
+
+    def _abort(self) -> None:
+        self._run += 1
+        cleaning, self._cleaning = self._cleaning, None
+        self._steps = iter(())
+        if cleaning is not None:
+            # The next start removes the rest.
+            with contextlib.suppress(OSError):
+                cleaning.discard()
+
+    def _disk_failed(self, log: Log, error: OSError) -> None:
+        if log.on_storage_error is not None:
+            log.on_storage_error(log, error)
+        else:
+            self._mark_uncleanable(log, f"{error.filename or log.directory}: {error.strerror or error}")
+
+    def _mark_uncleanable(self, log: Log, why: str) -> None:
+        self.uncleanable[log.topic_partition] = why
+        if self.on_uncleanable is not None:
+            self.on_uncleanable(log, why)

@@ -1,0 +1,595 @@
+"""The interface of the log to the file system, and its implementation for real disks.
+
+Data files are only appended to and truncated; small files are replaced as a whole. An append is one system call to the page cache, so
+a killed process loses nothing that it has written.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import os
+import shutil
+import sys
+from collections import deque
+from collections.abc import Callable, Sequence
+from functools import partial
+from pathlib import Path
+from typing import Final, ParamSpec, Protocol, TypeVar
+
+from kafkalab.engine.log.disk.disk_errors import is_temporary, lacks_descriptor
+from kafkalab.engine.log.disk.open_files import OpenFilesBudget
+from kafkalab.engine.log.disk.region import Descriptor, FileRegion
+from kafkalab.engine.log.disk.reserve import reserve_space
+
+RETRIES_MAX: Final = 25
+RETRY_WAIT_S: Final = 0.02
+"""All retries together take half a second: long enough for a virus scanner to close a file."""
+PAGE_BYTES: Final = 4_096
+"""A write of up to one page at the start of a file is not torn by a kill or by a full disk."""
+
+_Arguments = ParamSpec("_Arguments")
+_Result = TypeVar("_Result")
+
+
+class StorageError(Exception):
+    """A file cannot be read or written, or is corrupt. The message names the file."""
+
+
+Done = Callable[[OSError | None], None]
+Background = Callable[[Callable[[], None], Done], None]
+"""Runs work in another thread and calls back in the event loop."""
+
+
+class DataFile(Protocol):
+    """A file that is read anywhere, appended to and truncated."""
+
+    def append(self, head: bytes, body: bytes | memoryview) -> None:
+        """Append both parts in one system call."""
+
+    def read(self, position: int, size: int) -> bytes:
+        """Up to ``size`` bytes from ``position``; fewer at the end."""
+
+    def region(self, position: int, size: int) -> FileRegion | bytes:
+        """A region for sendfile, or the bytes where the storage has no regions. All bytes must exist."""
+
+    def truncate(self, size: int) -> None: ...
+
+    def reserve(self, size: int) -> None:
+        """Preallocate space for the file where the system can. Truncation frees what was not used."""
+
+    def sync(self) -> None:
+        """Return when everything written is on the disk."""
+
+    def size(self) -> int: ...
+
+    def close(self) -> None:
+        """Close the file. The next use opens it again."""
+
+    def moved(self, path: str) -> None:
+        """The file was renamed."""
+
+
+class Storage(Protocol):
+    """Directories and files. Errors of the disk are OSError."""
+
+    def open(self, path: str) -> DataFile:
+        """A data file. The first append creates it."""
+
+    def exists(self, path: Path) -> bool: ...
+
+    def is_dir(self, path: Path) -> bool: ...
+
+    def is_link(self, path: Path) -> bool: ...
+
+    def list_dir(self, path: Path) -> list[str]: ...
+
+    def make_dirs(self, path: Path) -> None: ...
+
+    def size(self, path: Path) -> int: ...
+
+    def read(self, path: Path) -> bytes: ...
+
+    def replace(self, path: Path, content: bytes, *, sync: bool = True) -> None:
+        """Write the whole file so that a reader finds the old content or the new, never a part."""
+
+    def write_derived(self, path: Path, content: bytes) -> None:
+        """Like :meth:`replace` without a sync, for a file that the next start can rebuild: a kill may leave a new one empty."""
+
+    def replace_later(self, path: Path, content: bytes, done: Done) -> None:
+        """Like :meth:`replace` with a sync, without blocking the event loop. ``done`` is called when the file is on the disk or at
+        an error; possibly before this returns. Until then the caller must not replace the file again.
+        """
+
+    def rename(self, old: Path, new: Path) -> None: ...
+
+    def modified_ms(self, path: Path) -> int:
+        """The modification time of a file."""
+
+    def set_modified_ms(self, path: Path, modified_ms: int) -> None: ...
+
+    def remove(self, path: Path) -> None:
+        """Remove a file if it exists."""
+
+    def remove_tree(self, path: Path) -> None: ...
+
+    def sync_dir(self, path: Path) -> None:
+        """Return when the names in a directory are on the disk."""
+
+    def sync_later(self, files: Sequence[DataFile], directories: Sequence[Path], done: Done) -> None:
+        """Sync files one after the other, then directories, as they are now, without blocking the event loop.
+
+        ``done`` is called once, when all are on the disk or at the first error; possibly before this returns.
+        """
+
+    def space(self, path: Path) -> tuple[int, int]:
+        """The size of the disk that contains a directory, and the bytes that can still be written."""
+
+    def close(self) -> None:
+        """Close every open file."""
+
+
+_HAS_WRITEV: Final = hasattr(os, "writev")
+_HAS_PREAD: Final = hasattr(os, "pread")
+_OPEN_FLAGS: Final = os.O_RDWR | os.O_APPEND | getattr(os, "O_CLOEXEC", 0) | getattr(os, "O_BINARY", 0)
+
+
+class OpenableFile:
+    """A data file on a real disk. Its descriptor is opened when needed, and closed when others need more."""
+
+    __slots__ = ("_descriptor", "_fd", "_path", "_storage", "_truncations", "recently_used")
+
+    def __init__(self, storage: FileStorage, path: str) -> None:
+        self._storage = storage
+        self._path = path
+        # Regions that are being sent share the object, so that the descriptor stays open until they are done.
+        self._descriptor: Descriptor | None = None
+        self._fd = -1
+        self._truncations: list[int] = []
+        self.recently_used = False
+
+    @property
+    def path(self) -> str:
+        """The present path."""
+        return self._path
+
+    def append(self, head: bytes, body: bytes | memoryview) -> None:
+        fd = self._fd
+        if fd < 0:
+            self._append_closed(head, body)
+            return
+        self.recently_used = True
+        total = len(head) + len(body)
+        written = os.writev(fd, (head, body)) if _HAS_WRITEV else os.write(fd, head + body)
+        if written != total:
+            # After a signal the rest can be written. On a full disk that raises the error.
+            rest = memoryview(head + body)[written:]
+            while rest:
+                rest = rest[os.write(fd, rest) :]
+
+    def read(self, position: int, size: int) -> bytes:
+        fd = self._fd
+        if fd < 0:
+            fd = self._open(0)
+        self.recently_used = True
+        if _HAS_PREAD:
+            return os.pread(fd, size, position)
+        os.lseek(fd, position, os.SEEK_SET)
+        return os.read(fd, size)
+
+    def region(self, position: int, size: int) -> FileRegion | bytes:
+        if self._fd < 0:
+            self._open(0)
+        self.recently_used = True
+        assert self._descriptor is not None
+        return FileRegion(self._descriptor, position, size, self._truncations)
+
+    def truncate(self, size: int) -> None:
+        # Added first, so that a region is not sent while the file is being truncated.
+        self._truncations.append(size)
+        os.ftruncate(self._fd if self._fd >= 0 else self._open(os.O_CREAT), size)
+
+    def reserve(self, size: int) -> None:
+        reserve_space(self._fd if self._fd >= 0 else self._open(os.O_CREAT), size)
+
+    def sync(self) -> None:
+        fd = self._fd if self._fd >= 0 else self._open(os.O_CREAT)
+        sync_data(fd)
+
+    def size(self) -> int:
+        try:
+            return os.stat(self._path).st_size
+        except FileNotFoundError:
+            return 0
+
+    def close(self) -> None:
+        if self._fd >= 0:
+            self._fd = -1
+            self._descriptor = None
+            self._storage.closed(self)
+
+    def moved(self, path: str) -> None:
+        self._path = path
+
+    def drop_descriptor(self) -> None:
+        """Forget the descriptor. It is closed when no region uses it."""
+        self._fd = -1
+        self._descriptor = None
+
+    def duplicate(self) -> int:
+        """A new descriptor, which the caller closes."""
+        if self._fd >= 0:
+            try:
+                return os.dup(self._fd)
+            except OSError as error:
+                if not lacks_descriptor(error):
+                    raise
+                # Give up the file's own descriptor for the caller's. The next use opens the file again.
+                self.close()
+        return self._storage.retry(os.open, self._path, _OPEN_FLAGS | os.O_CREAT, 0o644)
+
+    def _append_closed(self, head: bytes, body: bytes | memoryview) -> None:
+        self._open(os.O_CREAT)
+        self.append(head, body)
+
+    def _open(self, flags: int) -> int:
+        self._storage.make_room()
+        self._fd = self._storage.retry(os.open, self._path, _OPEN_FLAGS | flags, 0o644)
+        self._descriptor = Descriptor(self._fd)
+        self._storage.opened(self)
+        return self._fd
+
+
+class _Sync:
+    """Files and directories to sync. A sync that waits for descriptors follows renames, and leaves out what is removed."""
+
+    __slots__ = ("_done", "_earlier_error", "directories", "files")
+
+    def __init__(self, files: Sequence[OpenableFile], directories: Sequence[Path], done: Done) -> None:
+        self.files = files
+        self.directories = directories
+        self._done = done
+        self._earlier_error: OSError | None = None
+
+    def note_earlier_error(self, error: OSError | None) -> None:
+        """The part that was synced before this one has ended."""
+        self._earlier_error = error
+
+    def finish(self, error: OSError | None) -> None:
+        """Report the end of the whole sync."""
+        self._done(self._earlier_error or error)
+
+
+class FileStorage:
+    """Real directories and files. A call that fails with a temporary error is repeated.
+
+    :param open_files: the limit of open data files, which other storages may share.
+    :param background: runs syncs in another thread. Without it :meth:`sync_later` syncs at once.
+    :param wait: waits for a number of seconds before a retry. Without it there are no retries.
+    """
+
+    def __init__(
+        self,
+        *,
+        open_files: OpenFilesBudget | None = None,
+        background: Background | None = None,
+        wait: Callable[[float], None] | None = None,
+    ) -> None:
+        self._background = background
+        self._wait = wait
+        self._budget = open_files or OpenFilesBudget()
+        # In the order in which they were opened. A recently used one is moved to the end instead of being closed.
+        self._open_files: deque[OpenableFile] = deque()
+        # The number of descriptors that are being synced, and syncs that wait until some of these are closed.
+        self._syncing_count = 0
+        self._to_sync: deque[_Sync] = deque()
+
+    @property
+    def open_files_count(self) -> int:
+        """The number of open data files."""
+        return len(self._open_files)
+
+    def retry(self, call: Callable[_Arguments, _Result], *args: _Arguments.args, **kwargs: _Arguments.kwargs) -> _Result:
+        """Repeat a system call that fails with a temporary error, for example because another program has the file open.
+
+        If the process has too many open files, data files are closed before the next try.
+        """
+        retries = 0
+        while True:
+            try:
+                return call(*args, **kwargs)
+            except OSError as error:
+                if not is_temporary(error):
+                    raise
+                if lacks_descriptor(error) and self._open_files:
+                    self._close_one()
+                elif self._wait is not None and retries < RETRIES_MAX:
+                    retries += 1
+                    self._wait(RETRY_WAIT_S)
+                else:
+                    raise
+
+    def open(self, path: str) -> DataFile:
+        return OpenableFile(self, path)
+
+    def exists(self, path: Path) -> bool:
+        return os.path.exists(path)
+
+    def is_dir(self, path: Path) -> bool:
+        return os.path.isdir(path)
+
+    def is_link(self, path: Path) -> bool:
+        return os.path.islink(path)
+
+    def list_dir(self, path: Path) -> list[str]:
+        return self.retry(os.listdir, path)
+
+    def make_dirs(self, path: Path) -> None:
+        if not os.path.isdir(path):
+            self.retry(path.mkdir, parents=True, exist_ok=True)
+
+    def size(self, path: Path) -> int:
+        return os.stat(path).st_size
+
+    def read(self, path: Path) -> bytes:
+        return self.retry(_read_file, path)
+
+    def replace(self, path: Path, content: bytes, *, sync: bool = True) -> None:
+        self.retry(self._replace, path, content, sync)
+
+    def write_derived(self, path: Path, content: bytes) -> None:
+        if not self._create_small(path, content):
+            self.replace(path, content, sync=False)
+
+    def _create_small(self, path: Path, content: bytes) -> bool:
+        """Write a new file under its own name, which saves a rename. False if the file exists or is large."""
+        if len(content) > PAGE_BYTES:
+            return False
+        try:
+            os.close(self.retry(_write_file, path, content, os.O_EXCL))
+        except FileExistsError:
+            return False
+        return True
+
+    @staticmethod
+    def _replace(path: Path, content: bytes, sync: bool) -> None:
+        if not content and not sync:
+            # An empty file has no incomplete state. Small logs have an empty index, and a broker closes thousands of them.
+            os.close(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o644))
+            return
+        fd = _write_temporary(path, content)
+        try:
+            if sync:
+                sync_file(fd)
+        finally:
+            os.close(fd)
+        os.replace(_temporary(path), path)
+        if sync:
+            sync_directory(path.parent)
+
+    def replace_later(self, path: Path, content: bytes, done: Done) -> None:
+        if self._background is None:
+            try:
+                self.replace(path, content)
+            except OSError as error:
+                done(error)
+            else:
+                done(None)
+            return
+
+        def synced(error: OSError | None) -> None:
+            # Not renamed in the thread: after a kill that may still run when the node has been started again.
+            if error is None:
+                try:
+                    self.retry(os.replace, _temporary(path), path)
+                except OSError as refusal:
+                    error = refusal
+                else:
+                    self.sync_later((), (path.parent,), done)
+                    return
+            done(error)
+
+        try:
+            fd = self.retry(_write_temporary, path, content)
+        except OSError as error:
+            done(error)
+            return
+        self._background(partial(_sync_and_close, ((sync_file, fd),)), synced)
+
+    def rename(self, old: Path, new: Path) -> None:
+        self.retry(os.replace, old, new)
+        for sync in self._to_sync:
+            sync.directories = [new if path == old else path for path in sync.directories]
+
+    def modified_ms(self, path: Path) -> int:
+        return os.stat(path).st_mtime_ns // 1_000_000
+
+    def set_modified_ms(self, path: Path, modified_ms: int) -> None:
+        os.utime(path, ns=(modified_ms * 1_000_000, modified_ms * 1_000_000))
+
+    def remove(self, path: Path) -> None:
+        self.retry(path.unlink, missing_ok=True)
+        for sync in self._to_sync:
+            sync.files = [file for file in sync.files if file.path != str(path)]
+
+    def remove_tree(self, path: Path) -> None:
+        self.retry(shutil.rmtree, path)
+        for sync in self._to_sync:
+            sync.files = [file for file in sync.files if path not in Path(file.path).parents]
+            sync.directories = [other for other in sync.directories if path != other and path not in other.parents]
+
+    def sync_dir(self, path: Path) -> None:
+        self.retry(sync_directory, path)
+
+    def sync_later(self, files: Sequence[DataFile], directories: Sequence[Path], done: Done) -> None:
+        if self._background is None:
+            sync_now(files, directories, self.sync_dir, done)
+            return
+        own = [file for file in files if isinstance(file, OpenableFile)]
+        assert len(own) == len(files), "a storage syncs its own files"
+        self._to_sync.append(_Sync(own, directories, done))
+        if len(self._to_sync) == 1:
+            self._start_waiting_syncs()
+
+    def _start_waiting_syncs(self) -> None:
+        while self._to_sync and self._start_sync(self._to_sync.popleft()):
+            pass
+
+    def _start_sync(self, sync: _Sync) -> bool:
+        """Sync in the background. False if something has to wait until descriptors are free: it is first in the queue then."""
+        if self._syncing_count and self._syncing_count + len(sync.files) + len(sync.directories) > self._budget.share:
+            self._to_sync.appendleft(sync)
+            return False
+        # The task gets its own descriptors now: until it runs, a file may be closed to make room, or a directory renamed.
+        tasks: list[tuple[Callable[[int], None], int]] = []
+        rest = _Sync(sync.files, sync.directories, sync.finish)
+        try:
+            while rest.files:
+                tasks.append((sync_data, rest.files[0].duplicate()))
+                rest.files = rest.files[1:]
+            while rest.directories:
+                if sys.platform != "win32":
+                    tasks.append((os.fsync, self.retry(os.open, rest.directories[0], os.O_RDONLY)))
+                rest.directories = rest.directories[1:]
+        except OSError as error:
+            if not (lacks_descriptor(error) and (tasks or self._syncing_count)):
+                for _, fd in tasks:
+                    os.close(fd)
+                sync.finish(error)
+                return True
+            self._to_sync.appendleft(rest)
+            if tasks:
+                self._sync_in_background(tasks, rest.note_earlier_error)
+            return False
+        if tasks:
+            self._sync_in_background(tasks, sync.finish)
+        else:
+            sync.finish(None)
+        return True
+
+    def _sync_in_background(self, tasks: Sequence[tuple[Callable[[int], None], int]], done: Done) -> None:
+        assert self._background is not None, "without it everything is synced at once"
+        self._syncing_count += len(tasks)
+
+        def synced(error: OSError | None) -> None:
+            self._syncing_count -= len(tasks)
+            done(error)
+            self._start_waiting_syncs()
+
+        self._background(partial(_sync_and_close, tasks), synced)
+
+    def space(self, path: Path) -> tuple[int, int]:
+        usage = shutil.disk_usage(path)
+        return usage.total, usage.free
+
+    def close(self) -> None:
+        self._to_sync.clear()
+        while self._open_files:
+            self._open_files.popleft().drop_descriptor()
+        self._budget.leave(self)
+
+    def make_room(self) -> None:
+        """Close files that were not used recently while the limit is reached."""
+        while self._open_files and self._budget.is_spent(self):
+            self._close_one()
+
+    def _close_one(self) -> None:
+        while True:
+            candidate = self._open_files.popleft()
+            if not candidate.recently_used:
+                candidate.drop_descriptor()
+                return
+            candidate.recently_used = False
+            self._open_files.append(candidate)
+
+    def opened(self, file: OpenableFile) -> None:
+        self._budget.join(self)
+        self._open_files.append(file)
+
+    def closed(self, file: OpenableFile) -> None:
+        with contextlib.suppress(ValueError):
+            self._open_files.remove(file)
+
+
+def _temporary(path: Path) -> str:
+    """The temporary name of a small file while it is written."""
+    return f"{path}.tmp"
+
+
+def _write_temporary(path: Path, content: bytes) -> int:
+    """Write the content to the temporary file. Returns its descriptor."""
+    return _write_file(_temporary(path), content, os.O_TRUNC)
+
+
+def _write_file(path: Path | str, content: bytes, flags: int) -> int:
+    fd = os.open(path, os.O_WRONLY | os.O_CREAT | flags | getattr(os, "O_BINARY", 0), 0o644)
+    try:
+        rest = memoryview(content)
+        while rest:
+            rest = rest[os.write(fd, rest) :]
+    except BaseException:
+        os.close(fd)
+        raise
+    return fd
+
+
+def _read_file(path: Path) -> bytes:
+    # A start reads thousands of small files. Without a buffer that is faster than Path.read_bytes.
+    with open(path, "rb", buffering=0) as file:
+        return file.readall()
+
+
+def _sync_and_close(syncs: Sequence[tuple[Callable[[int], None], int]]) -> None:
+    try:
+        for sync, fd in syncs:
+            sync(fd)
+    finally:
+        for _, fd in syncs:
+            os.close(fd)
+
+
+def sync_now(files: Sequence[DataFile], directories: Sequence[Path], sync_dir: Callable[[Path], None], done: Done) -> None:
+    """``sync_later`` of a storage without threads."""
+    try:
+        for file in files:
+            file.sync()
+        for path in directories:
+            sync_dir(path)
+    except OSError as error:
+        done(error)
+    else:
+        done(None)
+
+
+def sync_data(fd: int) -> None:
+    """Sync the content of a file and its size. macOS has no fdatasync."""
+    if hasattr(os, "fdatasync"):
+        os.fdatasync(fd)
+    else:
+        sync_file(fd)
+
+
+def sync_file(fd: int) -> None:
+    """Sync a file. On macOS fsync leaves data in the drive's cache, which a power loss empties, so Java uses F_FULLFSYNC there too."""
+    if sys.platform == "darwin":
+        import fcntl
+
+        try:
+            fcntl.fcntl(fd, fcntl.F_FULLFSYNC)
+        except OSError as error:
+            if error.errno != errno.ENOTSUP:
+                raise
+            # Some network volumes only have fsync.
+        else:
+            return
+    os.fsync(fd)
+
+
+def sync_directory(path: Path) -> None:
+    """Sync the names in a directory. Windows has no such call and does not need it."""
+    if sys.platform != "win32":
+        fd = os.open(path, os.O_RDONLY)
+        try:
+            os.fsync(fd)
+        finally:
+            os.close(fd)

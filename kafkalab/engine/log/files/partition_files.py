@@ -1,0 +1,49 @@
+"""Tells the files of a partition from those of a user, who may keep anything in a log directory or beside a segment."""
+
+from __future__ import annotations
+
+import logging
+import re
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.files.partition_metadata import PARTITION_METADATA_FILE
+
+_log: Final = logging.getLogger(__name__)
+
+PARTITION_FILE: Final = re.compile(
+    r"(\d{20}\.(log|index|timeindex|txnindex|snapshot)|\d{20}-\d{10}\.checkpoint|partition\.metadata|leader-epoch-checkpoint|quorum-state)"
+    r"(\.(tmp|part|cleaned|swap|deleted|corrupt))*"
+)
+"""The names that a broker gives."""
+
+
+def is_foreign_directory(storage: Storage, directory: Path) -> bool:
+    """Whether a directory has content, and none of it is a partition's. A kill may leave a new partition's directory empty."""
+    # A directory that cannot be read is reported when it is opened.
+    with suppress(OSError):
+        if not storage.exists(directory / PARTITION_METADATA_FILE) and (names := storage.list_dir(directory)):
+            return not any(map(PARTITION_FILE.fullmatch, names))
+    return False
+
+
+def remove_partition(storage: Storage, directory: Path) -> None:
+    """Remove the files of a partition, and their directory unless it has others. Of a symbolic link, only the link is removed.
+
+    :raises OSError: when the disk fails.
+    """
+    if storage.is_link(directory):
+        storage.remove(directory)
+        _log.warning("%s was a link. The files behind it are kept.", directory)
+        return
+    names = storage.list_dir(directory)
+    own = list(filter(PARTITION_FILE.fullmatch, names))
+    if len(own) == len(names):
+        storage.remove_tree(directory)
+        return
+    for name in own:
+        storage.remove(directory / name)
+    if own:
+        _log.warning("%s is kept, because it has files that are not a broker's.", directory)

@@ -1,0 +1,117 @@
+"""``partition.metadata``: the id of the topic to which the records of a directory belong. It is synced before the first append."""
+
+from __future__ import annotations
+
+import uuid
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
+from kafkalab.engine.log.disk.storage import Done, Storage, StorageError
+from kafkalab.engine.log.segments.segment import LOG_SUFFIX
+
+PARTITION_METADATA_FILE: Final = "partition.metadata"
+
+
+def read_topic_id(storage: Storage, path: Path) -> uuid.UUID | None:
+    """The topic id; None without a file.
+
+    :raises StorageError: when the file is corrupt.
+    """
+    try:
+        text = storage.read(path).decode("utf-8", "replace")
+    except FileNotFoundError:
+        return None
+    fields = dict(line.split(": ", 1) for line in text.splitlines() if ": " in line)
+    if fields.get("version") != "0":
+        raise StorageError(f"{path}: expected 'version: 0', found {text.splitlines()[:1]}")
+    try:
+        return uuid_from_text(fields.get("topic_id", ""))
+    except ValueError as error:
+        raise StorageError(f"{path}: the topic id is malformed: {error}") from None
+
+
+def write_topic_id(storage: Storage, path: Path, topic_id: uuid.UUID, *, sync: bool = True) -> None:
+    """Write the topic id. Without ``sync`` a power failure may remove it."""
+    storage.replace(path, f"version: 0\ntopic_id: {uuid_to_text(topic_id)}".encode(), sync=sync)
+
+
+class TopicIdFile:
+    """The file of one log. It is synced before the first record is written, so that records always have a topic id.
+
+    :param topic_id: the expected id, written if there is none yet; None accepts any.
+    :raises StorageError: when the log belongs to another topic, or when the file is corrupt and there are records.
+    :raises OSError: when the disk fails.
+    """
+
+    def __init__(self, storage: Storage, directory: Path, topic_id: uuid.UUID | None) -> None:
+        self._storage = storage
+        self._directory = directory
+        stored = self._stored()
+        if stored is None and topic_id is not None:
+            write_topic_id(storage, self._path, topic_id, sync=False)
+        elif stored is not None and topic_id is not None and stored != topic_id:
+            raise self._other_topic(stored, topic_id)
+        self.topic_id = topic_id or stored
+        self.was_there = stored is not None
+        self.is_unsynced = False
+        """A power failure may remove the file."""
+
+    @property
+    def _path(self) -> Path:
+        return self._directory / PARTITION_METADATA_FILE
+
+    def assign_topic_id(self, topic_id: uuid.UUID) -> None:
+        """Set the topic id if there is none yet. The file is not synced.
+
+        :raises StorageError: when the log belongs to another topic.
+        """
+        if self.topic_id == topic_id:
+            return
+        if self.topic_id is not None:
+            raise self._other_topic(self.topic_id, topic_id)
+        try:
+            write_topic_id(self._storage, self._path, topic_id, sync=False)
+        except OSError as error:
+            raise StorageError(f"{self._path}: {error.strerror or error}") from error
+        self.topic_id = topic_id
+        self.is_unsynced = True
+
+    def sync(self) -> None:
+        """Sync the file now.
+
+        :raises OSError: when the disk fails.
+        """
+        assert self.topic_id is not None, "only an existing file is synced"
+        write_topic_id(self._storage, self._path, self.topic_id)
+        self.is_unsynced = False
+
+    def sync_later(self, done: Done) -> None:
+        """Sync the file without blocking the event loop."""
+
+        def synced(error: OSError | None) -> None:
+            if error is None:
+                self.is_unsynced = False
+            done(error)
+
+        file = self._storage.open(str(self._path))
+        self._storage.sync_later((file,), (self._directory,), synced)
+        file.close()
+
+    def moved(self, directory: Path) -> None:
+        """The log's directory was renamed."""
+        self._directory = directory
+
+    def _stored(self) -> uuid.UUID | None:
+        """The id in the file; None without one, also when a power failure left an incomplete file."""
+        try:
+            return read_topic_id(self._storage, self._path)
+        except StorageError:
+            # The file is synced before the first record, so without records it may be incomplete.
+            names = self._storage.list_dir(self._directory)
+            if any(name.endswith(LOG_SUFFIX) and self._storage.size(self._directory / name) for name in names):
+                raise
+            return None
+
+    def _other_topic(self, found: uuid.UUID, wanted: uuid.UUID) -> StorageError:
+        return StorageError(f"{self._path}: the directory belongs to topic id {uuid_to_text(found)}, not to {uuid_to_text(wanted)}")

@@ -1,0 +1,30 @@
+"""The logs of one broker by partition: replicas, future replicas, and logs that are offline."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.manager.offline_logs import ClosedLog, OfflineLogs
+from kafkalab.engine.log.partition.log import Log
+
+
+class BrokerLogs:
+    """Filled by the log manager. The parts that it consists of share these dictionaries, which are never replaced."""
+
+    def __init__(self, storage: Storage) -> None:
+        self.replicas: dict[TopicPartition, Log] = {}
+        self.futures: dict[TopicPartition, Log] = {}
+        """Copies of replicas that are moving to another log directory."""
+        self.offline = OfflineLogs(storage)
+
+    def __iter__(self) -> Iterator[Log]:
+        """All open logs."""
+        yield from self.replicas.values()
+        yield from self.futures.values()
+
+    def with_checkpoints(self, directory: Path) -> list[Log | ClosedLog]:
+        """The logs that the checkpoints of a log directory contain. Offline ones stay in them, so that they can be opened again."""
+        return [log for log in (*self.replicas.values(), *self.offline) if log.log_dir == directory]

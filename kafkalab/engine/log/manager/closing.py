@@ -1,0 +1,54 @@
+"""Closes many logs at shutdown, several at the same time.
+
+When several threads sync files at once, the file system writes them together. One log after the other, a broker with a thousand
+replicas needed half a minute.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Iterable
+from typing import Final
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.log.manager.progress import LogProgress
+from kafkalab.engine.log.partition.log import Log
+
+CLOSING_MAX: Final = 16
+
+
+class LogsClosing:
+    """Closes the given logs.
+
+    :param then: called when all are closed, with a message for each log that could not be closed.
+    """
+
+    def __init__(self, logs: Iterable[Log], progress: LogProgress, then: Callable[[list[str]], None]) -> None:
+        self._waiting = deque(logs)
+        self._progress = progress
+        self._then = then
+        self._closing_count = 0
+        self._is_beginning = False
+        self._failures: list[str] = []
+        progress.begin()
+        self._go_on()
+
+    def _go_on(self) -> None:
+        if self._is_beginning:
+            # A storage without threads calls back immediately; the loop below continues.
+            return
+        self._is_beginning = True
+        while self._waiting and self._closing_count < CLOSING_MAX:
+            self._closing_count += 1
+            self._waiting.popleft().close(self._closed)
+        self._is_beginning = False
+        if not self._closing_count:
+            self._progress.end()
+            self._then(self._failures)
+
+    def _closed(self, refusal: ApiError | None) -> None:
+        self._closing_count -= 1
+        if refusal is not None:
+            self._failures.append(refusal.message or str(refusal))
+        self._progress.advance()
+        self._go_on()

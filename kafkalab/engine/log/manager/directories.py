@@ -1,0 +1,99 @@
+"""A broker's log directories: which of them can be used, and which gets the next replica.
+
+A directory that fails is out of use until the next start, with everything in it, while the others stay in use. The cluster's
+metadata refers to a directory by its id (KIP-858).
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.protocol.metadata_records import DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED
+
+
+class LogDirectories:
+    """The directories in the order of ``log.dirs``."""
+
+    def __init__(self, paths: Iterable[Path], ids: Mapping[Path, uuid.UUID], failures: Mapping[Path, str]) -> None:
+        self._paths = list(paths)
+        self._ids = dict(ids)
+        self.failures = dict(failures)
+        """The directories that are out of use, and why."""
+        self.preferred: dict[TopicPartition, Path] = {}
+        """For replicas that do not exist yet: the directory that AlterReplicaLogDirs asked for."""
+        self.cordoned: frozenset[Path] = frozenset()
+        """Directories that get no new replicas (KIP-1066)."""
+
+    @property
+    def paths(self) -> list[Path]:
+        """All directories, in the order of ``log.dirs``."""
+        return self._paths
+
+    @property
+    def live(self) -> list[Path]:
+        """The directories in use."""
+        return [path for path in self._paths if path not in self.failures]
+
+    @property
+    def live_ids(self) -> list[uuid.UUID]:
+        """The known ids of the directories in use."""
+        return [self._ids[path] for path in self.live if path in self._ids]
+
+    @property
+    def offline_ids(self) -> list[uuid.UUID]:
+        """The ids of the failed directories. One that could not be read at the start has none."""
+        return [self._ids[path] for path in self.failures if path in self._ids]
+
+    def id_of(self, path: Path) -> uuid.UUID | None:
+        """A directory's id."""
+        return self._ids.get(path)
+
+    def named(self, texts: Iterable[str]) -> list[Path]:
+        """The directories in a list as in ``cordoned.log.dirs``: paths, or ``*`` for all."""
+        names = set(texts)
+        absolute = {str(Path(text).absolute()) for text in names}
+        return [path for path in self._paths if "*" in names or str(path.absolute()) in absolute]
+
+    def ids_of(self, texts: Iterable[str]) -> list[uuid.UUID]:
+        """The ids of the directories in such a list."""
+        return [self._ids[path] for path in self.named(texts) if path in self._ids]
+
+    def live_path(self, directory_id: uuid.UUID) -> Path | None:
+        """The directory with this id, if it is in use."""
+        return next((path for path in self.live if self._ids.get(path) == directory_id), None)
+
+    def find(self, text: str) -> Path | None:
+        """The directory with this absolute path."""
+        return next((path for path in self._paths if str(path.absolute()) == text), None)
+
+    def may_hold(self, directory_id: uuid.UUID | None) -> bool:
+        """Whether a replica that the metadata places in this directory may be in a failed one."""
+        if directory_id is None or directory_id in (DIRECTORY_UNASSIGNED, DIRECTORY_MIGRATING):
+            return False
+        return bool(self.failures) and self.live_path(directory_id) is None
+
+    def fail(self, path: Path, why: str) -> bool:
+        """Take a directory out of use. False if it was before."""
+        if path in self.failures or path not in self._paths:
+            return False
+        self.failures[path] = why
+        return True
+
+    def least_used(self, log_dirs: Iterable[Path]) -> Path:
+        """The directory with the fewest logs, which gets the next replica.
+
+        :param log_dirs: the directory of each log.
+        :raises StorageError: when all directories have failed.
+        """
+        live = self.live
+        if not live:
+            raise StorageError("No log directory is in use any more")
+        # The controller may place a replica here before it knows that all directories are cordoned.
+        candidates = [path for path in live if path not in self.cordoned] or live[:1]
+        counts = Counter(log_dirs)
+        return min(candidates, key=counts.__getitem__)

@@ -1,0 +1,200 @@
+"""Opens the logs that are in a broker's log directories at its start.
+
+After a clean shutdown, which leaves a marker file, logs are opened as they are. Otherwise each is validated from its recovery
+point on. A corrupt checkpoint would lead to a wrong recovery, so its directory is not used.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import logging
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final, Protocol
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.files.clean_shutdown import CLEAN_SHUTDOWN_FILE, NO_BROKER_EPOCH, parse_broker_epoch
+from kafkalab.engine.log.files.directory_names import is_deleted_name, parse_future_name, parse_replica_name
+from kafkalab.engine.log.files.partition_files import is_foreign_directory, remove_partition
+from kafkalab.engine.log.manager.broker_logs import BrokerLogs
+from kafkalab.engine.log.manager.directories import LogDirectories
+from kafkalab.engine.log.manager.log_checkpoints import LogCheckpoints
+from kafkalab.engine.log.manager.log_events import LogEvents
+from kafkalab.engine.log.manager.log_failures import LogFailures
+from kafkalab.engine.log.manager.offline_logs import ClosedLog
+from kafkalab.engine.log.manager.progress import LogProgress
+from kafkalab.engine.log.partition.log import Log
+from kafkalab.engine.telemetry.levels import LogWork
+
+_log: Final = logging.getLogger(__name__)
+
+
+class DuplicateReplica(StorageError):
+    """Two log directories contain the same partition. An operator must delete one of them."""
+
+
+class OpenLog(Protocol):
+    """Opens a log and adds it to the broker's logs."""
+
+    def __call__(self, closed: ClosedLog, *, clean: bool, compacted_to: int | None = None, future_name: str | None = None) -> Log: ...
+
+
+@dataclass(frozen=True, slots=True)
+class _Checkpoints:
+    """What is known of the logs of one directory."""
+
+    is_clean: bool
+    recovery_points: dict[TopicPartition, int]
+    start_offsets: dict[TopicPartition, int]
+    first_dirty_offsets: dict[TopicPartition, int] | None
+
+
+class LogLoader:
+    """Used once."""
+
+    def __init__(
+        self,
+        storage: Storage,
+        directories: LogDirectories,
+        logs: BrokerLogs,
+        checkpoints: LogCheckpoints,
+        failures: LogFailures,
+        events: LogEvents,
+        open_log: OpenLog,
+    ) -> None:
+        self.clean_shutdown_epoch = NO_BROKER_EPOCH
+        """The broker epoch before a clean shutdown."""
+        self._storage = storage
+        self._directories = directories
+        self._logs = logs
+        self._checkpoints = checkpoints
+        self._failures = failures
+        self._events = events
+        self._open = open_log
+
+    def load(self, begin: Callable[[LogWork, int], LogProgress], turn: Callable[[], contextlib.AbstractContextManager[object]]) -> None:
+        """Open all logs.
+
+        :param begin: makes the progress report for a number of logs.
+        :param turn: entered after a clean shutdown. A recovery may take minutes, for which no other broker should wait.
+        :raises DuplicateReplica: when two directories contain the same partition.
+        :raises StorageError: when no log directory can be used.
+        """
+        work, total = self._work()
+        with begin(work, total) as progress, turn() if work == "opening" else contextlib.nullcontext():
+            for directory in self._directories.live:
+                try:
+                    self._storage.make_dirs(directory)
+                    self._load_directory(directory, progress)
+                except DuplicateReplica:
+                    raise
+                except (OSError, StorageError) as error:
+                    self._fail(directory, error)
+
+    def _work(self) -> tuple[LogWork, int]:
+        total, is_clean = 0, True
+        for directory in self._directories.live:
+            # The error of a directory that cannot be read is reported when it is loaded.
+            with contextlib.suppress(OSError, StorageError):
+                found = sum(parse_replica_name(name) is not None for name in self._storage.list_dir(directory))
+                total += found
+                is_clean = is_clean and (not found or self._storage.exists(directory / CLEAN_SHUTDOWN_FILE))
+        return "opening" if is_clean else "recovering", total
+
+    def _fail(self, directory: Path, error: OSError | StorageError) -> None:
+        why = str(error)
+        if isinstance(error, OSError):
+            why = f"{error.filename or directory}: {error.strerror or error}"
+        if self._directories.live == [directory]:
+            raise StorageError(why) from error
+        _log.error("log directory %s is not used: %s", directory, why)
+        self._directories.fail(directory, why)
+        for logs in (self._logs.replicas, self._logs.futures):
+            for tp in [tp for tp, log in logs.items() if log.log_dir == directory]:
+                logs.pop(tp).abandon()
+
+    def _load_directory(self, directory: Path, progress: LogProgress) -> None:
+        checkpoints = self._read_checkpoints(directory)
+        for name in sorted(self._storage.list_dir(directory)):
+            path = directory / name
+            if is_deleted_name(name) and self._storage.is_dir(path):
+                remove_partition(self._storage, path)
+            elif (tp := parse_future_name(name)) is not None and self._storage.is_dir(path):
+                self._check_single(tp, path, self._logs.futures.get(tp))
+                # No checkpoint has the recovery point of a future replica.
+                closed = ClosedLog(topic_partition=tp, log_dir=directory)
+                try:
+                    self._open(closed, clean=checkpoints.is_clean, future_name=name)
+                except StorageError as error:
+                    self._leave_out(tp, directory, error)
+            elif (tp := parse_replica_name(name)) is not None and self._storage.is_dir(path):
+                try:
+                    if is_foreign_directory(self._storage, path):
+                        _log.warning("%s is no partition, and is left alone. Apache Kafka would take it for one.", path)
+                        continue
+                    self._check_single(tp, path, self._logs.replicas.get(tp) or self._logs.offline.get(tp))
+                    self._load_replica(tp, directory, checkpoints)
+                finally:
+                    progress.advance()
+        for log in self._logs.replicas.values():
+            if log.log_dir == directory:
+                self._checkpoints.correct(log)
+
+    def _read_checkpoints(self, directory: Path) -> _Checkpoints:
+        marker = directory / CLEAN_SHUTDOWN_FILE
+        is_clean = self._storage.exists(marker)
+        if is_clean:
+            epoch = parse_broker_epoch(self._storage.read(marker))
+            if epoch is None:
+                # The marker counts all the same. The epoch only saves the controller a check.
+                _log.warning("%s: no broker epoch in it", marker)
+            else:
+                self.clean_shutdown_epoch = max(self.clean_shutdown_epoch, epoch)
+        checkpoints = _Checkpoints(
+            is_clean,
+            self._checkpoints.recovery_points(directory),
+            self._checkpoints.start_offsets(directory),
+            self._checkpoints.first_dirty_offsets(directory),
+        )
+        # After a kill or a power failure from here on the next start must not find the marker.
+        self._storage.remove(marker)
+        # This also syncs the names of logs that were created before a kill.
+        self._storage.sync_dir(directory)
+        return checkpoints
+
+    @staticmethod
+    def _check_single(tp: TopicPartition, path: Path, other: Log | ClosedLog | None) -> None:
+        if other is not None:
+            raise DuplicateReplica(
+                f"Duplicate log directories for {tp} are found in both {path} and {other.directory}. It is likely because "
+                "log directory failure happened while broker was replacing current replica with future replica. Recover broker from "
+                "this failure by manually deleting one of the two directories for this partition. It is recommended to delete the "
+                "partition in the log directory that is known to have failed recently."
+            )
+
+    def _load_replica(self, tp: TopicPartition, directory: Path, checkpoints: _Checkpoints) -> None:
+        dirty = checkpoints.first_dirty_offsets
+        closed = ClosedLog(
+            topic_partition=tp,
+            log_dir=directory,
+            recovery_point=checkpoints.recovery_points.get(tp, 0),
+            log_start_offset=checkpoints.start_offsets.get(tp, 0),
+            starts_inside_segment=tp in checkpoints.start_offsets,
+            first_dirty_offset=None if dirty is None else dirty.get(tp),
+        )
+        try:
+            log = self._open(closed, clean=checkpoints.is_clean, compacted_to=None if dirty is None else dirty.get(tp, 0))
+        except StorageError as error:
+            self._leave_out(tp, directory, error)
+            self._logs.offline.add(closed)
+            return
+        if log.recovered and (log.recovery_truncated_bytes or log.log_end_offset > closed.recovery_point):
+            self._events.recovered(log)
+
+    def _leave_out(self, tp: TopicPartition, directory: Path, error: StorageError) -> None:
+        """Start without a log whose own files cannot be read. Any other error concerns the directory, and is raised again."""
+        if not isinstance(error.__cause__, OSError) or self._failures.is_of_directory(error, directory):
+            raise error
+        self._events.replica_failed(tp, str(error))

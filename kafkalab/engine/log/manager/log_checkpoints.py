@@ -1,0 +1,153 @@
+"""The checkpoint files of a broker's log directories: recovery points, log start offsets, first dirty offsets, high watermarks.
+
+All are written without waiting for the disk. An offset in a file may be lower than the present one of its log, never higher: recovery
+would not validate the records below a recovery point that is too high, and the cleaner would never compact those below a first dirty
+offset that is too high. So appends are held while such an offset is corrected.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Mapping
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.log.disk.disk_errors import is_temporary
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.files.checkpoint import (
+    CLEANER_OFFSET_FILE,
+    HIGH_WATERMARK_FILE,
+    LOG_START_OFFSET_FILE,
+    RECOVERY_POINT_FILE,
+    OffsetsFile,
+)
+from kafkalab.engine.log.manager.append_gate import AppendGate
+from kafkalab.engine.log.manager.broker_logs import BrokerLogs
+from kafkalab.engine.log.manager.directories import LogDirectories
+from kafkalab.engine.log.partition.log import Log
+
+_log: Final = logging.getLogger(__name__)
+
+
+class LogCheckpoints:
+    """The files of one broker.
+
+    :param failed: called with a log directory, and the reason, when one of its files cannot be written.
+    """
+
+    def __init__(
+        self, storage: Storage, directories: LogDirectories, logs: BrokerLogs, gate: AppendGate, failed: Callable[[Path, str], None]
+    ) -> None:
+        self._storage = storage
+        self._directories = directories
+        self._logs = logs
+        self._gate = gate
+        self._failed = failed
+        self._files: dict[Path, OffsetsFile] = {}
+
+    # --- start ----------------------------------------------------------------------------------------
+
+    def recovery_points(self, directory: Path) -> dict[TopicPartition, int]:
+        """The recovery points at the last stop.
+
+        :raises StorageError: naming file and line when the file is invalid.
+        """
+        return self._file(directory, RECOVERY_POINT_FILE).read()
+
+    def start_offsets(self, directory: Path) -> dict[TopicPartition, int]:
+        """The log start offsets of logs that start inside a segment.
+
+        :raises StorageError: naming file and line when the file is invalid.
+        """
+        return self._file(directory, LOG_START_OFFSET_FILE).read()
+
+    def first_dirty_offsets(self, directory: Path) -> dict[TopicPartition, int] | None:
+        """The end of the compacted part of each log; None when the file is corrupt."""
+        try:
+            return self._file(directory, CLEANER_OFFSET_FILE).read()
+        except StorageError as error:
+            # The logs count as dirty from the start: the cleaner works more, and nothing is lost.
+            _log.warning("%s", error)
+            return None
+
+    def high_watermarks(self, directory: Path) -> dict[TopicPartition, int]:
+        """The high watermarks at the last stop.
+
+        :raises StorageError: naming file and line when the file is invalid.
+        """
+        return self._file(directory, HIGH_WATERMARK_FILE).read()
+
+    # --- write ----------------------------------------------------------------------------------------
+
+    def write_recovery_points(self) -> None:
+        """Write the recovery points, and the first dirty offsets, which truncation and deletion may have changed."""
+        for directory in self._directories.live:
+            self._write_recovery_points(directory)
+            self.write_first_dirty_offsets(directory)
+
+    def _write_recovery_points(self, directory: Path, then: Callable[[], None] | None = None) -> None:
+        recovery_points = {log.topic_partition: log.recovery_point for log in self._logs.with_checkpoints(directory)}
+        self._file(directory, RECOVERY_POINT_FILE).write(recovery_points, then)
+
+    def write_first_dirty_offsets(self, directory: Path, then: Callable[[], None] | None = None) -> None:
+        """Write how far the logs of a directory are compacted."""
+        logs = self._logs.with_checkpoints(directory)
+        offsets = {log.topic_partition: log.first_dirty_offset for log in logs if log.first_dirty_offset is not None}
+        self._file(directory, CLEANER_OFFSET_FILE).write(offsets, then)
+
+    def write_start_offsets(self) -> None:
+        """Write the log start offsets that the files do not tell."""
+        for directory in self._directories.live:
+            logs = self._logs.with_checkpoints(directory)
+            starts = {log.topic_partition: log.log_start_offset for log in logs if log.starts_inside_segment}
+            self._file(directory, LOG_START_OFFSET_FILE).write(starts)
+
+    def write_high_watermarks(self, high_watermarks: Mapping[TopicPartition, int]) -> None:
+        """Write the high watermarks, each to the directory of its log."""
+        for directory in self._directories.live:
+            if len(self._directories.paths) == 1:
+                own = dict(high_watermarks)
+            else:
+                here = {log.topic_partition for log in self._logs.with_checkpoints(directory)}
+                own = {tp: offset for tp, offset in high_watermarks.items() if tp in here}
+            self._file(directory, HIGH_WATERMARK_FILE).write(own)
+
+    def correct(self, log: Log) -> None:
+        """Lower the offsets of a log that was truncated, or that has the name of a deleted one."""
+        if self._file(log.log_dir, RECOVERY_POINT_FILE).highest(log.topic_partition) > log.recovery_point:
+            self._gate.shut(log)
+            self._write_recovery_points(log.log_dir, partial(self._gate.open, log))
+        if self._file(log.log_dir, CLEANER_OFFSET_FILE).highest(log.topic_partition) > (log.first_dirty_offset or 0):
+            self._gate.shut(log)
+            self.write_first_dirty_offsets(log.log_dir, partial(self._gate.open, log))
+
+    def when_written(self, then: Callable[[], None]) -> None:
+        """Call back when no file is being written; possibly before this returns."""
+        left = len(self._files) + 1
+
+        def written() -> None:
+            nonlocal left
+            left -= 1
+            if not left:
+                then()
+
+        for file in list(self._files.values()):
+            file.when_written(written)
+        written()
+
+    def _file(self, directory: Path, name: str) -> OffsetsFile:
+        path = directory / name
+        file = self._files.get(path)
+        if file is None:
+            file = self._files[path] = OffsetsFile(self._storage, path, partial(self._write_failed, path))
+        return file
+
+    def _write_failed(self, path: Path, error: OSError) -> None:
+        why = f"{path}: {error.strerror or error}"
+        if is_temporary(error):
+            _log.warning("%s", why)
+        else:
+            # Without its checkpoints no log of the directory can be recovered.
+            self._failed(path.parent, why)

@@ -1,0 +1,66 @@
+"""What a log manager reports of its logs, as events."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.log.compaction.cleaning_stats import CleaningStats
+from kafkalab.engine.log.partition.log import Log
+from kafkalab.engine.log.partition.retention import Cause
+from kafkalab.engine.log.segments.segment import SegmentInfo
+from kafkalab.engine.telemetry.events import LogCompacted, LogRecovered, LogUncleanable, ReplicaFailed, SegmentsDeleted
+from kafkalab.engine.telemetry.hub import TelemetrySink
+
+
+class LogEvents:
+    """The events of one broker's logs."""
+
+    def __init__(self, sink: TelemetrySink, clock: Clock, node_id: int) -> None:
+        self._sink = sink
+        self._clock = clock
+        self._node_id = node_id
+
+    def _about(self, tp: TopicPartition) -> dict[str, Any]:
+        """The fields that all of these events have."""
+        return {"at_ms": self._clock.wall_ms(), "node_id": self._node_id, "topic": tp.topic, "partition": tp.partition}
+
+    def recovered(self, log: Log) -> None:
+        """A log was validated after an unclean shutdown."""
+        about = self._about(log.topic_partition)
+        self._sink.emit(LogRecovered(**about, log_end_offset=log.log_end_offset, cut_bytes=log.recovery_truncated_bytes))
+
+    def replica_failed(self, tp: TopicPartition, cause: str) -> None:
+        """The files of a replica cannot be used."""
+        self._sink.emit(ReplicaFailed(**self._about(tp), cause=cause))
+
+    def segments_deleted(self, log: Log, cause: Cause, segments: list[SegmentInfo]) -> None:
+        """Retention deleted segments."""
+        size_bytes = sum(segment.size_bytes for segment in segments)
+        self._sink.emit(
+            SegmentsDeleted(
+                **self._about(log.topic_partition),
+                count=len(segments),
+                size_bytes=size_bytes,
+                log_start_offset=log.log_start_offset,
+                cause=cause.value,
+            )
+        )
+
+    def compacted(self, log: Log, stats: CleaningStats) -> None:
+        """A compaction is complete."""
+        self._sink.emit(
+            LogCompacted(
+                **self._about(log.topic_partition),
+                bytes_before=stats.bytes_before,
+                bytes_after=stats.bytes_after,
+                records_dropped=stats.records_dropped,
+                first_dirty_offset=log.first_dirty_offset or 0,
+                duration_ms=stats.duration_ms,
+            )
+        )
+
+    def uncleanable(self, log: Log, cause: str) -> None:
+        """The cleaner gave a log up."""
+        self._sink.emit(LogUncleanable(**self._about(log.topic_partition), cause=cause))

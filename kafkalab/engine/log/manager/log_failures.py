@@ -1,0 +1,127 @@
+"""Takes logs and log directories out of use whose files cannot be read or written.
+
+What an error means for the directory is decided in :mod:`kafkalab.engine.log.disk.disk_errors`. An error may come from the middle of
+an append or a fetch, so replicas are told, and logs closed, in the next turn of the event loop.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Collection
+from functools import partial
+from pathlib import Path
+from typing import Final, Protocol
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.log.compaction.cleaner import LogCleaner
+from kafkalab.engine.log.disk.disk_errors import is_of_disk
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.manager.broker_logs import BrokerLogs
+from kafkalab.engine.log.manager.deleted_logs import DeletedLogs
+from kafkalab.engine.log.manager.directories import LogDirectories
+from kafkalab.engine.log.manager.log_events import LogEvents
+from kafkalab.engine.log.partition.log import Log
+
+_log: Final = logging.getLogger(__name__)
+
+
+class DirectoryListener(Protocol):
+    """Told before logs are closed because their files cannot be used."""
+
+    def directory_failed(self, directory: Path, replicas: Collection[TopicPartition], why: str) -> None:
+        """A log directory is out of use, with these replicas."""
+
+    def replica_failed(self, tp: TopicPartition) -> None:
+        """One log is out of use. It may be opened again later."""
+
+    def copy_failed(self, tp: TopicPartition) -> None:
+        """A future replica is out of use."""
+
+
+class LogFailures:
+    """The failures of one broker."""
+
+    def __init__(
+        self,
+        storage: Storage,
+        clock: Clock,
+        directories: LogDirectories,
+        logs: BrokerLogs,
+        deleted: DeletedLogs,
+        cleaner: LogCleaner,
+        events: LogEvents,
+    ) -> None:
+        self.listener: DirectoryListener | None = None
+        self._storage = storage
+        self._clock = clock
+        self._directories = directories
+        self._logs = logs
+        self._deleted = deleted
+        self._cleaner = cleaner
+        self._events = events
+        # Logs that are closed in the next turn of the event loop.
+        self._failing: set[Log] = set()
+
+    def is_of_directory(self, error: StorageError, directory: Path) -> bool:
+        """Whether a log could not be opened because the disk of its directory fails, and not only its own files."""
+        return isinstance(error.__cause__, OSError) and self._is_of_disk(error.__cause__, directory)
+
+    def _is_of_disk(self, error: OSError, directory: Path) -> bool:
+        return is_of_disk(error, partial(self._storage.list_dir, directory))
+
+    def log_failed(self, log: Log, error: OSError | StorageError) -> None:
+        """Take a log out of use after an error of its files, or its whole directory if that is what the error means."""
+        tp = log.topic_partition
+        if isinstance(error, StorageError):
+            if not isinstance(error.__cause__, OSError):
+                self.fail_directory(log.log_dir, str(error))
+                return
+            error = error.__cause__
+        why = f"{error.filename or log.directory}: {error.strerror or error}"
+        if self._is_of_disk(error, log.log_dir):
+            self.fail_directory(log.log_dir, why)
+        elif log is not self._logs.replicas.get(tp) and log is not self._logs.futures.get(tp):
+            # The log is being deleted. The next start removes the rest of its files.
+            _log.warning("the files of %s cannot be removed for now: %s", tp, why)
+        elif log not in self._failing:
+            self._failing.add(log)
+            self._clock.call_later(0.0, partial(self._close_log, log, why))
+
+    def _close_log(self, log: Log, why: str) -> None:
+        self._failing.discard(log)
+        tp = log.topic_partition
+        if self._logs.futures.get(tp) is log:
+            _log.error("the copy of %s cannot be used: %s", tp, why)
+            if self.listener is not None:
+                self.listener.copy_failed(tp)
+            return
+        if self._logs.replicas.get(tp) is not log:
+            return
+        self._events.replica_failed(tp, why)
+        if self.listener is not None:
+            self.listener.replica_failed(tp)
+        self._cleaner.forget(tp)
+        del self._logs.replicas[tp]
+        self._logs.offline.close(log)
+
+    def fail_directory(self, directory: Path, why: str) -> None:
+        """Take a log directory out of use until the next start."""
+        if self._directories.fail(directory, why):
+            self._clock.call_later(0.0, partial(self._close_directory, directory, why))
+
+    def _close_directory(self, directory: Path, why: str) -> None:
+        replicas = [tp for tp, log in self._logs.replicas.items() if log.log_dir == directory]
+        futures = [tp for tp, log in self._logs.futures.items() if log.log_dir == directory]
+        if self.listener is None:
+            # Otherwise the listener reports it, as an event.
+            _log.error("log directory %s is out of use: %s", directory, why)
+        else:
+            self.listener.directory_failed(directory, replicas, why)
+        for tp in futures:
+            self._logs.futures.pop(tp).abandon()
+        for tp in replicas:
+            self._cleaner.forget(tp)
+            self._logs.replicas.pop(tp).abandon()
+        self._deleted.forget_directory(directory)
+        self._logs.offline.forget_directory(directory)

@@ -1,0 +1,516 @@
+"""All logs of a broker: opened at the start, created and deleted as the metadata says, flushed, cleaned and closed."""
+
+from __future__ import annotations
+
+import contextlib
+import uuid
+from collections.abc import Callable, Collection, Mapping
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from types import MappingProxyType
+from typing import Final
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.log.compaction.cleaner import CleanerConfig, LogCleaner
+from kafkalab.engine.log.compaction.cleaning_stats import CleaningStats
+from kafkalab.engine.log.config import LogConfig
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.files.clean_shutdown import CLEAN_SHUTDOWN_FILE, NO_BROKER_EPOCH, marker_content
+from kafkalab.engine.log.files.directory_names import future_name
+from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
+from kafkalab.engine.log.manager.append_gate import AppendGate
+from kafkalab.engine.log.manager.broker_logs import BrokerLogs
+from kafkalab.engine.log.manager.closing import LogsClosing
+from kafkalab.engine.log.manager.deleted_logs import DeletedLogs
+from kafkalab.engine.log.manager.directories import LogDirectories
+from kafkalab.engine.log.manager.loading import LogLoader
+from kafkalab.engine.log.manager.log_checkpoints import LogCheckpoints
+from kafkalab.engine.log.manager.log_events import LogEvents
+from kafkalab.engine.log.manager.log_failures import DirectoryListener, LogFailures
+from kafkalab.engine.log.manager.new_logs import NewLogs
+from kafkalab.engine.log.manager.offline_logs import ClosedLog
+from kafkalab.engine.log.manager.progress import LogProgress
+from kafkalab.engine.log.partition.log import Log
+from kafkalab.engine.log.partition.retention import Cause
+from kafkalab.engine.log.producers.producer_state import PRODUCER_ID_EXPIRATION_MS
+from kafkalab.engine.log.segments.segment import SegmentInfo
+from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.levels import LogWork
+
+CHECKPOINT_INTERVAL_MS: Final = 60_000
+RETENTION_CHECK_INTERVAL_MS: Final = 300_000
+PRODUCERS_CHECK_INTERVAL_MS: Final = 600_000
+INITIAL_DELAY_MS: Final = 30_000
+"""The first checkpoint and the first look for old segments come this long after the start, or earlier with a shorter interval."""
+
+_NO_IDS: Final[Mapping[Path, uuid.UUID]] = MappingProxyType({})
+_NO_FAILURES: Final[Mapping[Path, str]] = MappingProxyType({})
+
+
+class LogManager:
+    """The logs by partition. Call :meth:`load` first, and :meth:`close` or :meth:`abandon` last.
+
+    :param directory_ids: the ids in the directories' ``meta.properties``.
+    :param failures: directories that cannot be used, and why.
+    """
+
+    def __init__(
+        self,
+        dirs: list[Path],
+        defaults: LogConfig,
+        clock: Clock,
+        storage: Storage,
+        sink: TelemetrySink,
+        node_id: int,
+        *,
+        directory_ids: Mapping[Path, uuid.UUID] = _NO_IDS,
+        failures: Mapping[Path, str] = _NO_FAILURES,
+    ) -> None:
+        assert dirs, "a broker has a log directory"
+        self.defaults = defaults
+        self.directories = LogDirectories(dirs, directory_ids, failures)
+        self.append_gate = AppendGate()
+        """Holds appends to logs that must reach the disk first."""
+        self.clean_shutdown_epoch = NO_BROKER_EPOCH
+        """The broker epoch before a clean shutdown; -1 after any other."""
+        self.producer_id_expiration_ms = PRODUCER_ID_EXPIRATION_MS
+        self.on_segments_changed: Callable[[TopicPartition], None] | None = None
+        """Called when retention or compaction changed the segments of a log."""
+        self._clock = clock
+        self._storage = storage
+        self._sink = sink
+        self._node_id = node_id
+        self._logs = BrokerLogs(storage)
+        self._new_logs = NewLogs(storage, self.append_gate)
+        self._deleted = DeletedLogs(clock, self.directories, self._new_logs)
+        self._events = LogEvents(sink, clock, node_id)
+        self.cleaner = LogCleaner(self._logs.replicas, clock, storage, CleanerConfig(), moving=self._logs.futures)
+        self.cleaner.on_compacted = self._compacted
+        self.cleaner.on_uncleanable = self._events.uncleanable
+        self._failures = LogFailures(storage, clock, self.directories, self._logs, self._deleted, self.cleaner, self._events)
+        self.log_failed = self._failures.log_failed
+        self.fail_directory = self._failures.fail_directory
+        self._checkpoints = LogCheckpoints(storage, self.directories, self._logs, self.append_gate, self.fail_directory)
+        # One object for each path: the logs of a directory are counted at each change of a leader, and equal paths are slow to compare.
+        self._one_path = {directory: directory for directory in dirs}
+        self._timers: dict[str, Timer] = {}
+
+    @property
+    def directory_listener(self) -> DirectoryListener | None:
+        """Told of logs and directories that go out of use."""
+        return self._failures.listener
+
+    @directory_listener.setter
+    def directory_listener(self, listener: DirectoryListener | None) -> None:
+        self._failures.listener = listener
+
+    @property
+    def directory_id(self) -> uuid.UUID:
+        """The id of the first log directory.
+
+        :raises StorageError: when its ``meta.properties`` cannot be read.
+        """
+        return MetaProperties.read(self.directories.paths[0] / META_PROPERTIES_FILE, self._storage).directory_id
+
+    # --- start ----------------------------------------------------------------------------------------
+
+    def load(self, turn: Callable[[], AbstractContextManager[object]] = nullcontext) -> None:
+        """Open every partition that is on the disk.
+
+        :param turn: entered meanwhile, unless logs have to be recovered.
+        :raises StorageError: when the broker cannot start, naming the file that prevents it.
+        """
+
+        def open_log(closed: ClosedLog, *, clean: bool, compacted_to: int | None = None, future_name: str | None = None) -> Log:
+            return self._open(closed, self.defaults, clean=clean, compacted_to=compacted_to, future_name=future_name)
+
+        loader = LogLoader(self._storage, self.directories, self._logs, self._checkpoints, self._failures, self._events, open_log)
+        loader.load(self._progress, turn)
+        self.clean_shutdown_epoch = loader.clean_shutdown_epoch
+
+    def _progress(self, work: LogWork, total: int) -> LogProgress:
+        return LogProgress(self._node_id, self._clock, self._sink, work, total)
+
+    def start(
+        self,
+        *,
+        high_watermark: Callable[[TopicPartition], int | None],
+        checkpoint_interval_ms: float = CHECKPOINT_INTERVAL_MS,
+        start_offsets_interval_ms: float = CHECKPOINT_INTERVAL_MS,
+        retention_check_interval_ms: float = RETENTION_CHECK_INTERVAL_MS,
+        producers_check_interval_ms: float = PRODUCERS_CHECK_INTERVAL_MS,
+        initial_delay_ms: float = INITIAL_DELAY_MS,
+        producer_id_expiration_ms: int = PRODUCER_ID_EXPIRATION_MS,
+        cleaner: CleanerConfig | None = None,
+        activity: Callable[[], int] | None = None,
+    ) -> None:
+        """Begin the periodic work: checkpoints, retention, compaction, expiration of producers.
+
+        :param high_watermark: the high watermark of a partition; None while it is unknown.
+        :param activity: a number that changes as long as clients are served; the cleaner leaves them more time then.
+        """
+        self.producer_id_expiration_ms = producer_id_expiration_ms
+        if cleaner is not None:
+            self.cleaner.config = cleaner
+
+        def last_stable_offset(log: Log) -> int | None:
+            limit = high_watermark(log.topic_partition)
+            return None if limit is None else log.last_stable_offset(limit)
+
+        def delete_old(log: Log) -> None:
+            self._delete_old(log, high_watermark(log.topic_partition))
+
+        self.cleaner.start(last_stable_offset=last_stable_offset, delete_old=delete_old, activity=activity)
+
+        def write_checkpoints() -> None:
+            # The directory of a disk that failed is out of use already.
+            with contextlib.suppress(ApiError, StorageError):
+                self.checkpoint()
+
+        def write_start_offsets() -> None:
+            with contextlib.suppress(StorageError):
+                self._checkpoints.write_start_offsets()
+
+        def expire_producers() -> None:
+            for log in self._logs.replicas.values():
+                log.expire_producers(self.producer_id_expiration_ms)
+
+        expire_producers()
+        self._every("checkpoint", checkpoint_interval_ms, initial_delay_ms, write_checkpoints)
+        self._every("start offsets", start_offsets_interval_ms, initial_delay_ms, write_start_offsets)
+        self._every("retention", retention_check_interval_ms, initial_delay_ms, lambda: self.apply_retention(high_watermark))
+        self._every("producers", producers_check_interval_ms, producers_check_interval_ms, expire_producers)
+
+    def _every(self, name: str, interval_ms: float, first_ms: float, work: Callable[[], object]) -> None:
+        """Do work periodically, or once without an interval."""
+
+        def run() -> None:
+            work()
+            if interval_ms > 0:
+                self._timers[name] = self._clock.call_later(interval_ms, run)
+
+        self._timers[name] = self._clock.call_later(min(first_ms, interval_ms) if interval_ms > 0 else first_ms, run)
+
+    # --- replicas -------------------------------------------------------------------------------------
+
+    def get(self, tp: TopicPartition) -> Log | None:
+        return self._logs.replicas.get(tp)
+
+    def logs(self) -> Collection[Log]:
+        return self._logs.replicas.values()
+
+    def get_or_create(
+        self, tp: TopicPartition, topic_id: uuid.UUID | None, config: LogConfig, *, directory_id: uuid.UUID | None = None
+    ) -> Log:
+        """The log of a partition.
+
+        A new one goes to the preferred directory (AlterReplicaLogDirs), otherwise to ``directory_id``, otherwise to the directory
+        with the fewest logs.
+
+        :raises StorageError: when the files belong to another topic, or cannot be created.
+        """
+        log = self._logs.replicas.get(tp)
+        if log is not None:
+            if topic_id is not None:
+                self.assign_topic_id(log, topic_id)
+            log.config = config
+            return log
+        directory = self.directories.preferred.pop(tp, None)
+        if directory is None and directory_id is not None:
+            directory = self.directories.live_path(directory_id)
+        offline = self._logs.offline.get(tp)
+        if offline is not None:
+            directory = offline.log_dir
+        elif directory is None or directory in self.directories.failures:
+            directory = self.directories.least_used(log.log_dir for log in self._logs)
+        closed = offline or ClosedLog(topic_partition=tp, log_dir=directory, topic_id=topic_id)
+        try:
+            log = self._open(replace(closed, topic_id=topic_id), config)
+        except StorageError as error:
+            if self._failures.is_of_directory(error, directory):
+                self.fail_directory(directory, str(error))
+            else:
+                if offline is None:
+                    self._events.replica_failed(tp, str(error))
+                self._logs.offline.add(closed)
+            raise
+        self._logs.offline.forget(tp)
+        # The checkpoints may still contain a deleted log of this name.
+        self._checkpoints.correct(log)
+        return log
+
+    def _open(
+        self,
+        closed: ClosedLog,
+        config: LogConfig,
+        *,
+        clean: bool = False,
+        compacted_to: int | None = None,
+        future_name: str | None = None,
+    ) -> Log:
+        """Open a log, or create it.
+
+        :param future_name: the name of its directory if it is a future replica.
+        """
+        tp = closed.topic_partition
+        log = Log.open(
+            closed.directory if future_name is None else closed.log_dir / future_name,
+            tp,
+            config,
+            self._clock,
+            storage=self._storage,
+            recovery_point=closed.recovery_point,
+            clean=clean,
+            topic_id=closed.topic_id,
+            log_start_offset=closed.log_start_offset,
+            compacted_to=compacted_to,
+        )
+        if closed.first_dirty_offset is not None:
+            log.first_dirty_offset = min(closed.first_dirty_offset, log.log_end_offset)
+        log.log_dir = self._one_path.get(log.log_dir, log.log_dir)
+        log.on_storage_error = self.log_failed
+        log.on_truncated = self._checkpoints.correct
+        log.on_flush_due = self.append_gate.flush
+        (self._logs.replicas if future_name is None else self._logs.futures)[tp] = log
+        if log.is_new:
+            self._new_logs.add(log)
+        return log
+
+    def assign_topic_id(self, log: Log, topic_id: uuid.UUID) -> None:
+        """Set the topic id of a log that has none. Appends are held until it is on the disk.
+
+        :raises StorageError: when the log belongs to another topic.
+        """
+        was_known = log.topic_id is not None
+        log.assign_topic_id(topic_id)
+        if not was_known:
+            self._new_logs.add(log)
+
+    def is_offline(self, tp: TopicPartition) -> bool:
+        """Whether the log of a partition is closed because its own files could not be used. It may be opened again."""
+        return self._logs.offline.get(tp) is not None
+
+    def delete(self, tp: TopicPartition) -> None:
+        """Delete a partition. Its name is free at once; its files are removed after ``file.delete.delay.ms``."""
+        self.directories.preferred.pop(tp, None)
+        self.cleaner.forget(tp)
+        try:
+            self.drop_future(tp)
+        finally:
+            log = self._logs.replicas.pop(tp, None)
+            if log is not None:
+                self._deleted.add(log)
+            else:
+                self._logs.offline.delete(tp)
+
+    def set_aside(self, tp: TopicPartition) -> Path:
+        """Rename a stray replica whose topic is unknown. Its files stay for an operator to decide. Returns their new directory.
+
+        :raises ApiError: KAFKA_STORAGE_ERROR when the disk fails.
+        """
+        self.cleaner.forget(tp)
+        try:
+            self.drop_future(tp)
+        finally:
+            log = self._logs.replicas.pop(tp)
+            directory = log.rename_as_stray()
+            self._new_logs.sync_name(log)
+        return directory
+
+    # --- future replicas ------------------------------------------------------------------------------
+
+    def future(self, tp: TopicPartition) -> Log | None:
+        """The copy of a replica that is moving to another log directory."""
+        return self._logs.futures.get(tp)
+
+    def futures(self) -> Collection[Log]:
+        return self._logs.futures.values()
+
+    def space(self, directory: Path) -> tuple[int, int]:
+        """The size of a directory's disk, and the bytes that can still be written; -1 where the system does not tell."""
+        try:
+            return self._storage.space(directory)
+        except OSError:
+            return -1, -1
+
+    def create_future(self, tp: TopicPartition, directory: Path) -> Log:
+        """Create an empty copy of a replica in another log directory.
+
+        :raises StorageError: when it cannot be created.
+        """
+        log = self._logs.replicas[tp]
+        assert tp not in self._logs.futures, "a replica moves to one place at a time"
+        assert log.log_dir != directory, "a replica moves to another directory"
+        name = future_name(tp, log.topic_id, f"{directory}/{self._clock.wall_ms()}")
+        closed = ClosedLog(topic_partition=tp, log_dir=directory, topic_id=log.topic_id, log_start_offset=log.log_start_offset)
+        try:
+            copy = self._open(closed, log.config, future_name=name)
+        except StorageError as error:
+            if self._failures.is_of_directory(error, directory):
+                self.fail_directory(directory, str(error))
+            raise
+        self.cleaner.interrupt(tp)
+        return copy
+
+    def drop_future(self, tp: TopicPartition) -> None:
+        """Delete the copy of a replica, if there is one.
+
+        :raises ApiError: KAFKA_STORAGE_ERROR when the disk fails.
+        """
+        log = self._logs.futures.pop(tp, None)
+        if log is not None:
+            self._deleted.add(log)
+
+    def promote_future(self, tp: TopicPartition) -> Log:
+        """Replace a replica with its complete copy.
+
+        :raises ApiError: KAFKA_STORAGE_ERROR when a disk fails.
+        """
+        old, new = self._logs.replicas[tp], self._logs.futures[tp]
+        self.cleaner.forget(tp)
+        assert new.log_end_offset == old.log_end_offset, "a copy is complete before it is used"
+        new.increment_log_start_offset(old.log_start_offset)
+        new.promote()
+        self._new_logs.sync_name(new)
+        del self._logs.futures[tp]
+        self._logs.replicas[tp] = new
+        new.config = old.config
+        if old.first_dirty_offset is not None:
+            # The original was not compacted while it was copied.
+            new.first_dirty_offset = min(old.first_dirty_offset, new.log_end_offset)
+        self._checkpoints.correct(new)
+        # Until the old one is renamed two directories contain the partition. A start after a crash reports that and stops.
+        self._deleted.add(old)
+        # The directory of a disk that failed is out of use already.
+        with contextlib.suppress(StorageError):
+            self._checkpoints.write_first_dirty_offsets(old.log_dir)
+            self._checkpoints.write_first_dirty_offsets(new.log_dir)
+        return new
+
+    # --- retention and compaction ---------------------------------------------------------------------
+
+    def apply_retention(self, high_watermark: Callable[[TopicPartition], int | None]) -> int:
+        """Delete old segments, except of compacted logs: there the cleaner does it between compactions.
+
+        :return: the number of deleted segments.
+        """
+        removed = 0
+        for tp, log in list(self._logs.replicas.items()):
+            if not log.config.compacted:
+                # The directory of a disk that failed is out of use already.
+                with contextlib.suppress(ApiError):
+                    removed += self._delete_old(log, high_watermark(tp))
+        return removed
+
+    def _delete_old(self, log: Log, high_watermark: int | None) -> int:
+        if high_watermark is None or log.log_dir in self.directories.failures:
+            return 0
+        return log.delete_old_segments(high_watermark, partial(self._segments_deleted, log))
+
+    def _segments_deleted(self, log: Log, cause: Cause, segments: list[SegmentInfo]) -> None:
+        self._events.segments_deleted(log, cause, segments)
+        if self.on_segments_changed is not None:
+            self.on_segments_changed(log.topic_partition)
+
+    def _compacted(self, log: Log, stats: CleaningStats) -> None:
+        if log.log_dir not in self.directories.failures:
+            with contextlib.suppress(StorageError):
+                self._checkpoints.write_first_dirty_offsets(log.log_dir)
+        self._events.compacted(log, stats)
+        if self.on_segments_changed is not None:
+            self.on_segments_changed(log.topic_partition)
+
+    # --- checkpoints ----------------------------------------------------------------------------------
+
+    def checkpoint(self) -> None:
+        """Sync the inactive segments and write the recovery points."""
+        for log in list(self._logs.replicas.values()):
+            if log.log_dir not in self.directories.failures:
+                log.maybe_flush()
+                log.flush_inactive()
+        self._checkpoints.write_recovery_points()
+
+    def read_high_watermarks(self) -> dict[TopicPartition, int]:
+        """The high watermarks at the last stop.
+
+        :raises StorageError: when the file of the only directory in use is corrupt.
+        """
+        high_watermarks: dict[TopicPartition, int] = {}
+        for directory in self.directories.live:
+            try:
+                high_watermarks.update(self._checkpoints.high_watermarks(directory))
+            except StorageError as error:
+                if self.directories.live == [directory]:
+                    raise
+                self.fail_directory(directory, str(error))
+        return high_watermarks
+
+    def write_high_watermarks(self, high_watermarks: Mapping[TopicPartition, int]) -> None:
+        """Write the checkpoint files of all directories, without waiting for the disk."""
+        self._checkpoints.write_high_watermarks(high_watermarks)
+
+    # --- end ------------------------------------------------------------------------------------------
+
+    def close(self, broker_epoch: int, done: Callable[[str], None] | None = None) -> None:
+        """Shut down cleanly: sync and close all logs, several at a time, then write the marker of a clean shutdown.
+
+        :param done: called at the end, possibly before this returns. Its argument is empty, or says which logs could not be
+            closed; the marker is not written then.
+        """
+        self.cleaner.stop()
+        self._cancel_timers()
+        logs = []
+        for log in self._logs:
+            if log.log_dir in self.directories.failures:
+                log.abandon()
+            else:
+                logs.append(log)
+
+        def end(failures: list[str]) -> None:
+            self._storage.close()
+            if done is not None:
+                done("; ".join(failures))
+
+        def closed(failures: list[str]) -> None:
+            self._checkpoints.write_recovery_points()
+            self._checkpoints.write_start_offsets()
+            self._checkpoints.when_written(lambda: end(failures) if failures else self._write_markers(broker_epoch, end))
+
+        LogsClosing(logs, self._progress("closing", len(logs)), closed)
+
+    def _write_markers(self, broker_epoch: int, then: Callable[[list[str]], None]) -> None:
+        directories = self.directories.live
+        left = len(directories)
+        failures: list[str] = []
+
+        def written(path: Path, error: OSError | None) -> None:
+            nonlocal left
+            left -= 1
+            if error is not None:
+                failures.append(f"{path}: {error.strerror or error}")
+            if not left:
+                then(failures)
+
+        for directory in directories:
+            path = directory / CLEAN_SHUTDOWN_FILE
+            self._storage.replace_later(path, marker_content(broker_epoch), partial(written, path))
+        if not directories:
+            then(failures)
+
+    def abandon(self) -> None:
+        """Close all files as they are, as a killed process does."""
+        self.cleaner.abandon()
+        self._cancel_timers()
+        for log in self._logs:
+            log.abandon()
+        self._storage.close()
+
+    def _cancel_timers(self) -> None:
+        for timer in self._timers.values():
+            timer.cancel()
+        self._timers.clear()
+        self._deleted.stop()

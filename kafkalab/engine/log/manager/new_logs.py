@@ -1,0 +1,79 @@
+"""Syncs new logs: the topic id of a directory must be on the disk before its first record.
+
+A broker that gets a thousand replicas has thousands of files and directory names to sync. Threads do it, a few logs at a
+time, and one sync of a log directory covers many new names. Appends to a new log are held until its topic id is synced;
+logs that appends wait for come first.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.manager.append_gate import AppendGate
+from kafkalab.engine.log.partition.log import Log
+
+SYNCING_MAX: Final = 6
+"""Logs that are synced at the same time. Each takes a thread and two file descriptors; the other threads stay free for
+more urgent work."""
+
+
+class NewLogs:
+    """The new logs of one broker."""
+
+    def __init__(self, storage: Storage, gate: AppendGate) -> None:
+        self._storage = storage
+        self._gate = gate
+        # Logs whose sync has not begun, and the number of those that are being synced.
+        self._unsynced: dict[Log, None] = {}
+        self._syncing_count = 0
+        self._is_syncing_some = False
+        # For each log directory that is being synced: the logs that were created or renamed in it since that sync began.
+        self._nameless: dict[Path, list[Log]] = {}
+
+    def add(self, log: Log) -> None:
+        """Sync a log that was created, or that a kill left unsynced, and hold appends to it until then."""
+        self._gate.shut(log)
+        self._unsynced[log] = None
+        self._sync_some()
+        self.sync_name(log)
+
+    def _sync_some(self) -> None:
+        if self._is_syncing_some:
+            # A storage without threads calls back immediately; the loop below continues.
+            return
+        self._is_syncing_some = True
+        while self._unsynced and self._syncing_count < SYNCING_MAX:
+            log = next((log for log in self._gate.awaited if log in self._unsynced), None) or next(iter(self._unsynced))
+            del self._unsynced[log]
+            self._syncing_count += 1
+            log.sync_topic_id_later(partial(self._synced, log))
+        self._is_syncing_some = False
+
+    def _synced(self, log: Log) -> None:
+        self._syncing_count -= 1
+        self._gate.open(log)
+        self._sync_some()
+
+    def sync_name(self, log: Log) -> None:
+        """Sync the new name of a log's directory. One sync of the log directory covers all names that were made before it."""
+        if log.log_dir in self._nameless:
+            self._nameless[log.log_dir].append(log)
+        else:
+            self._sync_names(log.log_dir, [log])
+
+    def _sync_names(self, log_dir: Path, logs: list[Log]) -> None:
+        self._nameless[log_dir] = []
+
+        def synced(error: OSError | None) -> None:
+            later = self._nameless.pop(log_dir)
+            if error is None:
+                for log in logs:
+                    log.note_name_synced()
+            # After an error the next flush of each log syncs the directory itself, and reports the error if it persists.
+            if later:
+                self._sync_names(log_dir, later)
+
+        self._storage.sync_later((), (log_dir,), synced)

@@ -1,0 +1,88 @@
+"""Logs that are closed because their own files cannot be used, while their log directory is still in use.
+
+Their entries stay in the checkpoints, so that each can be opened again, by this process or the next.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.files.partition_files import remove_partition
+from kafkalab.engine.log.files.partition_metadata import PARTITION_METADATA_FILE, read_topic_id
+from kafkalab.engine.log.partition.log import Log
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClosedLog:
+    """What is known of a log before it is opened."""
+
+    topic_partition: TopicPartition
+    log_dir: Path
+    topic_id: uuid.UUID | None = None
+    recovery_point: int = 0
+    log_start_offset: int = 0
+    starts_inside_segment: bool = False
+    """See :attr:`kafkalab.engine.log.partition.log.Log.starts_inside_segment`."""
+    first_dirty_offset: int | None = None
+
+    @property
+    def directory(self) -> Path:
+        return self.log_dir / str(self.topic_partition)
+
+
+class OfflineLogs:
+    """The offline logs of one broker, by partition."""
+
+    def __init__(self, storage: Storage) -> None:
+        self._storage = storage
+        self._logs: dict[TopicPartition, ClosedLog] = {}
+
+    def __iter__(self) -> Iterator[ClosedLog]:
+        return iter(self._logs.values())
+
+    def get(self, tp: TopicPartition) -> ClosedLog | None:
+        """The log of a partition; None when it is not offline."""
+        return self._logs.get(tp)
+
+    def add(self, log: ClosedLog) -> None:
+        """A log could not be opened. If it was offline before, what was known then stays."""
+        self._logs.setdefault(log.topic_partition, log)
+
+    def close(self, log: Log) -> None:
+        """Abandon an open log."""
+        log.abandon()
+        self._logs[log.topic_partition] = ClosedLog(
+            topic_partition=log.topic_partition,
+            log_dir=log.log_dir,
+            topic_id=log.topic_id,
+            recovery_point=log.recovery_point,
+            log_start_offset=log.log_start_offset,
+            starts_inside_segment=log.starts_inside_segment,
+            first_dirty_offset=log.first_dirty_offset,
+        )
+
+    def forget(self, tp: TopicPartition) -> None:
+        """The log is open again."""
+        self._logs.pop(tp, None)
+
+    def forget_directory(self, directory: Path) -> None:
+        """The log directory failed."""
+        self._logs = {tp: log for tp, log in self._logs.items() if log.log_dir != directory}
+
+    def delete(self, tp: TopicPartition) -> None:
+        """The topic was deleted: remove the files if they belong to it.
+
+        :raises OSError: when the disk fails.
+        :raises StorageError: when the topic id in the directory cannot be read.
+        """
+        log = self._logs.pop(tp, None)
+        if log is None or log.topic_id is None:
+            return
+        # On a file system that ignores case this may be the directory of another topic.
+        if read_topic_id(self._storage, log.directory / PARTITION_METADATA_FILE) == log.topic_id:
+            remove_partition(self._storage, log.directory)

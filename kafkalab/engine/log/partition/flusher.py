@@ -1,0 +1,210 @@
+"""Brings a log to the disk, and keeps its recovery point: everything below is there, so recovery validates from there on.
+
+A synced file is lost in a power failure if its name in the directory was not synced, so files are synced with their directory.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Callable
+from pathlib import Path
+from typing import Protocol
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.log.config import LONG_MAX, LogConfig
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.partition.epoch_file import LeaderEpochFile
+from kafkalab.engine.log.segments.segment import Segment
+from kafkalab.engine.log.segments.segments import LogSegments, base_offset
+
+
+class FlushedLog(Protocol):
+    """The log that is flushed."""
+
+    @property
+    def config(self) -> LogConfig: ...
+
+    @property
+    def directory(self) -> Path: ...
+
+    @property
+    def log_dir(self) -> Path: ...
+
+    @property
+    def log_end_offset(self) -> int: ...
+
+
+class LogFlusher:
+    """Syncs one log.
+
+    :param failed: called with an error of the disk and what was being done; returns the exception for the caller.
+    """
+
+    __slots__ = (
+        "_clock",
+        "_epoch_file",
+        "_failed",
+        "_flushed_at_ms",
+        "_log",
+        "_names_synced",
+        "_segments",
+        "_storage",
+        "_syncing",
+        "_timer",
+        "directory_unsynced",
+        "is_closed",
+        "names_made",
+        "recovery_point",
+        "truncations",
+    )
+
+    def __init__(
+        self,
+        log: FlushedLog,
+        segments: LogSegments,
+        epoch_file: LeaderEpochFile,
+        storage: Storage,
+        clock: Clock,
+        *,
+        recovery_point: int,
+        failed: Callable[[str, OSError], ApiError],
+    ) -> None:
+        self.recovery_point = recovery_point
+        """Everything below is on the disk. Never above the log end offset."""
+        self.names_made = 1
+        """Counts the files that were created or replaced. Their names are lost in a power failure until the directory is synced."""
+        self.directory_unsynced = True
+        """The name of the directory itself may be lost as well."""
+        self.truncations = 0
+        """Counts truncations: a sync that began before one proves nothing after it."""
+        self._log = log
+        self._segments = segments
+        self._epoch_file = epoch_file
+        self._storage = storage
+        self._clock = clock
+        self._failed = failed
+        self._names_synced = 0
+        self._flushed_at_ms = clock.now_ms()
+        self._timer: Timer | None = None
+        # Segments that are being synced, with the value of ``truncations`` at the beginning.
+        self._syncing: dict[Segment, int] = {}
+        self.is_closed = False
+        """The log was closed or abandoned."""
+
+    def flush(self, done: Callable[[ApiError | None], None]) -> None:
+        """Sync everything that is in the log now, without blocking the event loop.
+
+        :param done: always called, with the error if there is one; before this returns if nothing is unsynced.
+        """
+        end_offset, truncations = self._log.log_end_offset, self.truncations
+        if self.recovery_point == end_offset:
+            done(None)
+            return
+        self._flushed_at_ms = self._clock.now_ms()
+
+        def synced(refusal: ApiError | None) -> None:
+            if refusal is None and truncations == self.truncations:
+                self.recovery_point = max(self.recovery_point, end_offset)
+            done(refusal)
+
+        self._sync([segment for segment in self._segments if segment.unsynced], synced)
+
+    def flush_inactive(self) -> None:
+        """Sync all segments but the active one, so that little must be validated after a kill."""
+        inactive = self._segments[:-1]
+        first = bisect_right(inactive, self.recovery_point, key=base_offset) - 1
+        # When many segments are rolled in a row and the disk is slow, each is synced only once.
+        segments = [segment for segment in inactive[max(0, first) :] if segment.unsynced and self._syncing.get(segment) != self.truncations]
+        if segments:
+            self._sync(segments, self._inactive_synced)
+
+    def _inactive_synced(self, refusal: ApiError | None) -> None:
+        """Move the recovery point to the first segment that is not on the disk."""
+        if refusal is not None:
+            return
+        for segment in self._segments:
+            if segment.unsynced or segment is self._segments[-1]:
+                self.recovery_point = max(self.recovery_point, segment.base_offset)
+                break
+
+    @property
+    def is_due(self) -> bool:
+        """Whether ``flush.messages`` requires a flush."""
+        return self._log.log_end_offset - self.recovery_point >= self._log.config.flush_messages
+
+    def flush_in_time(self) -> None:
+        """Flush within ``flush.ms``, after an append."""
+        flush_ms = self._log.config.flush_ms
+        if flush_ms != LONG_MAX and self._timer is None:
+            self._timer = self._clock.call_later(flush_ms, self._flush_now)
+
+    def _flush_now(self) -> None:
+        self._timer = None
+        self.flush(_ignore)
+
+    def maybe_flush(self) -> None:
+        """Flush if the last flush was more than ``flush.ms`` ago."""
+        flush_ms = self._log.config.flush_ms
+        if flush_ms != LONG_MAX and self._clock.now_ms() - self._flushed_at_ms >= flush_ms:
+            self.flush(_ignore)
+
+    def _sync(self, segments: list[Segment], then: Callable[[ApiError | None], None]) -> None:
+        """Sync segments, the oldest first, and then the directories. ``then`` is called with the error if there is one."""
+        truncations, names_made = self.truncations, self.names_made
+        sizes = {segment: segment.size for segment in segments}
+        self._syncing.update(dict.fromkeys(segments, truncations))
+        files = [file for segment in segments for file in segment.unsynced_files()]
+        directories = [self._log.directory] if names_made != self._names_synced else []
+        if self.directory_unsynced:
+            directories.append(self._log.log_dir)
+        epochs_revision = -1
+
+        def synced(error: OSError | None) -> None:
+            for segment in segments:
+                if self._syncing.get(segment) == truncations:
+                    del self._syncing[segment]
+            if self.is_closed:
+                # The log was deleted meanwhile, or its directory failed. An error of its files has no meaning any more.
+                then(None)
+                return
+            if error is not None:
+                then(self._failed("flushing", error))
+                return
+            self._names_synced = max(self._names_synced, names_made)
+            self.directory_unsynced = False
+            self._epoch_file.note_synced(epochs_revision)
+            if truncations == self.truncations:
+                for segment, size in sizes.items():
+                    segment.note_synced(size)
+            then(None)
+
+        if self._epoch_file.is_unsynced:
+            # Recovery finds newer epochs in the batches from the recovery point on only.
+            try:
+                files.append(self._epoch_file.written())
+            except OSError as error:
+                synced(error)
+                return
+            epochs_revision = self._epoch_file.revision
+        self._storage.sync_later(files, directories, synced)
+        kept = {segment.file for segment in segments}
+        for file in files:
+            if file not in kept:
+                file.close()
+
+    def truncated(self, offset: int) -> None:
+        """The log was truncated to an offset."""
+        self.truncations += 1
+        self.recovery_point = min(self.recovery_point, offset)
+
+    def abandon(self) -> None:
+        """The log is closed: ignore the results of running syncs."""
+        self.is_closed = True
+        if self._timer is not None:
+            self._timer.cancel()
+            self._timer = None
+
+
+def _ignore(_refusal: ApiError | None) -> None:
+    """The caller does not wait. The log manager was told of the error and decides what it means for the directory."""

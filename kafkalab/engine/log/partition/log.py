@@ -1,0 +1,456 @@
+"""One replica's log: segments, indexes, leader epochs and producer state, in Kafka's file formats.
+
+A leader validates what clients send and assigns offsets and leader epoch; a follower appends the leader's batches as they are.
+An append is one write to the page cache, so a killed process loses nothing that it acknowledged. :meth:`Log.flush` brings it
+to the disk and moves the recovery point; after an unclean stop :meth:`Log.open` validates the log from there on.
+
+The high watermark belongs to the partition: the log does not decide which records consumers may read.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from typing import NamedTuple
+
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.log.config import LONG_MAX
+from kafkalab.engine.log.disk.region import NO_REGIONS, FileRegion
+from kafkalab.engine.log.partition.log_files import LogFiles
+from kafkalab.engine.log.partition.retention import Cause, expired_segments
+from kafkalab.engine.log.partition.rolling import must_roll
+from kafkalab.engine.log.partition.validator import TrailingBytes, check_client_batch, check_leader_batches, prepare_client_batch
+from kafkalab.engine.log.segments.segment import RELATIVE_OFFSET_MAX, Segment, SegmentInfo
+from kafkalab.engine.log.segments.segments import TimestampOffset
+from kafkalab.engine.log.segments.txn_index import AbortedTransaction
+from kafkalab.engine.record.batch import NO_PRODUCER_ID, STAMP_BYTES, BatchHeader, iter_headers, stamp, stamped_head
+
+
+class AppendInfo(NamedTuple):
+    """The result of an append."""
+
+    first_offset: int
+    last_offset: int
+    append_time_ms: int
+    """-1 where records keep the producer's timestamps. For a duplicate it is the timestamp in the log."""
+    log_start_offset: int
+    duplicate: bool
+    size_bytes: int
+    record_count: int
+
+
+class Log(LogFiles):
+    """The log of one replica, made by :meth:`open`. After :meth:`close`, :meth:`abandon` or :meth:`delete` it must not be used."""
+
+    on_flush_due: Callable[[Log], None] | None = None
+    """Flushes the log for ``flush.messages`` and holds further appends meanwhile. Without it they are not held."""
+    on_truncated: Callable[[Log], None] | None = None
+    """Called before anything else is appended: offsets in the checkpoints may now be too high."""
+
+    # --- properties -----------------------------------------------------------------------------------
+
+    @property
+    def latest_epoch(self) -> int:
+        """The latest leader epoch in the log, -1 without one."""
+        return self._epochs.latest
+
+    @property
+    def leader_epochs(self) -> list[tuple[int, int]]:
+        """Each leader epoch with its start offset."""
+        return self._epochs.entries
+
+    @property
+    def segment_count(self) -> int:
+        return len(self._segments)
+
+    @property
+    def starts_inside_segment(self) -> bool:
+        """The log starts after its first segment does, so the file names do not tell the log start offset."""
+        return self.log_start_offset > self._segments[0].base_offset
+
+    def segments(self) -> list[SegmentInfo]:
+        return [segment.info() for segment in self._segments]
+
+    # --- append ---------------------------------------------------------------------------------------
+
+    def append_as_leader(
+        self, data: bytes, leader_epoch: int, *, client: bool = True, zstd_allowed: bool = True, transaction_version: int | None = None
+    ) -> AppendInfo:
+        """Assign offsets and append.
+
+        :param client: ``data`` is from a client, must be exactly one batch and is validated. Otherwise it is one or more batches
+            that the broker made, possibly control batches.
+        :param transaction_version: of a transaction to which the broker's own batch belongs, whose producer is then checked.
+        :raises ApiError: with the error for the client. Nothing was appended then.
+        """
+        if not client:
+            return self._append_own(data, leader_epoch, transaction_version)
+        config = self.config
+        try:
+            header = check_client_batch(data, config, zstd_allowed=zstd_allowed)
+        except TrailingBytes as trailing:
+            data = data[: trailing.batch_bytes]
+            header = check_client_batch(data, config, zstd_allowed=zstd_allowed)
+        now_ms = self._clock.wall_ms()
+        data, header = prepare_client_batch(data, header, config, now_ms, self.topic_partition)
+        size = len(data)
+        if size > config.segment_bytes:
+            raise self._larger_than_segment(size)
+        has_producer = header.producer_id > NO_PRODUCER_ID
+        if has_producer:
+            repeated = self.producer_state.check(header, self.topic_partition)
+            if repeated is not None:
+                # As in Kafka the response has the timestamp from the log, also where that is the producer's.
+                return AppendInfo(
+                    repeated.first_offset,
+                    repeated.last_offset,
+                    repeated.timestamp,
+                    self.log_start_offset,
+                    True,
+                    header.size_bytes,
+                    header.record_count,
+                )
+        first_offset = self.log_end_offset
+        last_offset = first_offset + header.last_offset_delta
+        segment = self._segment_for_append(size, first_offset, last_offset, header.max_timestamp, now_ms)
+        self._write(segment, stamped_head(header, first_offset, leader_epoch), memoryview(data)[STAMP_BYTES:])
+        segment.note_batch(last_offset, header.max_timestamp, size, config.index_interval_bytes)
+        if leader_epoch != self._epochs.latest:
+            self._assign_epoch(leader_epoch, first_offset)
+        if has_producer:
+            self.producer_state.update(header, first_offset)
+        self.log_end_offset = last_offset + 1
+        if config.flush_messages != LONG_MAX or config.flush_ms != LONG_MAX:
+            self._flush_if_due()
+        append_time_ms = now_ms if header.is_log_append_time else -1
+        return AppendInfo(first_offset, last_offset, append_time_ms, self.log_start_offset, False, size, header.record_count)
+
+    def _append_own(self, data: bytes, leader_epoch: int, transaction_version: int | None) -> AppendInfo:
+        stamped = bytearray(data)
+        next_offset = self.log_end_offset
+        for pos, header in iter_headers(data):
+            if transaction_version is not None:
+                self.producer_state.check_own(header, data, pos, transaction_version, self.topic_partition)
+            stamp(stamped, pos, next_offset, leader_epoch)
+            next_offset += header.last_offset_delta + 1
+        data = bytes(stamped)
+        return self._append_stamped(data, iter_headers(data))
+
+    def append_as_follower(self, data: bytes | memoryview) -> AppendInfo:
+        """Append the leader's batches with their offsets and epochs, without an incomplete one at the end.
+
+        :raises ApiError: CORRUPT_MESSAGE for an invalid batch. Nothing was appended then.
+        :raises UnexpectedOffset: when offsets do not rise. Nothing was appended then.
+        """
+        return self._append_stamped(data, check_leader_batches(data, self.log_end_offset, self.topic_partition))
+
+    def _append_stamped(self, data: bytes | memoryview, batches: Iterable[tuple[int, BatchHeader]]) -> AppendInfo:
+        """Append batches that have their offsets, with one write for all that fit into a segment.
+
+        :param batches: their positions in ``data`` and their headers.
+        """
+        config = self.config
+        first_offset = -1
+        record_count = 0
+        now_ms = self._clock.wall_ms()
+        # The batches for the next write, and the part of ``data`` that contains them.
+        run: list[tuple[int, BatchHeader]] = []
+        run_start = run_end = 0
+        segment = self._segments.active
+        for pos, header in batches:
+            size = header.size_bytes
+            if run and (
+                segment.size + run_end - run_start + size > config.segment_bytes
+                or header.last_offset - segment.base_offset > RELATIVE_OFFSET_MAX
+            ):
+                self._append_run(segment, data, run_start, run_end, run)
+                run, run_start = [], run_end
+            if not run:
+                segment = self._segment_for_append(size, header.base_offset, header.last_offset, header.max_timestamp, now_ms)
+            run.append((pos, header))
+            run_end = pos + size
+            if first_offset < 0:
+                first_offset = header.base_offset
+            record_count += header.record_count
+        if run:
+            self._append_run(segment, data, run_start, run_end, run)
+        if config.flush_messages != LONG_MAX or config.flush_ms != LONG_MAX:
+            self._flush_if_due()
+        if first_offset < 0:
+            first_offset = self.log_end_offset
+        return AppendInfo(first_offset, self.log_end_offset - 1, -1, self.log_start_offset, False, run_end, record_count)
+
+    def _append_run(self, segment: Segment, data: bytes | memoryview, start: int, end: int, run: list[tuple[int, BatchHeader]]) -> None:
+        self._write(segment, b"", memoryview(data)[start:end] if end - start != len(data) else data)
+        interval = self.config.index_interval_bytes
+        for pos, header in run:
+            segment.note_batch(header.last_offset, header.max_timestamp, header.size_bytes, interval)
+            if header.partition_leader_epoch > self._epochs.latest:
+                self._assign_epoch(header.partition_leader_epoch, header.base_offset)
+            if header.producer_id > NO_PRODUCER_ID:
+                aborted = self.producer_state.update_from(header, data, pos)
+                if aborted is not None:
+                    with self._disk_errors("writing the transaction index of"):
+                        segment.add_aborted(aborted)
+                    self._flusher.names_made += 1
+        self.log_end_offset = run[-1][1].next_offset
+
+    def _write(self, segment: Segment, head: bytes, body: bytes | memoryview) -> None:
+        if self._topic_id_file.is_unsynced:
+            self.sync_topic_id()
+        try:
+            segment.write(head, body)
+        except OSError as error:
+            raise self._storage_error("writing to", error) from error
+
+    def _flush_if_due(self) -> None:
+        """Flush after an append when ``flush.messages`` requires it, or later when ``flush.ms`` does.
+
+        As in Kafka the producer gets its response after a flush for ``flush.messages``, and the next append waits for it too.
+        """
+        if not self._flusher.is_due:
+            self._flusher.flush_in_time()
+        elif self.on_flush_due is None:
+            self.flush()
+        else:
+            self.on_flush_due(self)
+
+    def _segment_for_append(self, size: int, first_offset: int, last_offset: int, max_timestamp: int, now_ms: int) -> Segment:
+        """The active segment, after a roll if this append needs one."""
+        segment = self._segments.active
+        if last_offset - segment.base_offset > RELATIVE_OFFSET_MAX:
+            return self._roll_to(first_offset)
+        if segment.size and must_roll(segment, self.config, self.topic_partition, size, max_timestamp, now_ms):
+            return self._roll_to(self.log_end_offset)
+        return segment
+
+    def roll(self) -> None:
+        """Begin a new segment, unless the active one is empty."""
+        if self._segments.active.size:
+            self._roll_to(self.log_end_offset)
+
+    def _roll_to(self, base_offset: int) -> Segment:
+        segments = self._segments
+        old = segments.active
+        with self._disk_errors("rolling"):
+            if old.size:
+                segments.deactivate()
+                self._snapshots.write(base_offset, self.producer_state)
+            segment = segments.begin(base_offset, self.config)
+        self._flusher.names_made += 1
+        if old.unsynced and len(segments) > 1:
+            # Sync the old segment now, so that little must be validated after a kill.
+            self.flush_inactive()
+        return segment
+
+    # --- read -----------------------------------------------------------------------------------------
+
+    def read(self, offset: int, max_bytes: int, *, max_offset: int | None = None, min_one: bool = True) -> bytes:
+        """Whole batches of one segment, beginning with the one that contains ``offset``.
+
+        :param max_offset: leave out batches that reach this offset.
+        :param min_one: return the first batch even if it alone is larger than ``max_bytes``.
+        :raises ApiError: OFFSET_OUT_OF_RANGE outside the log.
+        """
+        chunk = self.read_chunk(offset, max_bytes, max_offset=max_offset, min_one=min_one)
+        assert isinstance(chunk, bytes), "there are no regions without region_from"
+        return chunk
+
+    def read_chunk(
+        self, offset: int, max_bytes: int, *, max_offset: int | None = None, min_one: bool = True, region_from: int = NO_REGIONS
+    ) -> bytes | FileRegion:
+        """As :meth:`read`. From ``region_from`` bytes on the result is a region of the file, which is not read.
+
+        :raises ApiError: OFFSET_OUT_OF_RANGE outside the log.
+        """
+        if not self.log_start_offset <= offset <= self.log_end_offset:
+            raise ApiError(
+                Errors.OFFSET_OUT_OF_RANGE,
+                f"Received request for offset {offset} for partition {self.topic_partition}, but we only have log segments "
+                f"from offset {self.log_start_offset} to {self.log_end_offset}.",
+            )
+        if offset == self.log_end_offset or (max_offset is not None and offset >= max_offset):
+            return b""
+        segments = self._segments
+        segment = segments.active
+        number = len(segments) - 1
+        if offset < segment.base_offset:
+            number = segments.number_of(offset)
+            segment = segments[number]
+            segments.use_indexes(segment)
+        try:
+            start = segment.locate(offset)
+            while start >= segment.size:
+                # Compaction may have removed the last batches of the segment.
+                number += 1
+                if number == len(segments):
+                    return b""
+                segment = segments[number]
+                start = 0
+            limit = segment.size
+            if max_offset is not None and max_offset < self.log_end_offset:
+                limit = segment.locate(max_offset)
+            return segment.read(start, limit, max_bytes, min_one, region_from)
+        except OSError as error:
+            raise self._storage_error("reading", error) from error
+
+    def last_stable_offset(self, high_watermark: int) -> int:
+        """The start of the oldest transaction whose end is not committed yet; the high watermark without one."""
+        offset = self.producer_state.last_stable_offset(high_watermark)
+        # The transaction's first records may have been deleted.
+        return offset if offset >= self.log_start_offset else self.log_start_offset
+
+    def aborted_transactions(self, offset: int, chunk: bytes | FileRegion) -> list[AbortedTransaction]:
+        """The aborted transactions in a chunk that was just read at ``offset``, and possibly a few others."""
+        try:
+            return self._segments.aborted_among(offset, len(chunk), self.log_end_offset)
+        except OSError as error:
+            raise self._storage_error("reading the transaction index of", error) from error
+
+    def iter_batches(self, from_offset: int) -> Iterator[tuple[BatchHeader, bytes]]:
+        """All batches up to the present end, beginning with the one that contains ``from_offset``."""
+        end_offset = self.log_end_offset
+        if from_offset < end_offset:
+            yield from self._segments.batches(from_offset, self.log_start_offset, end_offset)
+
+    def offset_for_timestamp(self, timestamp: int) -> TimestampOffset | None:
+        """The first record with at least this timestamp."""
+        return self._segments.offset_for_timestamp(timestamp, self.log_start_offset)
+
+    def max_timestamp(self) -> TimestampOffset | None:
+        """The first record with the largest timestamp."""
+        return self._segments.max_timestamp()
+
+    # --- leader epochs --------------------------------------------------------------------------------
+
+    def end_offset_for_epoch(self, epoch: int) -> tuple[int, int]:
+        """The largest epoch up to ``epoch``, and its end offset; (-1, -1) when unknown."""
+        return self._epochs.end_offset(epoch, self.log_end_offset)
+
+    def epoch_at(self, offset: int) -> int:
+        """The leader epoch of the record at ``offset``, -1 when unknown."""
+        return self._epochs.epoch_at(offset)
+
+    def _assign_epoch(self, epoch: int, start_offset: int) -> None:
+        self._epochs.assign(epoch, start_offset)
+        self._epoch_file.write_soon(self._write_epochs_late)
+        self._flusher.names_made += 1
+
+    # --- truncation -----------------------------------------------------------------------------------
+
+    def truncate_to(self, offset: int) -> int:
+        """Remove the records from ``offset`` on, and the whole batch that contains it. Returns the new log end offset."""
+        if offset >= self.log_end_offset:
+            return self.log_end_offset
+        if offset < self._segments[0].base_offset:
+            self.truncate_fully_and_start_at(offset)
+            return offset
+        with self._disk_errors("truncating"):
+            end_offset = self._segments.truncate_to(offset)
+            self.producer_state = self._snapshots.restore(self._segments, end_offset)
+        self._epochs.truncate_from_end(end_offset)
+        self._truncated(end_offset)
+        return end_offset
+
+    def truncate_fully_and_start_at(self, offset: int) -> None:
+        """Remove all records. The next one gets ``offset``."""
+        with self._disk_errors("truncating"):
+            self._segments.remove_files()
+            self._snapshots.keep(lambda _: False)
+            self._segments.start_at(offset)
+        self._flusher.names_made += 1
+        self.producer_state.clear()
+        self.log_start_offset = offset
+        self._epochs.clear()
+        self._truncated(offset)
+
+    def _truncated(self, end_offset: int) -> None:
+        self.log_end_offset = end_offset
+        self.log_start_offset = min(self.log_start_offset, end_offset)
+        self._flusher.truncated(end_offset)
+        if self.first_dirty_offset is not None:
+            self.first_dirty_offset = min(self.first_dirty_offset, end_offset)
+        self._write_epochs()
+        if self.on_truncated is not None:
+            self.on_truncated(self)
+
+    # --- retention ------------------------------------------------------------------------------------
+
+    def increment_log_start_offset(self, offset: int) -> None:
+        """Hide the records before ``offset``. The next :meth:`delete_old_segments` deletes segments that have no others."""
+        assert offset <= self.log_end_offset, "a log does not start after its end"
+        if offset > self.log_start_offset:
+            self.log_start_offset = offset
+            self._epochs.truncate_from_start(offset)
+            self._write_epochs()
+
+    def delete_old_segments(self, high_watermark: int, on_deleted: Callable[[Cause, list[SegmentInfo]], None] | None = None) -> int:
+        """Delete the segments before the log start, and those that ``retention.bytes`` and ``retention.ms`` do not keep.
+
+        :return: the number of deleted segments.
+        """
+        with self._disk_errors("reading"):
+            expired = expired_segments(
+                self._segments,
+                self.config,
+                log_start_offset=self.log_start_offset,
+                log_end_offset=self.log_end_offset,
+                high_watermark=high_watermark,
+                wall_ms=self._clock.wall_ms(),
+            )
+        count = sum(number for number, _ in expired)
+        if not count:
+            return 0
+        if count == len(self._segments):
+            self.roll()
+        self.increment_log_start_offset(self._segments[count].base_offset)
+        for number, cause in expired:
+            infos = [segment.info() for segment in self._segments[:number]]
+            with self._disk_errors("deleting segments of"):
+                self._segments.delete_oldest(number, self.config.file_delete_delay_ms)
+                self._snapshots.keep(lambda offset: offset >= self._segments[0].base_offset)
+            if on_deleted is not None:
+                on_deleted(cause, infos)
+        return count
+
+    def expire_producers(self, expiration_ms: int) -> None:
+        """Forget producers that wrote nothing for this time."""
+        self.producer_state.expire(self._clock.wall_ms(), expiration_ms)
+
+    # --- compaction -----------------------------------------------------------------------------------
+
+    @property
+    def active_base_offset(self) -> int:
+        """The base offset of the active segment."""
+        return self._segments.active.base_offset
+
+    def inactive_segments(self) -> list[Segment]:
+        """All segments but the active one. Only truncation changes their files."""
+        return self._segments[:-1]
+
+    def is_inactive(self, segment: Segment) -> bool:
+        """Whether this object is still an inactive segment of the log."""
+        number = self._segments.number_of(segment.base_offset)
+        return self._segments[number] is segment and segment is not self._segments.active
+
+    def aborted_between(self, from_offset: int, to_offset: int) -> list[AbortedTransaction]:
+        """The aborted transactions with records between two offsets, and possibly a few others."""
+        return self._segments.aborted_between(from_offset, to_offset)
+
+    @property
+    def truncations(self) -> int:
+        """Counts truncations since the log was opened: what was read from its segments before one may not hold after it."""
+        return self._flusher.truncations
+
+    def replace_segments(self, cleaned: Segment, replaced: list[Segment]) -> None:
+        """Put a compacted segment, complete and synced with its names, in the place of adjacent inactive segments."""
+        with self._disk_errors("replacing segments of"):
+            self._segments.replace(replaced, cleaned, self.config.file_delete_delay_ms)
+            first_base, removed = self._segments[0].base_offset, {segment.base_offset for segment in replaced[1:]}
+            self._snapshots.keep(lambda offset: offset >= first_base and offset not in removed)
+
+    def _larger_than_segment(self, size: int) -> ApiError:
+        return ApiError(
+            Errors.RECORD_LIST_TOO_LARGE,
+            f"Message batch size is {size} bytes in append to partition {self.topic_partition}, "
+            f"which exceeds the maximum configured segment size of {self.config.segment_bytes}.",
+        )

@@ -1,0 +1,294 @@
+"""The files of one replica's log: how they are opened, synced, renamed, closed and deleted.
+
+:class:`kafkalab.engine.log.partition.log.Log` appends and reads. It is a subclass and not an owner, so that an append reaches each part
+in one step.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import uuid
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Self
+
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.log.config import LogConfig
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.files.directory_names import DELETE_SUFFIX, STRAY_SUFFIX, retired_name
+from kafkalab.engine.log.files.partition_files import remove_partition
+from kafkalab.engine.log.files.partition_metadata import TopicIdFile
+from kafkalab.engine.log.partition.epoch_file import LeaderEpochFile
+from kafkalab.engine.log.partition.flusher import LogFlusher
+from kafkalab.engine.log.partition.recovery import LoadedLog, load_log
+from kafkalab.engine.log.segments.segments import LogSegments
+
+
+class LogFiles:
+    """The log's directory and everything that is kept in it."""
+
+    def __init__(
+        self,
+        directory: Path,
+        tp: TopicPartition,
+        config: LogConfig,
+        clock: Clock,
+        storage: Storage,
+        topic_id_file: TopicIdFile,
+        loaded: LoadedLog,
+    ) -> None:
+        self.topic_partition = tp
+        self.directory = directory
+        self.log_dir = directory.parent
+        """The broker's log directory that contains it."""
+        self.config = config
+        self.log_start_offset = loaded.start_offset
+        self.log_end_offset = loaded.end_offset
+        """The offset of the next record."""
+        self.producer_state = loaded.producer_state
+        self.recovered = loaded.recovered
+        """The end of the log was validated when it was opened, because its last stop was unclean."""
+        self.recovery_truncated_bytes = loaded.truncated_bytes
+        """The size of the invalid tail that was removed then."""
+        self.first_dirty_offset: int | None = None
+        """Everything below was compacted; None for a log that never was."""
+        self.on_storage_error: Callable[[Self, OSError], None] | None = None
+        """Called for each error of the disk. The caller of the failed method gets the error as well."""
+        self._clock = clock
+        self._storage = storage
+        self._segments = LogSegments(loaded.segments, storage, clock, directory)
+        self._snapshots = loaded.snapshots
+        self._topic_id_file = topic_id_file
+        self._epochs = loaded.epochs
+        self._epoch_file = LeaderEpochFile(storage, clock, directory, loaded.epochs, unsynced=loaded.recovered)
+        self._flusher = LogFlusher(
+            self,
+            self._segments,
+            self._epoch_file,
+            storage,
+            clock,
+            recovery_point=loaded.recovery_point,
+            failed=self._storage_error,
+        )
+        if config.preallocate:
+            self._segments.active.reserve(config.segment_bytes)
+        self._write_epochs()
+
+    @classmethod
+    def open(
+        cls,
+        directory: Path,
+        tp: TopicPartition,
+        config: LogConfig,
+        clock: Clock,
+        *,
+        storage: Storage,
+        recovery_point: int = 0,
+        clean: bool = False,
+        topic_id: uuid.UUID | None = None,
+        log_start_offset: int = 0,
+        compacted_to: int | None = None,
+    ) -> Self:
+        """Create the log or load it. Validates it from ``recovery_point`` on unless the last stop was ``clean``.
+
+        :param compacted_to: only segments that begin before this offset may have been compacted; None when it is unknown.
+        :raises StorageError: when the directory is another topic's, cannot be read or written, or contains invalid batches.
+        """
+        try:
+            storage.make_dirs(directory)
+            topic_id_file = TopicIdFile(storage, directory, topic_id)
+            loaded = load_log(
+                storage,
+                directory,
+                config,
+                wall_ms=clock.wall_ms(),
+                recovery_point=recovery_point,
+                clean=clean,
+                log_start_offset=log_start_offset,
+                compacted_to=compacted_to,
+            )
+            log = cls(directory, tp, config, clock, storage, topic_id_file, loaded)
+            # After a kill an existing file may still be unsynced. Records prove that it was synced before them.
+            topic_id_file.is_unsynced = log.topic_id is not None and not (topic_id_file.was_there and (clean or log.size_bytes))
+            return log
+        except OSError as error:
+            raise StorageError(f"{directory}: {error.strerror or error}") from error
+        except ApiError as error:
+            # An invalid batch: the producer state cannot be rebuilt from the log.
+            raise StorageError(f"{directory}: {error.message}") from error
+
+    @property
+    def topic_id(self) -> uuid.UUID | None:
+        """The topic to which the records belong; None when it is unknown."""
+        return self._topic_id_file.topic_id
+
+    @property
+    def is_new(self) -> bool:
+        """The topic id is not on the disk yet. An append would block to sync it, so :meth:`sync_topic_id_later` comes first."""
+        return self._topic_id_file.is_unsynced
+
+    @property
+    def recovery_point(self) -> int:
+        """Everything below is on the disk. Never above the log end offset."""
+        return self._flusher.recovery_point
+
+    @property
+    def size_bytes(self) -> int:
+        """The size of the records, without indexes."""
+        return sum(segment.size for segment in self._segments)
+
+    # --- flush ----------------------------------------------------------------------------------------
+
+    def _write_epochs_late(self) -> None:
+        # There is no caller to tell: on_storage_error was called.
+        with contextlib.suppress(ApiError):
+            self._write_epochs()
+
+    def _write_epochs(self) -> None:
+        """Write the file of leader epochs if it is behind."""
+        if self._epochs.dirty:
+            with self._disk_errors("writing the leader epochs of"):
+                self._epoch_file.write()
+            self._flusher.names_made += 1
+
+    def flush(self, done: Callable[[ApiError | None], None] | None = None) -> None:
+        """Sync everything that is in the log now, without blocking the event loop.
+
+        :param done: always called, with the error if there is one; before this returns if nothing is unsynced.
+        """
+        self._flusher.flush(done or _ignore)
+
+    def flush_inactive(self) -> None:
+        """Sync all segments but the active one, so that little must be validated after a kill."""
+        self._flusher.flush_inactive()
+
+    def maybe_flush(self) -> None:
+        """Flush if the last flush was more than ``flush.ms`` ago."""
+        self._flusher.maybe_flush()
+
+    # --- topic id and directory -----------------------------------------------------------------------
+
+    def assign_topic_id(self, topic_id: uuid.UUID) -> None:
+        """Set the topic id if it is unknown.
+
+        :raises StorageError: when the log belongs to another topic.
+        """
+        self._topic_id_file.assign_topic_id(topic_id)
+
+    def sync_topic_id(self) -> None:
+        """Sync the topic id now.
+
+        :raises ApiError: KAFKA_STORAGE_ERROR when the disk fails.
+        """
+        with self._disk_errors("writing the topic id of"):
+            self._topic_id_file.sync()
+
+    def sync_topic_id_later(self, done: Callable[[], None]) -> None:
+        """Sync the topic id without blocking the event loop. ``done`` is called at the end, also after an error."""
+        if self._flusher.is_closed:
+            done()
+            return
+
+        def synced(error: OSError | None) -> None:
+            # An error has no meaning when the log was deleted or closed meanwhile.
+            if error is not None and not self._flusher.is_closed:
+                self._storage_error("writing the topic id of", error)
+            done()
+
+        self._topic_id_file.sync_later(synced)
+
+    def note_name_synced(self) -> None:
+        """The log directory was synced, and with it the name of this log's directory."""
+        self._flusher.directory_unsynced = False
+
+    def rename_for_delete(self) -> Path:
+        """Abandon the log and rename its directory, so that a new topic can use the name at once. Returns the new path.
+
+        The caller must have the log directory synced.
+        """
+        return self._retire(DELETE_SUFFIX)
+
+    def rename_as_stray(self) -> Path:
+        """As :meth:`rename_for_delete`, for a replica whose topic is unknown. Its files are never removed."""
+        return self._retire(STRAY_SUFFIX)
+
+    def _retire(self, suffix: str) -> Path:
+        self.abandon()
+        seed = f"{self.directory}/{self.log_end_offset}/{self._clock.wall_ms()}"
+        self._rename(retired_name(self.topic_partition, self.topic_id, seed, suffix))
+        return self.directory
+
+    def promote(self) -> None:
+        """A future replica becomes the replica: its directory gets the partition's name."""
+        # Windows does not rename a directory that contains an open file.
+        self._segments.close_files()
+        self._rename(str(self.topic_partition))
+
+    def _rename(self, name: str) -> None:
+        renamed = self.directory.with_name(name)
+        with self._disk_errors("renaming"):
+            self._storage.rename(self.directory, renamed)
+        self.directory = renamed
+        self._topic_id_file.moved(renamed)
+        self._epoch_file.moved(renamed)
+        self._snapshots.moved(renamed)
+        self._segments.moved(renamed)
+
+    # --- end ------------------------------------------------------------------------------------------
+
+    def close(self, done: Callable[[ApiError | None], None] | None = None) -> None:
+        """Write indexes and a producer snapshot, sync all files and close them, without blocking the event loop.
+
+        :param done: called at the end, with the error if there is one; possibly before this returns.
+        """
+
+        def closed(refusal: ApiError | None) -> None:
+            self.abandon()
+            if done is not None:
+                done(refusal)
+
+        try:
+            if self._epochs.dirty:
+                self._epoch_file.write()
+            self._segments.complete()
+            bases = {segment.base_offset for segment in self._segments}
+            if self.log_end_offset > self._segments[0].base_offset:
+                self._snapshots.write(self.log_end_offset, self.producer_state)
+            self._snapshots.keep(lambda offset: offset == self.log_end_offset or offset in bases)
+        except OSError as error:
+            closed(self._storage_error("closing", error))
+            return
+        self._flusher.flush(closed)
+
+    def abandon(self) -> None:
+        """Close the files as they are, as a killed process does."""
+        self._flusher.abandon()
+        self._epoch_file.abandon()
+        self._segments.abandon()
+
+    def delete(self) -> None:
+        """Remove the files, and the directory unless it has a user's."""
+        self.abandon()
+        with self._disk_errors("deleting"), contextlib.suppress(FileNotFoundError):
+            remove_partition(self._storage, self.directory)
+
+    # --- errors ---------------------------------------------------------------------------------------
+
+    @contextlib.contextmanager
+    def _disk_errors(self, doing: str) -> Iterator[None]:
+        """Report an OSError and raise it as KAFKA_STORAGE_ERROR."""
+        try:
+            yield
+        except OSError as error:
+            raise self._storage_error(doing, error) from error
+
+    def _storage_error(self: Self, doing: str, error: OSError) -> ApiError:
+        if self.on_storage_error is not None:
+            self.on_storage_error(self, error)
+        return ApiError(Errors.KAFKA_STORAGE_ERROR, f"Error while {doing} the log {self.directory.name}: {error.strerror or error}")
+
+
+def _ignore(_refusal: ApiError | None) -> None:
+    """The caller does not wait. The log manager was told of the error and decides what it means for the directory."""

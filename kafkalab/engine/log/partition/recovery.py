@@ -1,0 +1,290 @@
+"""Loads a log's directory, and recovers the log after an unclean stop.
+
+Recovery validates all batches from the recovery point on. The log ends before the first incomplete or corrupt one; indexes and producer
+snapshots are rebuilt or removed accordingly.
+
+The pages of several files reach the disk in any order. So a power failure may remove the end of a segment, possibly at the end of a
+batch, and keep the next segment. The log then ends at the gap, because consumers would miss its records. (Apache Kafka ends the log only
+where it has to truncate a segment.) Gaps that compaction has left are valid.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections import defaultdict
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.log.config import LogConfig
+from kafkalab.engine.log.disk.storage import Storage, StorageError
+from kafkalab.engine.log.files.checkpoint import LEADER_EPOCH_FILE, read_leader_epochs
+from kafkalab.engine.log.partition.epochs import LeaderEpochs
+from kafkalab.engine.log.partition.swap import OFFSET_DIGITS, clean_up_files, offset_of
+from kafkalab.engine.log.producers.producer_snapshots import ProducerSnapshots
+from kafkalab.engine.log.producers.producer_state import ProducerState
+from kafkalab.engine.log.segments.segment import (
+    CLEANED_SUFFIX,
+    DELETED_SUFFIX,
+    LOG_SUFFIX,
+    RELATIVE_OFFSET_MAX,
+    SEGMENT_SUFFIXES,
+    SNAPSHOT_SUFFIX,
+    SWAP_SUFFIX,
+    Segment,
+    segment_file_name,
+)
+from kafkalab.engine.record.batch import NO_PRODUCER_ID, validate
+
+NOT_RECOVERED: Final = 2**63
+_COMPACTION_SUFFIXES: Final = (CLEANED_SUFFIX, SWAP_SUFFIX, DELETED_SUFFIX)
+
+
+class LoadedLog:
+    """What was found in a log's directory. There is at least one segment."""
+
+    __slots__ = (
+        "end_offset",
+        "epochs",
+        "producer_state",
+        "recovered",
+        "recovered_from",
+        "recovery_point",
+        "segments",
+        "snapshots",
+        "start_offset",
+        "truncated_bytes",
+        "without_producers",
+    )
+
+    def __init__(self, storage: Storage, directory: Path) -> None:
+        self.segments: list[Segment] = []
+        self.start_offset = 0
+        self.end_offset = 0
+        self.recovery_point = 0
+        """Everything below is on the disk."""
+        self.epochs = LeaderEpochs([])
+        self.producer_state = ProducerState()
+        self.snapshots = ProducerSnapshots(storage, directory)
+        self.recovered = False
+        """The last stop was not clean, so the end of the log was validated again."""
+        self.recovered_from = NOT_RECOVERED
+        """The base offset of the first segment that was."""
+        self.truncated_bytes = 0
+        """The size of the invalid tail that recovery removed."""
+        self.without_producers: set[int] = set()
+        """Base offsets of recovered segments in which no batch has a producer id."""
+
+
+def load_log(
+    storage: Storage,
+    directory: Path,
+    config: LogConfig,
+    *,
+    wall_ms: int,
+    recovery_point: int,
+    clean: bool,
+    log_start_offset: int,
+    compacted_to: int | None = None,
+) -> LoadedLog:
+    """Read a partition's directory, and validate it from the recovery point on unless the last stop was ``clean``.
+
+    :param compacted_to: only segments that begin before this offset may have been compacted; None when it is unknown.
+    :raises OSError: when the disk fails.
+    """
+    if not clean and compacted_to is not None and any(name.endswith(_COMPACTION_SUFFIXES) for name in storage.list_dir(directory)):
+        # A compaction was interrupted. It may have gone further than the checkpoint says.
+        compacted_to = None
+    loaded = LoadedLog(storage, directory)
+    segments = loaded.segments
+    _load_segments(storage, directory, loaded, wall_ms)
+    epochs_from_file = _load_epochs(storage, directory, loaded)
+    if segments:
+        _find_end(loaded, config, recovery_point=recovery_point, clean=clean, compacted_to=compacted_to)
+    if segments and loaded.end_offset < log_start_offset:
+        # The lost records were the newest. Those that remain were deleted before, and must not be served.
+        _remove_from(loaded, 0)
+    if not segments:
+        segments.append(Segment(storage, directory, log_start_offset, size=0, created_ms=wall_ms))
+        loaded.end_offset = log_start_offset
+    segments[-1].prepare_to_append(loaded.end_offset)
+    loaded.start_offset = max(log_start_offset, segments[0].base_offset)
+    loaded.recovery_point = loaded.end_offset if clean and not loaded.recovered else min(recovery_point, loaded.end_offset)
+    if not epochs_from_file and loaded.recovered_from != segments[0].base_offset:
+        _find_epochs(loaded)
+    loaded.epochs.truncate_from_end(loaded.end_offset)
+    loaded.epochs.truncate_from_start(loaded.start_offset)
+    _load_producers(storage, directory, loaded)
+    return loaded
+
+
+def _find_end(loaded: LoadedLog, config: LogConfig, *, recovery_point: int, clean: bool, compacted_to: int | None) -> None:
+    """Find the end of the log: after a clean stop by the last index, otherwise by validating the batches."""
+    segments = loaded.segments
+    last = len(segments) - 1
+    if clean:
+        recovery_point, compacted_to = -1, None
+        first = last + 1 if _tail_is_whole(segments[last]) else last
+    else:
+        # The segment that contains the recovery point.
+        first = last
+        while first > 0 and segments[first].base_offset > recovery_point:
+            first -= 1
+    corrupt = _first_corrupt(segments[: min(first, last)], config)
+    if corrupt is not None:
+        first, recovery_point = corrupt, -1
+    if first <= last:
+        _recover(loaded, config, first=first, recovery_point=recovery_point, compacted_to=compacted_to)
+    else:
+        loaded.end_offset = segments[last].last_offset() + 1
+
+
+def _load_segments(storage: Storage, directory: Path, loaded: LoadedLog, wall_ms: int) -> None:
+    by_offset: dict[int, set[str]] = defaultdict(set)
+    for name in clean_up_files(storage, directory):
+        offset = offset_of(name)
+        if offset is not None:
+            by_offset[offset].add(name[OFFSET_DIGITS:])
+    for offset, suffixes in sorted(by_offset.items()):
+        if LOG_SUFFIX in suffixes:
+            size = storage.size(directory / segment_file_name(offset, LOG_SUFFIX))
+            loaded.segments.append(Segment(storage, directory, offset, size=size, created_ms=wall_ms))
+        else:
+            for suffix in suffixes.intersection(SEGMENT_SUFFIXES):
+                storage.remove(directory / segment_file_name(offset, suffix))
+        if SNAPSHOT_SUFFIX in suffixes:
+            loaded.snapshots.found(offset)
+
+
+def _load_epochs(storage: Storage, directory: Path, loaded: LoadedLog) -> bool:
+    try:
+        loaded.epochs = LeaderEpochs(read_leader_epochs(storage, directory / LEADER_EPOCH_FILE))
+    except StorageError:
+        # The epochs are also in the batches.
+        loaded.epochs.dirty = True
+        return False
+    return bool(loaded.epochs.entries)
+
+
+def _find_epochs(loaded: LoadedLog) -> None:
+    """Rebuild the leader epochs from all batches. Recovery has seen at most those of its own part."""
+    loaded.epochs.clear()
+    # A segment may be corrupt even after a clean stop. Then the epochs before the corrupt batch are used.
+    with contextlib.suppress(ApiError):
+        for segment in loaded.segments:
+            for _, header in segment.headers():
+                if header.partition_leader_epoch > loaded.epochs.latest:
+                    loaded.epochs.assign(header.partition_leader_epoch, header.base_offset)
+
+
+def _tail_is_whole(segment: Segment) -> bool:
+    if not segment.load_indexes():
+        return False
+    end = segment.index.last_position
+    try:
+        for position, header in segment.headers(end):
+            end = position + header.size_bytes
+    except ApiError:
+        return False
+    return end == segment.size
+
+
+def _first_corrupt(segments: list[Segment], config: LogConfig) -> int | None:
+    """Rebuild missing indexes of inactive segments. Returns the number of the first segment with a corrupt batch."""
+    for number, segment in enumerate(segments):
+        if not segment.load_indexes():
+            try:
+                segment.rebuild_indexes(config.index_interval_bytes)
+            except ApiError:
+                return number
+            segment.become_inactive()
+    return None
+
+
+def _recover(loaded: LoadedLog, config: LogConfig, *, first: int, recovery_point: int, compacted_to: int | None) -> None:
+    """Validate from segment ``first`` on. The log ends before the first invalid batch."""
+    segments = loaded.segments
+    loaded.recovered = True
+    loaded.recovered_from = expected = segments[first].base_offset
+    for number in range(first, len(segments)):
+        segment = segments[number]
+        size = segment.size
+        if number > first and segment.base_offset > expected and not _may_leave_gap(segments[number - 1], segment, compacted_to):
+            _remove_from(loaded, number)
+            break
+        expected = max(expected, segment.base_offset)
+        expected, has_producers = _recover_segment(segment, loaded.epochs, config, recovery_point, expected)
+        if not has_producers:
+            loaded.without_producers.add(segment.base_offset)
+        # The recovered bytes may never have reached the disk.
+        segment.unsynced = True
+        if segment.size < size:
+            loaded.truncated_bytes += size - segment.size
+            segment.file.truncate(segment.size)
+            _remove_from(loaded, number + 1)
+            break
+        if number + 1 < len(segments):
+            segment.become_inactive()
+    loaded.end_offset = expected
+
+
+def _may_leave_gap(before: Segment, after: Segment, compacted_to: int | None) -> bool:
+    """Whether a gap between two segments is valid, because the log was compacted here.
+
+    Or the leader's log was: its follower begins a segment after the gap if the offset is too far on for the active one.
+    """
+    return compacted_to is None or before.base_offset < compacted_to or after.base_offset - before.base_offset > RELATIVE_OFFSET_MAX
+
+
+def _remove_from(loaded: LoadedLog, number: int) -> None:
+    for lost in loaded.segments[number:]:
+        loaded.truncated_bytes += lost.size
+        lost.remove_files()
+    del loaded.segments[number:]
+
+
+def _recover_segment(segment: Segment, epochs: LeaderEpochs, config: LogConfig, recovery_point: int, expected: int) -> tuple[int, bool]:
+    """The offset after the last valid batch of a segment, and whether one of the valid batches has a producer id."""
+    started = has_producers = False
+    try:
+        for _, header, data in segment.batches(data_from=recovery_point):
+            if not started:
+                # Not earlier: the iterator needs the size to begin.
+                segment.start_over()
+                started = True
+            if header.base_offset < expected:
+                break
+            # Batches below the recovery point are on the disk. No broker writes a negative delta, so such a header is corrupt.
+            if header.last_offset >= recovery_point or header.last_offset_delta < 0:
+                validate(data, 0, header)
+            if header.producer_id > NO_PRODUCER_ID:
+                has_producers = True
+            segment.note_batch(header.last_offset, header.max_timestamp, header.size_bytes, config.index_interval_bytes)
+            expected = header.next_offset
+            if header.partition_leader_epoch > epochs.latest:
+                epochs.assign(header.partition_leader_epoch, header.base_offset)
+    except ApiError:
+        # The segment ends before the invalid batch.
+        pass
+    if not started:
+        segment.start_over()
+    return expected, has_producers
+
+
+def _load_producers(storage: Storage, directory: Path, loaded: LoadedLog) -> None:
+    segments, snapshots = loaded.segments, loaded.snapshots
+    bases = {segment.base_offset for segment in segments}
+    newest = snapshots.newest(loaded.end_offset)
+    snapshots.keep(lambda offset: offset == newest or offset in bases)
+    # Recovered segments and those with a corrupt transaction index get a new one.
+    index_from = min(
+        (
+            segment.base_offset
+            for segment in segments
+            if segment.base_offset >= loaded.recovered_from or not segment.transactions_are_sane()
+        ),
+        default=None,
+    )
+    loaded.producer_state = snapshots.restore(
+        segments, loaded.end_offset, index_from=index_from, without_producers=loaded.without_producers
+    )

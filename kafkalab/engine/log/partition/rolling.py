@@ -1,0 +1,28 @@
+"""When the active segment is full or old enough, so that the next batch goes into a new one."""
+
+from __future__ import annotations
+
+import zlib
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.log.config import LogConfig
+from kafkalab.engine.log.segments.segment import Segment
+
+
+def must_roll(segment: Segment, config: LogConfig, tp: TopicPartition, size: int, max_timestamp: int, now_ms: int) -> bool:
+    """Whether ``size`` more bytes with this largest timestamp must go into a new segment. ``segment`` is not empty.
+
+    As in Kafka the age is measured between records; without timestamps it is that of the segment.
+    """
+    first_timestamp = segment.first_timestamp
+    age_ms = max_timestamp - first_timestamp if first_timestamp >= 0 else now_ms - segment.created_ms
+    age_max_ms = config.max_segment_ms
+    if config.segment_jitter_ms:
+        age_max_ms -= _jitter_ms(segment, config, tp)
+    return segment.size + size > config.segment_bytes or age_ms > age_max_ms or segment.index_is_full(config.segment_index_bytes)
+
+
+def _jitter_ms(segment: Segment, config: LogConfig, tp: TopicPartition) -> int:
+    # Any spread will do as long as it stays the same for this segment.
+    spread = zlib.crc32(f"{tp}/{segment.base_offset}".encode())
+    return spread % min(config.segment_jitter_ms, config.segment_ms)

@@ -1,0 +1,91 @@
+"""Completes or undoes a compaction that was interrupted by a kill, as Kafka does.
+
+The files of a compacted segment are written with the suffix ``.cleaned``. When they are complete they are renamed to ``.swap``, those
+of the replaced segments to ``.deleted``, and at last the ``.swap`` files get their final names. So at the next start:
+
+- ``.cleaned`` files may be incomplete and are removed. The ``.swap`` files of the same segment, and of every later one, are removed
+  too: the segments that they replace are still there.
+- Any other ``.log.swap`` file is complete, and some of the segments that it replaces may be deleted: it replaces the rest.
+- A ``.swap`` index without its log belongs to a segment that has its final name.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.files.partition_files import PARTITION_FILE
+from kafkalab.engine.log.segments.segment import CLEANED_SUFFIX, DELETED_SUFFIX, LOG_SUFFIX, SEGMENT_SUFFIXES, SWAP_SUFFIX, Segment
+
+OFFSET_DIGITS: Final = 20
+_LEFTOVER_SUFFIXES: Final = (DELETED_SUFFIX, ".tmp", ".part")
+_UNFINISHED_SUFFIXES: Final = (CLEANED_SUFFIX, SWAP_SUFFIX, *_LEFTOVER_SUFFIXES)
+_KEPT_PREFIX: Final = "quorum-state"
+
+
+def clean_up_files(storage: Storage, directory: Path) -> list[str]:
+    """Complete or undo a compaction, and remove temporary files. Returns the names of the files that are left.
+
+    :raises OSError: when the disk fails.
+    """
+    names = storage.list_dir(directory)
+    remaining = []
+    swaps = []
+    least_cleaned: int | None = None
+    for name in names:
+        if name.endswith(_UNFINISHED_SUFFIXES) and (not PARTITION_FILE.fullmatch(name) or storage.is_dir(directory / name)):
+            # Not made by a broker.
+            continue
+        if name.endswith(CLEANED_SUFFIX):
+            offset = offset_of(name)
+            if offset is not None:
+                least_cleaned = offset if least_cleaned is None else min(least_cleaned, offset)
+            storage.remove(directory / name)
+        elif name.endswith(_LEFTOVER_SUFFIXES) and not name.startswith(_KEPT_PREFIX):
+            storage.remove(directory / name)
+        elif name.endswith(SWAP_SUFFIX):
+            swaps.append(name)
+        else:
+            remaining.append(name)
+    if not swaps:
+        return remaining
+    valid = []
+    for name in swaps:
+        offset = offset_of(name)
+        if offset is None or (least_cleaned is not None and offset >= least_cleaned):
+            storage.remove(directory / name)
+        else:
+            valid.append(name)
+    for name in valid:
+        if name.endswith(LOG_SUFFIX + SWAP_SUFFIX):
+            start, end = _range_of(storage, directory, name)
+            for old in [old for old in remaining if _is_replaced(old, start, end)]:
+                storage.remove(directory / old)
+                remaining.remove(old)
+    for name in valid:
+        target = name.removesuffix(SWAP_SUFFIX)
+        storage.rename(directory / name, directory / target)
+        if target not in remaining:
+            remaining.append(target)
+    return remaining
+
+
+def offset_of(name: str) -> int | None:
+    """The base offset in a file's name; None for other names."""
+    digits = name[:OFFSET_DIGITS]
+    return int(digits) if len(digits) == OFFSET_DIGITS and digits.isascii() and digits.isdecimal() else None
+
+
+def _is_replaced(name: str, start: int, end: int) -> bool:
+    offset = offset_of(name)
+    return offset is not None and start <= offset < end and name[OFFSET_DIGITS:] in SEGMENT_SUFFIXES
+
+
+def _range_of(storage: Storage, directory: Path, name: str) -> tuple[int, int]:
+    start = int(name[:OFFSET_DIGITS])
+    segment = Segment(storage, directory, start, size=storage.size(directory / name), created_ms=0, suffix=SWAP_SUFFIX)
+    # An empty segment still replaces the one with the same base offset.
+    end = max((header.next_offset for _, header in segment.headers()), default=start)
+    segment.close()
+    return start, max(end, start + 1)

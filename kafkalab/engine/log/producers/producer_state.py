@@ -1,0 +1,294 @@
+"""The idempotent and transactional producers of a log: enough to recognize a repeated batch and a gap in the sequence.
+
+As in Kafka the last five batches of each producer are kept in memory, and the newest in a snapshot file. The state can always be
+rebuilt from an older snapshot and the batches after it.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import struct
+from collections.abc import Iterable
+from typing import Final
+
+from crc32c import crc32c
+
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.log.producers.producer_entry import NO_EPOCH, BatchMetadata, ProducerEntry
+from kafkalab.engine.log.producers.transaction_checks import Verification, check_first_sequence, check_marker, check_verified
+from kafkalab.engine.log.segments.txn_index import AbortedTransaction
+from kafkalab.engine.record.batch import (
+    CONTROL_BIT,
+    NO_SEQUENCE,
+    SEQUENCE_MAX,
+    TRANSACTIONAL_BIT,
+    BatchHeader,
+    Buffer,
+    records_of,
+)
+from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
+
+PRODUCER_ID_EXPIRATION_MS: Final = 86_400_000
+
+_SNAPSHOT_VERSION: Final = 1
+_SNAPSHOT_HEAD: Final = struct.Struct(">hI")
+_SNAPSHOT_COUNT: Final = struct.Struct(">i")
+_SNAPSHOT_ENTRY: Final = struct.Struct(">qhiqiqiq")
+
+
+class CorruptProducerSnapshot(Exception):
+    """A file is not a valid producer snapshot."""
+
+
+class ProducerState:
+    """The entries by producer id; :meth:`check` before the append, :meth:`update` after it."""
+
+    __slots__ = ("_ended", "_open", "_verifications", "entries")
+
+    def __init__(self) -> None:
+        self.entries: dict[int, ProducerEntry] = {}
+        # Open transactions' producers by first offset, oldest first.
+        self._open: dict[int, int] = {}
+        # First and last offset of transactions that have ended with a marker above the high watermark.
+        self._ended: list[tuple[int, int]] = []
+        # By producer id. Only a leader has them.
+        self._verifications: dict[int, Verification] = {}
+
+    def last_stable_offset(self, high_watermark: int) -> int:
+        """The first offset of the oldest transaction that is open or ended above the high watermark; otherwise the high watermark."""
+        if not self._open and not self._ended:
+            return high_watermark
+        stable = min(next(iter(self._open), high_watermark), high_watermark)
+        if self._ended:
+            self._ended = [ended for ended in self._ended if ended[1] >= high_watermark]
+        return min(stable, min(self._ended)[0]) if self._ended else stable
+
+    @property
+    def oldest_open_producer(self) -> int:
+        """The producer id of the oldest open transaction, which holds back the last stable offset; -1 without one."""
+        return next(iter(self._open.values()), -1)
+
+    def check(self, header: BatchHeader, where: object) -> BatchMetadata | None:
+        """Check the sequence number of a client's batch. Returns the earlier batch if it is a duplicate.
+
+        Without a producer epoch only duplicates are looked for.
+
+        :raises ApiError: INVALID_PRODUCER_EPOCH for a fenced producer, OUT_OF_ORDER_SEQUENCE_NUMBER for a gap, INVALID_TXN_STATE for a
+            batch that does not belong to the producer's transaction.
+        """
+        entry = self.entries.get(header.producer_id)
+        is_transactional = header.attributes & TRANSACTIONAL_BIT
+        if entry is None:
+            # The state may have expired, or been deleted with the records, so any first sequence is accepted.
+            if is_transactional:
+                self._check_begin(header, None, where)
+            return None
+        first_sequence = header.base_sequence
+        if header.producer_epoch == entry.epoch:
+            last_sequence = header.last_sequence
+            for batch in entry.batches:
+                if batch.first_sequence == first_sequence and batch.last_sequence == last_sequence:
+                    return batch
+            if is_transactional and entry.transaction_first_offset < 0:
+                self._check_begin(header, entry, where)
+            if entry.epoch == NO_EPOCH:
+                return None
+            expected_after = entry.last_sequence
+            if first_sequence != (expected_after + 1) & SEQUENCE_MAX:
+                raise ApiError(
+                    Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                    f"Out of order sequence number for producer {header.producer_id} in partition {where}: "
+                    f"{first_sequence} (incoming seq. number), {expected_after} (current end sequence number)",
+                )
+        elif header.producer_epoch < entry.epoch:
+            raise _fenced(header.producer_id, header.producer_epoch, entry, where)
+        else:
+            if is_transactional:
+                self._check_begin(header, entry, where)
+            if first_sequence != 0 and entry.epoch != NO_EPOCH:
+                raise ApiError(
+                    Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                    f"Invalid sequence number for new epoch of producer {header.producer_id} in partition {where}: "
+                    f"{header.producer_epoch} (request epoch), {first_sequence} (seq. number), {entry.epoch} (current producer epoch)",
+                )
+        if entry.transaction_first_offset >= 0 and not is_transactional:
+            raise ApiError(
+                Errors.INVALID_TXN_STATE, f"Expected transactional write from producer {header.producer_id} in partition {where}"
+            )
+        return None
+
+    def _check_begin(self, header: BatchHeader, entry: ProducerEntry | None, where: object) -> None:
+        verification = self._verifications.get(header.producer_id)
+        check_verified(verification, where)
+        assert verification is not None
+        check_first_sequence(verification, header, where, is_new=entry is None or not entry.batches)
+
+    def check_own(self, header: BatchHeader, data: Buffer, pos: int, transaction_version: int, where: object) -> None:
+        """Check a coordinator's batch: a marker, or offsets that a transaction commits.
+
+        :raises ApiError: if the producer or the coordinator is fenced, or the partition does not belong to the transaction.
+        """
+        entry = self.entries.get(header.producer_id)
+        if header.is_control:
+            (marker,) = records_of(data, pos, header)
+            check_marker(entry, header, decode_end_transaction_marker(marker.value), transaction_version, where)
+            return
+        if entry is not None and header.producer_epoch < entry.epoch:
+            raise _fenced(header.producer_id, header.producer_epoch, entry, where)
+        if entry is None or entry.transaction_first_offset < 0 or header.producer_epoch != entry.epoch:
+            check_verified(self._verifications.get(header.producer_id), where)
+
+    def is_fenced(self, producer_id: int, epoch: int) -> bool:
+        """Whether the log has a newer epoch of the producer."""
+        entry = self.entries.get(producer_id)
+        return entry is not None and epoch < entry.epoch
+
+    def begin_verification(
+        self, producer_id: int, epoch: int, first_sequence: int, *, adds_partition: bool, now_ms: int
+    ) -> Verification | None:
+        """Before a transactional batch: what the coordinator must confirm.
+
+        None if the transaction has batches here already. Requests that arrive until the first batch is appended share one object.
+        """
+        entry = self.entries.get(producer_id)
+        if entry is not None and epoch == entry.epoch and entry.transaction_first_offset >= 0:
+            return None
+        verification = self._verifications.get(producer_id)
+        if verification is None:
+            verification = Verification(epoch, first_sequence, adds_partition=adds_partition, started_ms=now_ms)
+            self._verifications[producer_id] = verification
+        else:
+            verification.requested_again(epoch, first_sequence)
+        return verification
+
+    def update(self, header: BatchHeader, first_offset: int) -> None:
+        """Add a batch that was appended at ``first_offset``."""
+        entry = self.entries.get(header.producer_id)
+        if entry is None:
+            entry = self.entries[header.producer_id] = ProducerEntry(header.producer_id, header.producer_epoch)
+        elif entry.epoch != header.producer_epoch:
+            entry.epoch = header.producer_epoch
+            entry.batches.clear()
+        entry.last_timestamp = header.max_timestamp
+        if header.attributes & CONTROL_BIT:
+            verification = self._verifications.get(header.producer_id)
+            # With an equal epoch it concerns the next transaction, which the producer has begun before this marker was written.
+            if verification is not None and not (verification.adds_partition and verification.epoch == header.producer_epoch):
+                del self._verifications[header.producer_id]
+            # A commit or abort marker ends the transaction.
+            if entry.transaction_first_offset >= 0:
+                self._open.pop(entry.transaction_first_offset, None)
+                self._ended.append((entry.transaction_first_offset, first_offset))
+                entry.transaction_first_offset = -1
+            return
+        last_offset = first_offset + header.last_offset_delta
+        entry.batches.append(BatchMetadata(header.base_sequence, header.last_sequence, first_offset, last_offset, header.max_timestamp))
+        if header.attributes & TRANSACTIONAL_BIT:
+            self._verifications.pop(header.producer_id, None)
+            if entry.transaction_first_offset < 0:
+                entry.transaction_first_offset = first_offset
+                self._open[first_offset] = header.producer_id
+
+    def update_from(self, header: BatchHeader, data: Buffer, pos: int = 0) -> AbortedTransaction | None:
+        """Add a batch from the log, with its bytes at ``pos`` of ``data``. Returns the transaction if the batch aborts one."""
+        if not header.is_control:
+            self.update(header, header.base_offset)
+            return None
+        entry = self.entries.get(header.producer_id)
+        first_offset = entry.transaction_first_offset if entry is not None else -1
+        self.update(header, header.base_offset)
+        aborted: AbortedTransaction | None = None
+        # Without a valid marker the epoch of the transaction coordinator stays unknown.
+        with contextlib.suppress(ApiError, StopIteration):
+            marker = next(records_of(data, pos, header))
+            if first_offset >= 0 and decode_key(marker.key) is ControlType.ABORT:
+                last_offset = header.base_offset
+                stable = next(iter(self._open), last_offset + 1)
+                aborted = AbortedTransaction(header.producer_id, first_offset, last_offset, stable)
+            self.entries[header.producer_id].coordinator_epoch = decode_end_transaction_marker(marker.value)
+        return aborted
+
+    def expire(self, wall_ms: int, expiration_ms: int = PRODUCER_ID_EXPIRATION_MS) -> None:
+        """Remove producers that wrote nothing for this time and have no open transaction, and verifications of this age."""
+        gone = [
+            producer_id
+            for producer_id, entry in self.entries.items()
+            if entry.transaction_first_offset < 0 and wall_ms - entry.last_timestamp >= expiration_ms
+        ]
+        for producer_id in gone:
+            del self.entries[producer_id]
+        for producer_id in [one for one, entry in self._verifications.items() if wall_ms - entry.started_ms >= expiration_ms]:
+            del self._verifications[producer_id]
+
+    def clear(self) -> None:
+        self.entries.clear()
+        self._open.clear()
+        self._ended.clear()
+        self._verifications.clear()
+
+    def dump(self) -> bytes:
+        """The content of a snapshot file."""
+        parts = [_SNAPSHOT_COUNT.pack(len(self.entries))]
+        for entry in self.entries.values():
+            last = entry.batches[-1] if entry.batches else None
+            parts.append(
+                _SNAPSHOT_ENTRY.pack(
+                    entry.producer_id,
+                    entry.epoch,
+                    last.last_sequence if last else NO_SEQUENCE,
+                    last.last_offset if last else -1,
+                    last.last_offset - last.first_offset if last else 0,
+                    entry.last_timestamp,
+                    entry.coordinator_epoch,
+                    entry.transaction_first_offset,
+                )
+            )
+        content = b"".join(parts)
+        return _SNAPSHOT_HEAD.pack(_SNAPSHOT_VERSION, crc32c(content)) + content
+
+    @classmethod
+    def load(cls, content: bytes) -> ProducerState:
+        """Parse the content of a snapshot file.
+
+        :raises CorruptProducerSnapshot: when it is invalid.
+        """
+        head = _SNAPSHOT_HEAD.size
+        if len(content) < head + _SNAPSHOT_COUNT.size:
+            raise CorruptProducerSnapshot(f"{len(content)} bytes are too few for a snapshot")
+        version, checksum = _SNAPSHOT_HEAD.unpack_from(content)
+        if version != _SNAPSHOT_VERSION:
+            raise CorruptProducerSnapshot(f"Snapshot contained an unknown file version {version}")
+        computed = crc32c(memoryview(content)[head:])
+        if computed != checksum:
+            raise CorruptProducerSnapshot(f"Snapshot is corrupt (CRC is no longer valid). Stored crc: {checksum}. Computed crc: {computed}")
+        (count,) = _SNAPSHOT_COUNT.unpack_from(content, head)
+        start = head + _SNAPSHOT_COUNT.size
+        if count < 0 or start + count * _SNAPSHOT_ENTRY.size > len(content):
+            raise CorruptProducerSnapshot(f"it announces {count} entries and has {len(content) - start} bytes of them")
+        state = cls()
+        state._restore(_SNAPSHOT_ENTRY.iter_unpack(content[start : start + count * _SNAPSHOT_ENTRY.size]))
+        return state
+
+    def _restore(self, rows: Iterable[tuple[int, ...]]) -> None:
+        for producer_id, epoch, last_sequence, last_offset, delta, timestamp, coordinator_epoch, transaction_first_offset in rows:
+            entry = ProducerEntry(producer_id, epoch)
+            entry.coordinator_epoch = coordinator_epoch
+            entry.transaction_first_offset = transaction_first_offset
+            entry.last_timestamp = timestamp
+            # Not checked by sequence: batches that a group coordinator writes for a producer have none.
+            if last_offset >= 0:
+                first_sequence = (last_sequence - delta) & SEQUENCE_MAX
+                entry.batches.append(BatchMetadata(first_sequence, last_sequence, last_offset - delta, last_offset, timestamp))
+            self.entries[producer_id] = entry
+        self._open = {
+            entry.transaction_first_offset: entry.producer_id
+            for entry in sorted(self.entries.values(), key=lambda one: one.transaction_first_offset)
+            if entry.transaction_first_offset >= 0
+        }
+
+
+def _fenced(producer_id: int, epoch: int, entry: ProducerEntry, where: object) -> ApiError:
+    return ApiError(
+        Errors.INVALID_PRODUCER_EPOCH,
+        f"Epoch of producer {producer_id} in {where} is {epoch}, which is smaller than the last seen epoch {entry.epoch}",
+    )

@@ -1,0 +1,93 @@
+"""What a leader checks before it appends to a transaction: its first batch here, and the marker that ends it.
+
+The first batch is accepted only if the transaction coordinator knows that the partition belongs to the transaction (KIP-890).
+Otherwise no marker would ever end the transaction in this partition, and the last stable offset would stay before it.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.log.producers.producer_entry import ProducerEntry
+from kafkalab.engine.record.batch import BatchHeader
+
+EPOCH_MAX: Final = 32_767
+STRICT_FROM: Final = 2
+"""The first transaction version in which the epoch rises with each end of a transaction."""
+
+
+class Verification:
+    """The coordinator's answer about a producer's transaction, from the request until the first batch or a marker."""
+
+    __slots__ = ("adds_partition", "epoch", "first_sequence", "is_verified", "started_ms")
+
+    def __init__(self, epoch: int, first_sequence: int, *, adds_partition: bool, started_ms: int) -> None:
+        self.epoch = epoch
+        self.first_sequence = first_sequence
+        """The lowest sequence number that the producer has sent. Batches after it must not overtake it when it is repeated."""
+        self.adds_partition = adds_partition
+        """The coordinator adds the partition to the transaction: transaction version 2."""
+        self.is_verified = False
+        self.started_ms = started_ms
+
+    def requested_again(self, epoch: int, first_sequence: int) -> None:
+        """Another batch of the producer has arrived before the first was appended."""
+        if epoch > self.epoch:
+            self.epoch, self.first_sequence = epoch, first_sequence
+            self.is_verified = False
+        elif epoch == self.epoch:
+            self.first_sequence = min(self.first_sequence, first_sequence)
+
+
+def check_verified(verification: Verification | None, where: object) -> None:
+    """Check a batch with which a transaction begins in this partition.
+
+    :raises ApiError: INVALID_TXN_STATE if the coordinator has not confirmed the partition.
+    """
+    if verification is None or not verification.is_verified:
+        raise ApiError(Errors.INVALID_TXN_STATE, f"Record was not part of an ongoing transaction in partition {where}")
+
+
+def check_first_sequence(verification: Verification, header: BatchHeader, where: object, *, is_new: bool) -> None:
+    """Check the sequence number of the first batch of a transaction.
+
+    :param is_new: the log knows no batch of this producer epoch.
+    :raises ApiError: OUT_OF_ORDER_SEQUENCE_NUMBER if an earlier batch is missing.
+    """
+    sequence = header.base_sequence
+    expected = 0 if verification.adds_partition and is_new else verification.first_sequence
+    if sequence > expected:
+        raise ApiError(
+            Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
+            f"Out of order sequence number for producer {header.producer_id} in partition {where}: "
+            f"{sequence} (incoming seq. number), {expected} (earliest seen sequence)",
+        )
+
+
+def check_marker(entry: ProducerEntry | None, header: BatchHeader, coordinator_epoch: int, transaction_version: int, where: object) -> None:
+    """Check a marker against the producer's state.
+
+    Until transaction version 1 a marker has the epoch of its transaction. From version 2 on its epoch is higher, so that a late
+    marker cannot end the next transaction (KIP-1228).
+
+    :raises ApiError: INVALID_PRODUCER_EPOCH for a late marker, TRANSACTION_COORDINATOR_FENCED for one of a former coordinator.
+    """
+    if entry is None:
+        return
+    epoch = header.producer_epoch
+    is_strict = transaction_version >= STRICT_FROM
+    # The coordinator repeats a marker when the response was lost. With the highest epoch Kafka accepts it in any case.
+    is_repeated = is_strict and epoch == entry.epoch and (entry.transaction_first_offset < 0 or epoch == EPOCH_MAX)
+    if epoch < entry.epoch or (is_strict and epoch == entry.epoch and not is_repeated):
+        raise ApiError(
+            Errors.INVALID_PRODUCER_EPOCH,
+            f"Epoch of producer {header.producer_id} in {where} is {epoch}, which is {'<=' if is_strict else '<'} "
+            f"the last seen epoch {entry.epoch} (TV{transaction_version})",
+        )
+    if coordinator_epoch < entry.coordinator_epoch:
+        raise ApiError(
+            Errors.TRANSACTION_COORDINATOR_FENCED,
+            f"Invalid coordinator epoch for producerId {header.producer_id} in partition {where}: "
+            f"{coordinator_epoch} (zombie), {entry.coordinator_epoch} (current)",
+        )

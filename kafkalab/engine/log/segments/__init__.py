@@ -1,0 +1,1 @@
+"""Segments: files of batches with their indexes."""

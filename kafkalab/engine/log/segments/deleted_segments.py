@@ -1,0 +1,57 @@
+"""Segments that were deleted from a log.
+
+Their files are renamed to ``.deleted`` and removed after ``file.delete.delay.ms``, so that running reads can end. The next start
+removes those that are left.
+"""
+
+from __future__ import annotations
+
+import logging
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.log.segments.segment import DELETED_SUFFIX, Segment
+
+_log: Final = logging.getLogger(__name__)
+
+
+class DeletedSegments:
+    """The deleted segments of one log, by base offset. A new segment with the same one may be deleted before the delay is over."""
+
+    def __init__(self, clock: Clock) -> None:
+        self._clock = clock
+        self._waiting: dict[int, tuple[Segment, Timer]] = {}
+
+    def add(self, segment: Segment, delay_ms: float) -> None:
+        """Rename the files and remove them later.
+
+        :raises OSError: when they cannot be renamed.
+        """
+        earlier = self._waiting.pop(segment.base_offset, None)
+        if earlier is not None:
+            earlier[1].cancel()
+            earlier[0].remove_files()
+        segment.change_suffix(DELETED_SUFFIX)
+        timer = self._clock.call_later(delay_ms, lambda: self._remove(segment))
+        self._waiting[segment.base_offset] = (segment, timer)
+
+    def _remove(self, segment: Segment) -> None:
+        del self._waiting[segment.base_offset]
+        try:
+            segment.remove_files()
+        except OSError as error:
+            # The next start tries again.
+            _log.warning("%s: cannot be removed: %s", segment.path(""), error.strerror or error)
+
+    def moved(self, directory: Path) -> None:
+        """The log's directory was renamed."""
+        for segment, _ in self._waiting.values():
+            segment.moved(directory)
+
+    def close(self) -> None:
+        """Close the files, and leave them to the next start."""
+        for segment, timer in self._waiting.values():
+            timer.cancel()
+            segment.close()
+        self._waiting.clear()

@@ -1,0 +1,254 @@
+"""The segments of one log: searched by offset and by time, and changed as the log grows, is truncated, cleaned or deleted from.
+
+Inactive segments keep their indexes in memory only while they are searched, and only the last few that were searched. So
+memory does not grow with the disk.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.log.config import LogConfig
+from kafkalab.engine.log.disk.storage import Storage
+from kafkalab.engine.log.segments.deleted_segments import DeletedSegments
+from kafkalab.engine.log.segments.segment import SWAP_SUFFIX, Segment
+from kafkalab.engine.log.segments.txn_index import AbortedTransaction
+from kafkalab.engine.record.batch import HEADER_BYTES, BatchHeader
+from kafkalab.engine.record.checks import shapes_of
+
+INDEXED_SEGMENTS_MAX: Final = 2
+"""The number of inactive segments of a log that have their indexes in memory."""
+
+
+class TimestampOffset(NamedTuple):
+    """A record found by its timestamp."""
+
+    timestamp: int
+    offset: int
+    leader_epoch: int
+
+
+def base_offset(segment: Segment) -> int:
+    """The key by which segments are ordered."""
+    return segment.base_offset
+
+
+class LogSegments(list[Segment]):
+    """The segments by base offset. There is always one, and the last is the active one. Errors of the disk are OSError."""
+
+    __slots__ = ("_clock", "_deleted", "_directory", "_indexed", "_storage", "active")
+
+    def __init__(self, segments: Iterable[Segment], storage: Storage, clock: Clock, directory: Path) -> None:
+        super().__init__(segments)
+        self.active = self[-1]
+        """The segment that grows."""
+        self._storage = storage
+        self._clock = clock
+        self._directory = directory
+        self._deleted = DeletedSegments(clock)
+        # Inactive segments with their indexes in memory, the last used one last.
+        self._indexed: list[Segment] = []
+        for segment in self[:-1]:
+            segment.forget_indexes()
+
+    # --- search ---------------------------------------------------------------------------------------
+
+    def number_of(self, offset: int) -> int:
+        """The number of the segment that contains an offset."""
+        return max(0, bisect_right(self, offset, key=base_offset) - 1)
+
+    def use_indexes(self, segment: Segment) -> None:
+        """Call this before a segment is searched. Of those that were searched earlier only a few keep their indexes in memory."""
+        indexed = self._indexed
+        active = self.active
+        if segment is active or (indexed and indexed[-1] is segment):
+            return
+        if segment in indexed:
+            indexed.remove(segment)
+        indexed.append(segment)
+        if len(indexed) > INDEXED_SEGMENTS_MAX:
+            oldest = indexed.pop(0)
+            if oldest is not active:
+                oldest.forget_indexes()
+
+    def batches(self, from_offset: int, log_start_offset: int, end_offset: int) -> Iterator[tuple[BatchHeader, bytes]]:
+        """The batches before ``end_offset``, beginning with the one that contains ``from_offset``."""
+        for segment in self[self.number_of(max(from_offset, log_start_offset)) :]:
+            position = segment.locate(from_offset) if from_offset > segment.base_offset else 0
+            for _, header, data in segment.batches(position):
+                if header.base_offset >= end_offset:
+                    return
+                yield header, data
+
+    def offset_for_timestamp(self, timestamp: int, log_start_offset: int) -> TimestampOffset | None:
+        """The first record with at least this timestamp."""
+        for segment in self:
+            if segment.max_timestamp < timestamp:
+                continue
+            self.use_indexes(segment)
+            position = segment.position_before(timestamp)
+            for _, header, data in segment.batches(position):
+                if header.max_timestamp < timestamp or header.last_offset < log_start_offset:
+                    continue
+                for record in shapes_of(data, 0, header):
+                    if record.timestamp >= timestamp and record.offset >= log_start_offset:
+                        return TimestampOffset(record.timestamp, record.offset, header.partition_leader_epoch)
+        return None
+
+    def max_timestamp(self) -> TimestampOffset | None:
+        """The first record with the largest timestamp."""
+        newest = max(self, key=lambda segment: segment.max_timestamp)
+        if newest.max_timestamp < 0:
+            return None
+        self.use_indexes(newest)
+        position = newest.locate(newest.max_timestamp_offset)
+        for _, header, data in newest.batches(position):
+            if header.max_timestamp == newest.max_timestamp:
+                for record in shapes_of(data, 0, header):
+                    if record.timestamp == header.max_timestamp:
+                        return TimestampOffset(record.timestamp, record.offset, header.partition_leader_epoch)
+        return None
+
+    def aborted_between(self, from_offset: int, to_offset: int) -> list[AbortedTransaction]:
+        """The aborted transactions with records between two offsets, and possibly a few others."""
+        found: list[AbortedTransaction] = []
+        for segment in self[self.number_of(from_offset) :]:
+            if segment.transactions.collect(from_offset, to_offset, found):
+                break
+        return found
+
+    def aborted_among(self, offset: int, size: int, log_end_offset: int) -> list[AbortedTransaction]:
+        """The aborted transactions in ``size`` bytes that were read at ``offset``, and possibly a few others."""
+        number = self.number_of(offset)
+        found: list[AbortedTransaction] = []
+        # Most logs have none. Then the end offset of the bytes need not be found.
+        with_any = [segment for segment in self[number:] if segment.transactions.entries]
+        if with_any:
+            to_offset = self._upper_bound(number, offset, size, log_end_offset)
+            for segment in with_any:
+                if segment.transactions.collect(offset, to_offset, found):
+                    break
+        return found
+
+    def _upper_bound(self, number: int, offset: int, size: int, log_end_offset: int) -> int:
+        """An offset after all batches in ``size`` bytes that were read at ``offset``."""
+        segment = self[number]
+        start = segment.locate(offset)
+        while start >= segment.size and number + 1 < len(self):
+            number += 1
+            segment, start = self[number], 0
+        bound = segment.upper_bound(start + size)
+        if bound is not None:
+            return bound
+        return self[number + 1].base_offset if number + 1 < len(self) else log_end_offset
+
+    # --- change ---------------------------------------------------------------------------------------
+
+    def deactivate(self) -> None:
+        """The active segment is complete: write its indexes. :meth:`begin` follows."""
+        self.active.become_inactive()
+        self._indexed.append(self.active)
+        if len(self._indexed) > INDEXED_SEGMENTS_MAX:
+            self._indexed.pop(0).forget_indexes()
+
+    def begin(self, base_offset: int, config: LogConfig) -> Segment:
+        """Create the next active segment, in place of the present one if that is empty."""
+        is_replaced = not self.active.size
+        if is_replaced:
+            self.active.remove_files()
+        segment = self._create(base_offset)
+        if config.preallocate:
+            segment.reserve(config.segment_bytes)
+        if is_replaced:
+            self.pop()
+        self.append(segment)
+        self.active = segment
+        return segment
+
+    def truncate_to(self, offset: int) -> int:
+        """Remove the batches from ``offset`` on, and the batch that contains it. Returns the new end offset."""
+        keep = self.number_of(offset) + 1
+        for segment in self[keep:]:
+            segment.remove_files()
+        del self[keep:]
+        active = self.active = self[-1]
+        end_offset = offset
+        position = active.locate(offset)
+        for _, header in active.headers(position, chunk_bytes=HEADER_BYTES):
+            end_offset = min(offset, header.base_offset)
+            break
+        active.truncate(position)
+        active.truncate_transactions(end_offset)
+        active.prepare_to_append(end_offset)
+        return end_offset
+
+    def remove_files(self) -> None:
+        """Remove the files of all segments. :meth:`start_at` follows."""
+        for segment in self:
+            segment.remove_files()
+
+    def start_at(self, offset: int) -> None:
+        """Replace all segments with an empty one."""
+        self.active = self._create(offset)
+        self[:] = [self.active]
+
+    def delete_oldest(self, count: int, delay_ms: float) -> None:
+        """Take inactive segments out of the log. Their files are removed after a delay."""
+        deleted = self[:count]
+        del self[:count]
+        for segment in deleted:
+            self._deleted.add(segment, delay_ms)
+
+    def replace(self, replaced: list[Segment], cleaned: Segment, delay_ms: float) -> None:
+        """Put a compacted segment, complete and synced with its names, in the place of adjacent inactive segments.
+
+        After the first rename the compacted segment counts: a start after a kill completes the replacement.
+        """
+        first = self.index(replaced[0])
+        assert self[first : first + len(replaced)] == replaced, "adjacent segments of this log are replaced"
+        assert first + len(replaced) < len(self), "the active segment is not compacted"
+        cleaned.change_suffix(SWAP_SUFFIX)
+        self[first : first + len(replaced)] = [cleaned]
+        for segment in replaced:
+            self._deleted.add(segment, delay_ms)
+        cleaned.change_suffix("")
+
+    def complete(self) -> None:
+        """Write the indexes of all segments, for a clean stop."""
+        active = self.active
+        if not active.size:
+            # The next start must find the file, also of a log without records.
+            active.file.truncate(0)
+        active.release()
+        for segment in self:
+            if segment is active or segment.indexes_dirty:
+                segment.write_indexes()
+        # Not synced: after a power failure the next start checks the indexes of the last segment, and rebuilds them if necessary.
+        active.indexes_unsynced = False
+
+    def moved(self, directory: Path) -> None:
+        """The log's directory was renamed."""
+        self._directory = directory
+        self._deleted.moved(directory)
+        for segment in self:
+            segment.moved(directory)
+
+    def close_files(self) -> None:
+        """Close the files. Each is opened again when it is used."""
+        for segment in self:
+            segment.close()
+
+    def abandon(self) -> None:
+        """Close the files, and leave those of deleted segments to the next start."""
+        self._deleted.close()
+        self.close_files()
+
+    def _create(self, base_offset: int) -> Segment:
+        segment = Segment(self._storage, self._directory, base_offset, size=0, created_ms=self._clock.wall_ms())
+        # The file must exist even while it is empty: the next start knows segments by their files.
+        segment.file.truncate(0)
+        return segment

@@ -1,0 +1,150 @@
+"""The programs of Apache Kafka's system tests judge three brokers, of which the group's coordinator is killed."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, Final
+
+import pytest
+from confluent_kafka import Producer
+
+from kafkalab import Lab
+from tests.conformance.conftest import PATIENT_FAILOVER, SHORT_SESSIONS
+from tests.conformance.faults.test_transactions_failover import GROUP_KEY, coordinator
+from tests.support.apache import apache_kafka
+from tests.support.clients.program import Program
+from tests.support.waiting import wait_for
+
+pytestmark = [
+    pytest.mark.oracle,
+    pytest.mark.skipif(apache_kafka.missing() is not None, reason=f"Apache Kafka's programs cannot be run: {apache_kafka.missing()}"),
+    pytest.mark.expects_warnings,
+    pytest.mark.timeout(600),
+]
+
+WAIT_S: Final = 180.0
+PARTITIONS: Final = 4
+RECORDS: Final = 100
+SMOKE_TOPICS: Final = "data echo max min min-suppressed min-raw dif sum sws-raw sws-suppressed cnt avg tagg fk"
+
+
+@pytest.fixture
+def lab() -> Iterator[Lab]:
+    with Lab(controllers=1, config=SHORT_SESSIONS | PATIENT_FAILOVER) as running:
+        yield running
+
+
+def properties(path: Path, settings: dict[str, object]) -> str:
+    path.write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
+    return str(path)
+
+
+class VerifiableConsumer(Program):
+    """It prints an event in JSON for each assignment, batch of records and commit."""
+
+    def events(self, *names: str) -> list[Any]:
+        events = (json.loads(line) for line in self.said.splitlines() if line.startswith("{"))
+        return [event for event in events if event["name"] in names]
+
+    def owned(self) -> set[int]:
+        owned: set[int] = set()
+        for event in self.events("partitions_assigned", "partitions_revoked"):
+            partitions = {row["partition"] for row in event["partitions"]}
+            owned = owned | partitions if event["name"] == "partitions_assigned" else owned - partitions
+        return owned
+
+    def committed_up_to(self, offset: int) -> set[int]:
+        """The partitions for which a commit of at least this offset was acknowledged."""
+        rows = (row for event in self.events("offsets_committed") if event["success"] for row in event["offsets"])
+        return {row["partition"] for row in rows if row["offset"] >= offset}
+
+
+def check_history(*consumers: VerifiableConsumer) -> None:
+    """No record was skipped, and none was read again after its commit."""
+    read, offsets = [0] * PARTITIONS, [0] * PARTITIONS
+    events = [event for consumer in consumers for event in consumer.events("records_consumed", "offsets_committed")]
+    for event in sorted(events, key=lambda event: event["timestamp"]):
+        if event["name"] == "records_consumed":
+            for row in event["partitions"]:
+                partition = row["partition"]
+                assert offsets[partition] <= row["minOffset"] <= read[partition], event
+                assert row["count"] == row["maxOffset"] - row["minOffset"] + 1, event
+                read[partition] = max(read[partition], row["maxOffset"] + 1)
+        elif event["success"]:
+            for row in event["offsets"]:
+                offsets[row["partition"]] = row["offset"]
+
+
+@pytest.mark.parametrize("protocol", ["classic", "consumer"])
+def test_verifiable_consumers_go_on_from_their_commits(lab: Lab, tmp_path: Path, protocol: str) -> None:
+    lab.create_topic("orders", partitions=PARTITIONS, replication_factor=3)
+    producer = Producer({"bootstrap.servers": lab.bootstrap_servers, "enable.idempotence": True, "log_level": 0})
+    arguments = ["--bootstrap-server", lab.bootstrap_servers, "--topic", "orders", "--group-id", "readers", "--group-protocol", protocol]
+    if protocol == "classic":
+        settings = properties(tmp_path / "consumer.properties", {"heartbeat.interval.ms": 500})
+        arguments += ["--session-timeout", "6000", "--command-config", settings]
+    command = apache_kafka.java_client("org.apache.kafka.tools.VerifiableConsumer", *arguments)
+    written = 0
+
+    def write(count: int) -> None:
+        nonlocal written
+        written += count
+        for number in range(count * PARTITIONS):
+            producer.produce("orders", str(number), partition=number % PARTITIONS)
+        assert producer.flush(WAIT_S) == 0
+
+    def consume_more(when: str) -> None:
+        write(RECORDS)
+        end = written
+
+        def is_committed() -> bool:
+            # The program does not repeat a commit that has failed; its next commit needs another record.
+            write(1)
+            return len(first.committed_up_to(end) | second.committed_up_to(end)) == PARTITIONS
+
+        wait_for(is_committed, f"all records are committed {when}", WAIT_S)
+
+    def is_shared() -> bool:
+        one, other = first.owned(), second.owned()
+        return len(one) == len(other) == PARTITIONS // 2 and not one & other
+
+    with VerifiableConsumer(command, tmp_path / "first.log") as first, VerifiableConsumer(command, tmp_path / "second.log") as second:
+        wait_for(is_shared, "each member has half of the partitions", WAIT_S)
+        consume_more("by two members")
+        lab.kill(coordinator(lab, "readers", GROUP_KEY))
+        consume_more("at the next coordinator")
+        second.kill()
+        wait_for(lambda: len(first.owned()) == PARTITIONS, "the remaining member has all partitions", WAIT_S)
+        consume_more("by the remaining member")
+        check_history(first, second)
+
+
+def test_the_smoke_test_of_kafka_streams_passes_exactly_once(lab: Lab, tmp_path: Path) -> None:
+    for topic in SMOKE_TOPICS.split():
+        lab.create_topic(topic, partitions=2, replication_factor=3)
+    settings = {
+        "bootstrap.servers": lab.bootstrap_servers,
+        "processing.guarantee": "exactly_once_v2",
+        "replication.factor": 3,
+        "commit.interval.ms": 500,
+        "transaction.timeout.ms": 60_000,
+        "state.dir": (tmp_path / "state").as_posix(),
+    }
+    # Maven has no test classes of Kafka Streams 4.4.0.
+    jars = apache_kafka.classpath(apache_kafka.FOLLOWED_VERSION, "streams-tests")
+    file = properties(tmp_path / "streams.properties", settings)
+    process = apache_kafka.java_client("org.apache.kafka.streams.tests.StreamsSmokeTest", file, "process", jars=jars)
+    # A killed process leaves RocksDB's library in its temporary folder.
+    process.insert(1, f"-Djava.io.tmpdir={tmp_path}")
+    drive = apache_kafka.java_client(str(Path(__file__).parents[1] / "java" / "StreamsSmoke.java"), lab.bootstrap_servers, jars=jars)
+    with Program(process, tmp_path / "application.log") as application:
+        wait_for(lambda: "REBALANCING -> RUNNING" in application.said or not application.is_running, "the application runs", WAIT_S)
+        assert application.is_running
+        with Program(drive, tmp_path / "driver.log") as driver:
+            wait_for(lambda: lab.describe().partition("echo", 0).high_watermark > 50, "the first results", WAIT_S)
+            lab.kill(coordinator(lab, "SmokeTest", GROUP_KEY))
+            driver.finish()
+            assert {"ALL-RECORDS-DELIVERED", "SUCCESS"} <= set(driver.said.splitlines())
+            assert "PROCESSED-MORE-THAN-GENERATED" not in driver.said

@@ -1,0 +1,110 @@
+"""Clients of other projects push their metrics (KIP-714), as Kafka's tools ask them to."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+import pytest
+from confluent_kafka import Producer
+
+from kafkalab import Lab
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.levels import ConnectionLevel, PushedMetrics
+from tests.support.apache import apache_kafka
+from tests.support.apache.apache_tools import Tools
+from tests.support.clients.raw_client import RawClient
+from tests.support.waiting import wait_for
+
+CLIENT_METRICS = 16
+INTERVAL_MS = 300
+needs_java = pytest.mark.skipif(apache_kafka.missing() is not None, reason=f"no client of Apache Kafka: {apache_kafka.missing()}")
+
+
+def ask_for_metrics(lab: Lab, client_id: str) -> None:
+    """Subscribe to all metrics of one client."""
+    settings = {"metrics": "*", "interval.ms": str(INTERVAL_MS), "match": f"client_id={client_id}"}
+    configs = [{"name": name, "config_operation": 0, "value": value} for name, value in settings.items()]
+    body = {"resources": [{"resource_type": CLIENT_METRICS, "resource_name": client_id, "configs": configs}], "validate_only": False}
+    with RawClient(lab.bootstrap_servers.split(",")[0]) as client:
+        (row,) = client.ask(ApiKey.INCREMENTAL_ALTER_CONFIGS, 1, body).responses
+        assert row.error_code == 0, row.error_message
+    for address in lab.bootstrap_servers.split(","):
+        wait_for(lambda address=address: _is_listed(address, client_id), "the subscription at every broker")
+
+
+def _is_listed(address: str, name: str) -> bool:
+    with RawClient(address) as client:
+        return name in [one.resource_name for one in client.ask(ApiKey.LIST_CONFIG_RESOURCES, 0, {}).config_resources]
+
+
+def pushed(lab: Lab, client_id: str) -> list[PushedMetrics]:
+    """What the client has pushed, over each of its connections."""
+    levels = [level for level in lab.hub.levels().values() if isinstance(level, ConnectionLevel)]
+    return [level.pushed for level in levels if level.client_id == client_id and level.pushed is not None]
+
+
+def test_librdkafka_pushes_its_metrics(lab: Lab, topic: str) -> None:
+    lab.create_topic(topic, partitions=1, replication_factor=1)
+    ask_for_metrics(lab, topic)
+    producer = Producer({"bootstrap.servers": lab.bootstrap_servers, "client.id": topic})
+    producer.produce(topic, b"value")
+    assert producer.flush(30) == 0
+    wait_for(lambda: any(one.metrics for one in pushed(lab, topic)), "the metrics")
+    names = {metric.name for one in pushed(lab, topic) for metric in one.metrics}
+    assert "org.apache.kafka.producer.connection.creation.total" in names
+    before = max(one.pushed_ms for one in pushed(lab, topic))
+    wait_for(lambda: max(one.pushed_ms for one in pushed(lab, topic)) > before, "the next push")
+
+
+def test_a_restarted_broker_knows_the_subscriptions() -> None:
+    with Lab(brokers=1, controllers=1) as lab:
+        ask_for_metrics(lab, "raw-client")
+        (broker_id,) = lab.broker_ids
+        lab.stop(broker_id)
+        lab.restart(broker_id)
+        lab.wait_until_healthy()
+        with RawClient(lab.bootstrap_servers) as client:
+            told = client.ask(ApiKey.GET_TELEMETRY_SUBSCRIPTIONS, 0, {"client_instance_id": None})
+            assert (told.requested_metrics, told.push_interval) == (("*",), INTERVAL_MS)
+
+
+@pytest.mark.oracle
+@needs_java
+@pytest.mark.timeout(300)
+def test_java_pushes_its_metrics(lab: Lab, topic: str) -> None:
+    lab.create_topic(topic, partitions=1, replication_factor=1)
+    ask_for_metrics(lab, topic)
+    source = Path(__file__).parents[1] / "java" / "ClientMetrics.java"
+    command = ["java", "-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", apache_kafka.classpath(), str(source)]
+    with subprocess.Popen(
+        [*command, lab.bootstrap_servers, topic, topic], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    ) as client:
+        assert client.stdin is not None and client.stdout is not None
+        instance_id = client.stdout.readline().strip()
+        wait_for(lambda: any(one.metrics for one in pushed(lab, topic)), "the metrics")
+        found = pushed(lab, topic)
+        client.stdin.close()
+        assert client.wait(60) == 0
+    assert {one.client_instance_id for one in found} == {instance_id}
+    assert "org.apache.kafka.producer.record.send.total" in {metric.name for one in found for metric in one.metrics}
+
+
+@pytest.mark.oracle
+@needs_java
+@pytest.mark.timeout(300)
+def test_kafkas_tool_manages_subscriptions(lab: Lab) -> None:
+    with Tools() as tools:
+
+        def run(*arguments: str) -> str:
+            return tools.succeed("client-metrics", "--bootstrap-server", lab.bootstrap_servers, *arguments)
+
+        run("--alter", "--name", "mine", "--metrics", "org.apache.kafka.producer.", "--interval", "5000", "--match", "client_id=a.*")
+        wait_for(lambda: "mine" in run("--list").split(), "the new subscription")
+        told = run("--describe", "--name", "mine")
+        assert all(one in told for one in ("interval.ms=5000", "match=client_id=a.*", "metrics=org.apache.kafka.producer."))
+        run("--delete", "--name", "mine")
+        wait_for(lambda: "mine" not in run("--list").split(), "the end of the subscription")
+        assert "nonsense" in tools.fail(
+            "client-metrics", "--bootstrap-server", lab.bootstrap_servers, "--alter", "--name", "mine", "--match", "nonsense"
+        )

@@ -1,0 +1,212 @@
+"""Brokers and producers are killed in the middle of transactions; each transaction is read once in full, or not at all."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from pathlib import Path
+from random import Random
+
+import pytest
+from confluent_kafka import KafkaException, Producer
+
+from kafkalab import Lab
+from kafkalab.engine.protocol.apis import ApiKey
+from tests.conformance.conftest import FAST_FAILOVER, SHORT_SESSIONS
+from tests.support.apache import apache_kafka
+from tests.support.clients.consuming import read_to_end
+from tests.support.clients.program import Program
+from tests.support.clients.raw_client import RawClient
+from tests.support.clients.steady_load import WAIT_S
+from tests.support.thorough import thorough
+from tests.support.waiting import wait_for
+
+PARTITIONS = 3
+TOPIC = "orders"
+PRODUCER = "copier"
+GROUP_KEY, TRANSACTION_KEY = 0, 1
+COPIER = "org.apache.kafka.tools.TransactionalMessageCopier"
+
+
+class Writer:
+    """Writes each number to all partitions in a transaction of its own, and remembers how it ended."""
+
+    def __init__(self, lab: Lab, seed: int) -> None:
+        self._lab = lab
+        self._rng = Random(seed)
+        self.committed: set[int] = set()
+        self.aborted: set[int] = set()
+        self.unknown: set[int] = set()
+        self._next = 0
+        self._producer = self._begin_anew()
+
+    def _begin_anew(self) -> Producer:
+        """A producer that replaces the one before."""
+        settings = {
+            "bootstrap.servers": self._lab.bootstrap_servers,
+            "transactional.id": PRODUCER,
+            "log_level": 0,
+            "topic.metadata.refresh.interval.ms": 1_000,
+            "reconnect.backoff.max.ms": 200,
+        }
+        producer = Producer(settings)
+        persist(lambda: producer.init_transactions(WAIT_S))
+        return producer
+
+    def write(self, count: int) -> None:
+        for _ in range(count):
+            self._write_one()
+
+    def _write_one(self) -> None:
+        number = self._next
+        self._next += 1
+        try:
+            self._producer.begin_transaction()
+            for partition in range(PARTITIONS):
+                self._producer.produce(TOPIC, str(number), partition=partition)
+            if self._rng.random() < 0.2:
+                self._producer.flush(WAIT_S)
+                persist(lambda: self._producer.abort_transaction(WAIT_S))
+                self.aborted.add(number)
+            else:
+                persist(lambda: self._producer.commit_transaction(WAIT_S))
+                self.committed.add(number)
+        except KafkaException as refused:
+            error = refused.args[0]
+            if error.txn_requires_abort():
+                persist(lambda: self._producer.abort_transaction(WAIT_S))
+                self.aborted.add(number)
+            else:
+                self.unknown.add(number)
+                self._producer = self._begin_anew()
+
+    def die(self) -> None:
+        """End in the middle of a transaction, and come back."""
+        number = self._next
+        self._next += 1
+        self._producer.begin_transaction()
+        for partition in range(PARTITIONS):
+            self._producer.produce(TOPIC, str(number), partition=partition)
+        self._producer.flush(WAIT_S)
+        self._producer = self._begin_anew()
+        self.aborted.add(number)
+
+
+def persist(call: Callable[[], None]) -> None:
+    """Call again after each error that may pass."""
+    for _ in range(20):
+        try:
+            call()
+        except KafkaException as refused:
+            if not refused.args[0].retriable():
+                raise
+        else:
+            return
+    raise AssertionError("the error does not pass")
+
+
+def coordinator(lab: Lab, key: str = PRODUCER, key_type: int = TRANSACTION_KEY) -> int:
+    def found() -> int | None:
+        for server in lab.bootstrap_servers.split(","):
+            try:
+                with RawClient(server) as client:
+                    answer = client.ask(ApiKey.FIND_COORDINATOR, 4, {"key_type": key_type, "coordinator_keys": [key]}).coordinators[0]
+            except OSError:
+                continue
+            if not answer.error_code:
+                return int(answer.node_id)
+        return None
+
+    return wait_for(found, f"the coordinator of {key}")
+
+
+def check(lab: Lab, writer: Writer) -> None:
+    """Nothing is lost, nothing is there twice, and no transaction is torn."""
+    read = [Counter(map(int, read_to_end(lab.bootstrap_servers, TOPIC, partition))) for partition in range(PARTITIONS)]
+    for numbers in read:
+        assert max(numbers.values()) == 1, "a record is there twice"
+        assert not numbers.keys() & writer.aborted, "an aborted record is read"
+        assert writer.committed <= numbers.keys(), "a committed record is lost"
+    for number in writer.unknown:
+        assert len({number in numbers for numbers in read}) == 1, f"transaction {number} is torn"
+
+
+@pytest.mark.expects_warnings
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize("victim", ["coordinator", thorough("leader")])
+def test_brokers_are_killed_in_transactions(victim: str) -> None:
+    with Lab(config=FAST_FAILOVER) as lab:
+        lab.create_topic(TOPIC, partitions=PARTITIONS, replication_factor=3, config={"min.insync.replicas": 2})
+        writer = Writer(lab, seed=1)
+        for _ in range(3):
+            writer.write(20)
+            broker_id = coordinator(lab) if victim == "coordinator" else lab.describe().leader(TOPIC, 0)
+            lab.kill(broker_id)
+            writer.write(20)
+            lab.restart(broker_id)
+            lab.wait_until_healthy(WAIT_S)
+            writer.die()
+        writer.write(20)
+        assert len(writer.committed) > 50
+        check(lab, writer)
+
+
+# --- exactly once, from one topic to another -------------------------------------------------------
+
+RECORDS = 20_000
+"""Enough for the copier to be busy through all failures."""
+
+
+COPIER_TIMEOUT_MS = 20_000
+"""A new copier first asks for the committed offsets. If its predecessor was killed in the middle of committing some, they are known
+only when that transaction has timed out."""
+
+
+def copier_command(lab: Lab, size: int, *flags: str) -> list[str]:
+    """Apache Kafka's own program for this: it commits the offsets that it has read together with what it has written."""
+    words = ["--broker-list", lab.bootstrap_servers, "--input-topic", "input", "--input-partition", "0", "--output-topic", "output"]
+    words += ["--consumer-group", "copiers", "--transactional-id", PRODUCER, "--transaction-size", str(size), "--enable-random-aborts"]
+    return apache_kafka.java_client(COPIER, *words, "--transaction-timeout", str(COPIER_TIMEOUT_MS), *flags)
+
+
+def wait_for_copies(lab: Lab, copier: Program, more: int) -> None:
+    """Until the output has grown by so much, markers included."""
+
+    def end() -> int | None:
+        assert copier.is_running, "the copier has neither failed nor finished"
+        ends = [lab.describe().partition("output", partition).high_watermark for partition in range(PARTITIONS)]
+        return None if min(ends) < 0 else sum(ends)
+
+    start = wait_for(end, "leaders of the output")
+    wait_for(lambda: (end() or 0) >= start + more, f"{more} records to be copied")
+
+
+@pytest.mark.expects_warnings
+@pytest.mark.timeout(400)
+@pytest.mark.oracle
+@pytest.mark.skipif(apache_kafka.missing() is not None, reason=f"Apache Kafka's copier cannot be run: {apache_kafka.missing()}")
+@pytest.mark.parametrize("flags", [(), ("--group-mode", "--use-group-metadata")], ids=["assigned", "subscribed"])
+def test_every_record_is_copied_once(tmp_path: Path, flags: tuple[str, ...]) -> None:
+    with Lab(config=SHORT_SESSIONS) as lab:
+        lab.create_topic("input", partitions=1, replication_factor=3)
+        lab.create_topic("output", partitions=PARTITIONS, replication_factor=3, config={"min.insync.replicas": 2})
+        producer = Producer({"bootstrap.servers": lab.bootstrap_servers, "enable.idempotence": True})
+        for number in range(RECORDS):
+            producer.produce("input", str(number), key=str(number))
+        assert producer.flush(WAIT_S) == 0
+        # Each broker in turn, and thus both coordinators. Each copier but the last is killed, at the end of its block.
+        for broker_id in lab.broker_ids:
+            with Program(copier_command(lab, 25, *flags), tmp_path / "copier.log") as copier:
+                lab.wait_until_healthy(WAIT_S)
+                wait_for_copies(lab, copier, 200)
+                lab.kill(broker_id)
+                wait_for_copies(lab, copier, 100)
+            lab.restart(broker_id)
+        with Program(copier_command(lab, 2_000, *flags), tmp_path / "copier.log") as copier:
+            copier.finish()
+
+        def read() -> Counter[int]:
+            return Counter(int(value) for index in range(PARTITIONS) for value in read_to_end(lab.bootstrap_servers, "output", index))
+
+        wait_for(lambda: len(read()) >= RECORDS, "the markers of the last commit")
+        assert read() == dict.fromkeys(range(RECORDS), 1)

@@ -1,0 +1,1 @@
+"""Apache Kafka's servers and tools, to compare with."""

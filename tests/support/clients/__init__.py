@@ -1,0 +1,1 @@
+"""Clients, loads and tools that tests point at a cluster."""

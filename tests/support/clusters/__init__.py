@@ -1,0 +1,1 @@
+"""Clusters and quorums that tests share."""

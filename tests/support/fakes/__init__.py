@@ -1,0 +1,1 @@
+"""Stand-ins for brokers, nodes, disks and other neighbours of the code under test."""

@@ -1,0 +1,72 @@
+"""A child process for tests of the channel: it returns, raises, prints or waits, as it is called."""
+
+from __future__ import annotations
+
+import errno
+import sys
+import threading
+from functools import partial
+from typing import Any
+
+from kafkalab.engine.cluster.errors import PortInUse
+from kafkalab.engine.cluster.processes.frames import RemoteCall
+from kafkalab.engine.cluster.processes.parent_link import parent_link
+from kafkalab.engine.common.config import ConfigError
+
+
+def give_back(value: Any) -> Any:
+    """The argument."""
+    return value
+
+
+def give_bytes(size: int) -> bytes:
+    """So many bytes."""
+    return bytes(size)
+
+
+def give_lock() -> Any:
+    """Something that no other process can have."""
+    return threading.Lock()
+
+
+def fail_with_port_in_use() -> None:
+    """Raise an error of the host, which takes other arguments than a message."""
+    raise PortInUse("127.0.0.1", 9092, 9192, 3)
+
+
+def fail_with_config_error() -> None:
+    """Raise an error of the settings."""
+    raise ConfigError("num.partitons", "3", "there is no such setting")
+
+
+def fail_with_missing_file() -> None:
+    """Raise an error of the system."""
+    raise FileNotFoundError(errno.ENOENT, "no such file", "missing")
+
+
+def fail_strangely() -> None:
+    """Raise an error whose class the parent does not have."""
+    raise type("Strange", (Exception,), {"__module__": __name__})("one of a kind")
+
+
+def print_something() -> None:
+    """Write to standard output."""
+    sys.stdout.write("printed\n")
+    sys.stdout.flush()
+
+
+def wait() -> None:
+    """Never return."""
+    threading.Event().wait()
+
+
+def main() -> int:
+    """Carry out calls of the functions above until the parent is gone."""
+    with parent_link() as link:
+        while isinstance(call := link.take(), RemoteCall):
+            link.carry_out_in_thread(call, partial(globals()[call.name], *call.args, **call.named))
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,21 @@
+"""Logs the events of a core under test, as the host of a cluster does."""
+
+from __future__ import annotations
+
+from kafkalab.engine.cluster.event_log import EventLog
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.wording.voice import Voice
+from tests.support.fakes.recording_sink import RecordingSink
+
+
+class LoggingSink(RecordingSink):
+    """Also writes each event to the log, without a limit."""
+
+    def emit(self, event: Event) -> None:
+        super().emit(event)
+        log_event(event)
+
+
+def log_event(event: Event) -> None:
+    """Write one event to the log. All nodes are called ``node``."""
+    EventLog(Voice()).write(event)

@@ -1,0 +1,1 @@
+"""Drives the window, and judges what it shows."""

@@ -1,0 +1,263 @@
+"""Holds what the window's models say of a live cluster against what witnesses know of it, statement by statement.
+
+A statement is doubted while a witness says otherwise, and is a lie when that lasts: news takes a moment to reach the
+screen, and clients take one to find a new leader.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections import Counter
+from collections.abc import Callable
+from typing import Final
+
+from kafkalab.engine.cluster.lab import Lab
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.itemmodels.inspection import inspect
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Partition
+from kafkalab.ui.model.outlook import WriteAnswer
+from kafkalab.ui.model.states import HealthLevel, NodeState
+from tests.support.window.screen_witness import GROUP_ID, Place, Witnesses
+
+ACKS: Final = ("all", "1")
+BLOCKED_AFTER_S: Final = 1.5
+"""A write that takes longer waits for something: a client needs a part of this to notice a new leader."""
+OFFSETS_APART_MAX: Final = 200
+"""What the writers write in a few seconds."""
+CLIENTS_SETTLE_S: Final = 3.0
+"""After trouble connections come and go for a while."""
+GOES_ON: Final = ("writes continue", "writes can continue", "Reads and writes continue")
+
+
+class Doubts:
+    """Statements that a witness contradicts, since when; what lasts is a lie."""
+
+    def __init__(self, lasting_s: float) -> None:
+        self.lies: list[str] = []
+        self.compared: Counter[str] = Counter()
+        """How often each statement was."""
+        self._lasting_s = lasting_s
+        self._since: dict[str, float] = {}
+
+    def compare(self, about: str, screen: object, truth: object) -> None:
+        """One statement and what the witness says of the same thing."""
+        self.compared[about] += 1
+        if screen == truth:
+            self._since.pop(about, None)
+            return
+        now_s = time.monotonic()
+        since_s = self._since.setdefault(about, now_s)
+        if now_s - since_s > self._lasting_s:
+            self.lies.append(f"{about}: the screen says {screen!r} for {now_s - since_s:.1f} s, and it is {truth!r}")
+            # Told once, not at each look.
+            self._since[about] = now_s + 3_600
+
+    def forget(self, about: str) -> None:
+        """No witness has anything to say of that at present."""
+        self._since.pop(about, None)
+
+
+class Judge:
+    """A model that is fed as the window's is, with witnesses beside it.
+
+    :param places: partitions that are written to, each with acks=all and with acks=1.
+    :param readers: how many members of a group read ``topic``.
+    :param lasting_s: a statement that is wrong for so long is a lie.
+    """
+
+    def __init__(self, lab: Lab, places: list[Place], topic: str, readers: int, lasting_s: float) -> None:
+        self.model = ClusterModel()
+        self.doubts = Doubts(lasting_s)
+        self.away: dict[int, NodeState] = {}
+        """What was done to nodes that are not up."""
+        self._changing: set[int] = set()
+        self._calm_since_s = time.monotonic()
+        self._news = lab.hub.open_reader()
+        self._places = places
+        self._readers = readers
+        self._witnesses = Witnesses(lab.bootstrap_servers, places, topic, readers)
+        self._said: dict[tuple[Place, str], tuple[bool, float]] = {}  # whether a write succeeds, and since when it is said
+
+    def close(self) -> None:
+        """Let the witnesses go."""
+        self._witnesses.close()
+        self._news.close()
+
+    def watch(self, span_s: float) -> None:
+        """Look again and again, as a person does."""
+        until_s = time.monotonic() + span_s
+        while time.monotonic() < until_s:
+            self._news.wait_changed(0.05)
+            self.look()
+
+    def watch_while(self, action: Callable[[], None], node_id: int | None = None) -> None:
+        """Look on while something is done to the cluster, to one of its nodes perhaps."""
+        failures: list[BaseException] = []
+
+        def act() -> None:
+            try:
+                action()
+            except BaseException as error:  # raised again where it was asked for
+                failures.append(error)
+
+        self._changing = set() if node_id is None else {node_id}
+        thread = threading.Thread(target=act, name="troublemaker")
+        thread.start()
+        while thread.is_alive():
+            self.watch(0.05)
+        thread.join()
+        self._changing = set()
+        if failures:
+            raise failures[0]
+
+    def look(self) -> None:
+        """Take in what is new, and compare."""
+        self.model.apply(*self._news.drain(), time.time() * 1000)
+        if self.away or self._changing or self.model.faults or self.model.health.level is not HealthLevel.HEALTHY:
+            self._calm_since_s = time.monotonic()
+        self._compare_nodes()
+        self._compare_cluster()
+        self._compare_ends()
+        self._compare_writes()
+        self._compare_group()
+        self._compare_clients()
+
+    @property
+    def is_well(self) -> bool:
+        """The cluster is healthy by what the screen says, and the group has all of its members."""
+        group = self.model.groups.get(GROUP_ID)
+        return self.model.health.level is HealthLevel.HEALTHY and group is not None and len(group.members) == self._readers
+
+    def evidence(self) -> list[str]:
+        """The clients as they are shown, with what is known of their connections."""
+        now_ms, lines = self.model.now_ms, [self.model.health.text, "" if self.model.notice is None else self.model.notice.text]
+        for client in self.model.clients.values():
+            lines.append(f"{client.title} [{client.kind}]")
+            for one in (self.model.connections[key] for key in sorted(client.connections)):
+                level = one.level
+                ages = f"opened {now_ms - one.opened_at_ms:.0f} ms ago, told {now_ms - one.reported_at_ms:.0f}"
+                lines.append(f"  {one.key[:2]} {ages}, for {one.reads_for!r}, reads {level.reads}, writes {level.writes}")
+        group = self.model.groups.get(GROUP_ID)
+        return lines + [f"member {one.member_id[-4:]} has {one.assignment}" for one in (() if group is None else group.members)]
+
+    # --- one kind of statement each ------------------------------------------------------------
+
+    def _compare_nodes(self) -> None:
+        for node in self.model.nodes.values():
+            if node.node_id in self._changing:
+                continue
+            away = self.away.get(node.node_id)
+            if away is not None:
+                self.doubts.compare(f"{node.name} is", node.state, away)
+            else:
+                self.doubts.compare(f"{node.name} is up", node.is_down or node.state is NodeState.PAUSED, False)
+
+    def _compare_cluster(self) -> None:
+        truth = self._witnesses.cluster()
+        if truth is None or self._may_be_stale():
+            return
+        model, compare = self.model, self.doubts.compare
+        compare("the quorum's leader and epoch", (model.quorum.leader_id, model.quorum.epoch), truth.controller)
+        compare("brokers that are not fenced", {node.node_id for node in model.brokers if not node.fenced}, truth.brokers)
+        for place, leader in truth.leaders.items():
+            partition = model.partition(*place)
+            if partition is None:
+                compare(f"{place} exists", False, True)
+                continue
+            compare(f"{place} leader", partition.leader, leader)
+            compare(f"{place} ISR", set(partition.isr), truth.isr[place])
+            compare(f"{place} replicas", partition.replica_ids, truth.replicas[place])
+        short = sum(len(truth.isr[place]) < len(truth.replicas[place]) for place in truth.leaders)
+        compare("under-replicated", model.health.under_replicated, short)
+        compare("partitions", model.partition_count, len(truth.leaders))
+
+    def _compare_ends(self) -> None:
+        truth = self._witnesses.ends()
+        if truth is None or self._may_be_stale():
+            return
+        for place, end in truth.items():
+            partition = self.model.partition(*place)
+            if partition is not None:
+                self._compare_offset(f"{place} high watermark", partition.high_watermark, end)
+
+    def _compare_offset(self, about: str, screen: int, truth: int) -> None:
+        """Offsets move on while they are asked for."""
+        self.doubts.compare(about, screen, screen if abs(screen - truth) <= OFFSETS_APART_MAX else truth)
+
+    def _may_be_stale(self) -> bool:
+        """The administrator may have asked a broker that receives nothing from the controllers."""
+        model = self.model
+        leader = model.quorum.leader_id
+        return leader < 0 or any(model.faults.is_cut(node.node_id, leader) for node in model.brokers)
+
+    def _compare_writes(self) -> None:
+        model, doubts = self.model, self.doubts
+        # A client may ask only a broker that does not know of the new leader.
+        knows_no_better = any(model.is_superseded(node.node_id) for node in model.brokers)
+        is_blocked = is_slow = False
+        for place in self._places:
+            partition = model.partition(*place)
+            if partition is None:
+                continue
+            for answer in self._answers(partition):
+                written = self._witnesses.written(answer.acks, place)
+                if written is None:
+                    continue
+                waits = written.waits_s > BLOCKED_AFTER_S
+                is_blocked |= waits
+                said, said_since_s = self._said.get((place, answer.acks), (None, 0.0))
+                if said is not answer.succeeds:
+                    said_since_s = time.time()
+                    self._said[place, answer.acks] = (answer.succeeds, said_since_s)
+                yes, no = f"{place} acks={answer.acks} succeeds", f"{place} acks={answer.acks} does not succeed"
+                doubts.forget(no if answer.succeeds else yes)
+                if not answer.succeeds:
+                    # What was written since it is said not to succeed must not have been acknowledged.
+                    went_on = written.latest_s > said_since_s + BLOCKED_AFTER_S
+                    doubts.compare(no, answer.text, "acknowledged" if went_on else answer.text)
+                elif knows_no_better or answer.text.startswith("yes, after"):
+                    is_slow = True
+                    doubts.forget(yes)
+                else:
+                    doubts.compare(yes, answer.text, "waiting" if waits else answer.text)
+        notice = "" if model.notice is None else model.notice.text
+        says_it_goes_on = model.health.level is HealthLevel.HEALTHY or any(words in notice for words in GOES_ON)
+        if says_it_goes_on and not knows_no_better and not is_slow:
+            doubts.compare("reads and writes go on", True, not is_blocked)
+        else:
+            doubts.forget("reads and writes go on")
+
+    def _answers(self, partition: Partition) -> list[WriteAnswer]:
+        said = inspect(self.model, partition.link, self.model.now_ms)
+        assert said is not None and said.outlook is not None
+        return [answer for answer in said.outlook.answers if answer.acks in ACKS]
+
+    def _compare_group(self) -> None:
+        truth = self._witnesses.group()
+        group = self.model.groups.get(GROUP_ID)
+        if truth is None or group is None or self._may_be_stale():
+            return
+        self.doubts.compare("the group's state", group.standing, truth.state)
+        self.doubts.compare("the group's members", {member.member_id for member in group.members}, set(truth.assigned))
+        for place, offset in truth.committed.items():
+            entry = group.partitions.get(TopicPartition(*place))
+            self._compare_offset(f"{place} committed", -1 if entry is None else entry.committed, offset)
+        if truth.state == "Stable":
+            self.doubts.compare("the group's partitions", {one.member_id: set(one.assignment) for one in group.members}, truth.assigned)
+
+    def _compare_clients(self) -> None:
+        """Two producers and a group with one client id, and the administrator with another."""
+        group = self.model.groups.get(GROUP_ID)
+        if group is None or len(group.members) != self._readers:
+            # They read on for a while without being members, and are shown so.
+            self._calm_since_s = time.monotonic()
+        if time.monotonic() - self._calm_since_s < CLIENTS_SETTLE_S or time.time() - self._witnesses.started_s < CLIENTS_SETTLE_S:
+            return
+        cards = [one for one in self.model.clients.values() if one.connections]
+        producers = [one for one in cards if one.kind == "producer"]
+        may_be = range(sum(one.count for one in producers), sum(one.most for one in producers) + 1)
+        self.doubts.compare("producers", len(ACKS) if len(ACKS) in may_be else may_be, len(ACKS))
+        self.doubts.compare("groups", [(one.group_id, one.count) for one in cards if one.kind == "group"], [(GROUP_ID, self._readers)])
+        self.doubts.compare("readers without a group", [one.title for one in cards if one.kind == "consumer"], [])

@@ -1,0 +1,74 @@
+"""Visits every view and dialog of a window, and reads the texts that they show."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from unittest.mock import patch
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QAction, QPainter
+from PySide6.QtWidgets import QApplication, QComboBox, QDialog, QFileDialog, QHeaderView, QLineEdit, QTabBar, QWidget
+
+from kafkalab.ui.model.links import Link
+from tests.support.window.live_window import LiveWindow
+
+PROPERTIES = ("text", "title", "windowTitle", "toolTip", "statusTip", "placeholderText", "accessibleName", "specialValueText")
+
+
+def tour(live: LiveWindow, links: Iterable[Link]) -> Iterator[tuple[str, QWidget]]:
+    """Show each link, each dialog that an action offers for it, and each tab of each view. Yields a name and the window or dialog."""
+    opened = {"go.palette"}  # No dialog: it would stay over the views.
+    for link in links:
+        live.context.show_link(link)
+        yield f"link-{link.kind.value}", live.window
+        live.context.registry.refresh()
+        for one in list(live.context.registry):
+            if one.id not in opened and live.context.registry[one.id].isEnabled() and live.context.registry[one.id].text().endswith("…"):
+                opened.add(one.id)
+                live.context.registry[one.id].trigger()
+                for dialog in live.window.findChildren(QDialog):
+                    if dialog.isVisible():
+                        if not isinstance(dialog, QFileDialog):
+                            yield f"dialog-{one.id}", dialog
+                        dialog.reject()
+    for page, tabs in live.window.stage.tabs.items():
+        for tab in tabs:
+            live.context.show_page(page, tab)
+            yield f"view-{page}-{tab}", live.window
+
+
+def _parts(root: QWidget) -> list[QWidget | QAction]:
+    return [*root.findChildren(QWidget), *root.findChildren(QAction)]
+
+
+def written_texts(root: QWidget) -> set[str]:
+    """The labels, tips, headers, choices and screen reader's names in a window, without what is typed into fields."""
+    QApplication.processEvents()
+    texts = []
+    # Qt's translation of its file dialog has gaps, which differ between versions.
+    of_qt = {one for dialog in root.findChildren(QFileDialog) for one in _parts(dialog)}
+    for one in {root, *_parts(root)} - of_qt:
+        texts += [one.property(name) for name in PROPERTIES if not (name == "text" and isinstance(one, QLineEdit))]
+        if isinstance(one, QComboBox):
+            texts += map(one.itemText, range(one.count()))
+        elif isinstance(one, QTabBar):
+            texts += map(one.tabText, range(one.count()))
+        elif isinstance(one, QHeaderView) and one.orientation() is Qt.Orientation.Horizontal:
+            for role in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.ToolTipRole):
+                texts += (one.model().headerData(section, one.orientation(), role) for section in range(one.count()))
+    return {text for text in texts if isinstance(text, str)}
+
+
+@contextmanager
+def painted_texts() -> Iterator[set[str]]:
+    """Collects the texts that our own code paints meanwhile, also into cached pictures."""
+    texts: set[str] = set()
+    draw = QPainter.drawText
+
+    def record(painter: QPainter, *arguments: object) -> object:
+        texts.update(one for one in arguments if isinstance(one, str))
+        return draw(painter, *arguments)
+
+    with patch.object(QPainter, "drawText", record):
+        yield texts

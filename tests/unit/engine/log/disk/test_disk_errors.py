@@ -1,0 +1,63 @@
+"""Which errors say that a disk is broken, and which say something of one file or of this moment only."""
+
+from __future__ import annotations
+
+import errno
+
+import pytest
+
+from kafkalab.engine.log.disk.disk_errors import is_of_disk, is_temporary, lacks_descriptor
+
+
+def there() -> None:
+    """The log directory can be read."""
+
+
+def gone() -> None:
+    raise FileNotFoundError(errno.ENOENT, "No such file or directory")
+
+
+def unreadable() -> None:
+    raise OSError(errno.EIO, "Input/output error")
+
+
+def unreadable_now() -> None:
+    raise OSError(errno.EMFILE, "Too many open files")
+
+
+def on_windows(number: int, winerror: int) -> OSError:
+    error = OSError(number, "as Windows says it")
+    error.winerror = winerror  # type: ignore[attr-defined,unused-ignore]
+    return error
+
+
+@pytest.mark.parametrize("number", [errno.EIO, errno.ENOSPC, errno.EROFS, errno.ENODEV, errno.ESTALE])
+def test_a_disk_that_refuses_is_broken_whatever_its_directory_looks_like(number: int) -> None:
+    assert is_of_disk(OSError(number, "no"), there)
+    assert not is_temporary(OSError(number, "no"))
+
+
+@pytest.mark.parametrize("number", [errno.EMFILE, errno.ENFILE, errno.EBUSY, errno.ENAMETOOLONG, errno.EINVAL, errno.EEXIST, errno.EISDIR])
+def test_a_bad_name_and_a_busy_system_say_nothing_of_the_disk(number: int) -> None:
+    assert not is_of_disk(OSError(number, "no"), gone)
+
+
+@pytest.mark.parametrize("number", [errno.ENOENT, errno.EACCES, errno.EPERM, errno.ENOTDIR])
+def test_what_is_not_there_or_not_allowed_depends_on_the_log_directory(number: int) -> None:
+    error = OSError(number, "no")
+    assert not is_of_disk(error, there)
+    assert is_of_disk(error, gone)
+    assert is_of_disk(error, unreadable)
+    assert not is_of_disk(error, unreadable_now)
+
+
+def test_descriptors_may_be_there_a_moment_later() -> None:
+    assert lacks_descriptor(OSError(errno.EMFILE, "no")) and is_temporary(OSError(errno.EMFILE, "no"))
+    assert not lacks_descriptor(OSError(errno.EBUSY, "no")) and is_temporary(OSError(errno.EBUSY, "no"))
+
+
+def test_windows_numbers_say_more_than_those_of_c() -> None:
+    sharing_violation, write_protected = on_windows(errno.EACCES, 32), on_windows(errno.EACCES, 19)
+    assert is_temporary(sharing_violation) and not is_of_disk(sharing_violation, there)
+    assert is_of_disk(write_protected, there) and not is_temporary(write_protected)
+    assert not is_of_disk(on_windows(errno.EINVAL, 123), there), "a name that cannot be"
