@@ -1,6 +1,7 @@
 """The syntax of ``--env-file``: a ``.env`` file, or the lines under ``environment:`` in a compose file.
 
-python-dotenv reads quotes, escapes and comments. Its own expansion of variables knows only some of Compose's forms.
+python-dotenv reads the quotes, escapes and comments of each statement. It tells neither line numbers nor errors, and its own
+expansion of variables knows only some of Compose's forms.
 """
 
 from __future__ import annotations
@@ -9,11 +10,11 @@ import io
 import logging
 import re
 from collections import ChainMap
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
-from dotenv.parser import parse_stream
+from dotenv import dotenv_values
 
 from kafkalab.cli.yaml_lines import NAME, as_dotenv
 from kafkalab.engine.common.config import ConfigError, Property
@@ -24,6 +25,15 @@ _log = logging.getLogger(__name__)
 SIZE_MAX_BYTES: Final = 1 << 20
 _WHOLE_COMPOSE_FILE: Final = re.compile(r"^[ \t]*(?:services|image):", re.MULTILINE)
 _NESTED_DEFAULT: Final = re.compile(r"(?<!\$)\$\{\w+:?[-+?][^{}]*\$\{")
+_STATEMENT: Final = re.compile(
+    rf"""
+    (?:export[^\S\n]+)?+(?:{NAME}|'{NAME}')[^\S\n]*+
+    (?:=[^\S\n]*+(?:"(?:[^"\\]|\\[\s\S])*+"|(?P<single>')(?:[^'\\]|\\[\s\S])*+'|(?!["']).*))?
+    [^\S\n]*+(?:\#.*)?$
+    """,
+    re.MULTILINE | re.VERBOSE,
+)
+_GAP: Final = re.compile(r"(?:\s|(?:export[^\S\n]+)?#.*)*+")
 _REFERENCE: Final = re.compile(
     r"\$(?:\$|(?P<bare>[A-Za-z_]\w*)|\{(?P<name>[A-Za-z_]\w*)(?:(?P<colon>:?)(?P<sign>[-+?])(?P<word>[^{}]*))?\})"
 )
@@ -39,22 +49,31 @@ def read_variables(path: Path, environment: Mapping[str, str]) -> list[Property]
         raise ConfigError("", None, f"{path} is a compose file. Give a file with only the lines under the broker's environment:.")
     found: list[Property] = []
     above: dict[str, str] = {}
-    for name, value, (original, line_number), is_wrong in parse_stream(io.StringIO(as_dotenv(text, path))):
-        line_number += original[: len(original) - len(original.lstrip())].count("\n")
-        place = f"{path}, line {line_number}"
-        if is_wrong or (name is not None and not re.fullmatch(NAME, name)):
-            # The line is not shown: it may hold a password.
-            raise ConfigError("", None, f"{place}: expected NAME=VALUE. A quote may be left open, or text may follow the closing one.")
-        if name is None or (value is None and name not in environment):
+    for line_number, statement in _statements(as_dotenv(text, path), path):
+        ((name, value),) = dotenv_values(stream=io.StringIO(statement[0]), interpolate=False).items()
+        if value is None and name not in environment:
             continue
         if value is None:
             value = environment[name]
-        elif not original.partition("=")[2].lstrip().startswith("'") or "${" in value:
+        elif not statement["single"] or "${" in value:
             # Single quotes keep a dollar sign in a .env file, unless ${…} shows that a variable is meant.
-            value = _expanded(value, ChainMap(dict(environment), above), place)
+            value = _expanded(value, ChainMap(dict(environment), above), f"{path}, line {line_number}")
         above[name] = value
         found.append(Property(name, value, line_number))
     return found
+
+
+def _statements(text: str, path: Path) -> Iterator[tuple[int, re.Match[str]]]:
+    """Each ``NAME`` or ``NAME=VALUE`` with the number of its first line."""
+    start, end, line_number = 0, 0, 1
+    while (gap := _GAP.match(text, end)) and gap.end() < len(text):
+        line_number += text.count("\n", start, gap.end())
+        if (statement := _STATEMENT.match(text, gap.end())) is None:
+            # The line is not shown: it may hold a password.
+            reason = "expected NAME=VALUE. A quote may be left open, or text may follow the closing one."
+            raise ConfigError("", None, f"{path}, line {line_number}: {reason}")
+        yield line_number, statement
+        start, end = statement.span()
 
 
 def _text_of(path: Path) -> str:
