@@ -9,6 +9,7 @@ from typing import Final
 import platformdirs
 
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.saved.library import Library
 
 NAME: Final = "kafkalab"
 
@@ -33,3 +34,8 @@ def folder_of(options: ClusterOptions) -> Path:
 def settings_path() -> Path:
     """The file with the window's settings."""
     return Path(platformdirs.user_config_dir(NAME, appauthor=False)) / "window.ini"
+
+
+def library_beside(settings_file: Path) -> Library:
+    """The saved clusters that belong to the window's settings."""
+    return Library(settings_file.parent / "saved-clusters", default_data_dir())

@@ -17,7 +17,7 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QApplication
 
 from kafkalab.app.own_session import DesktopApp
-from kafkalab.app.places import NAME, default_data_dir, settings_path
+from kafkalab.app.places import NAME, library_beside, settings_path
 from kafkalab.app.second_start import with_free_folder
 from kafkalab.app.session import Session
 from kafkalab.engine.cluster.options import ClusterOptions
@@ -142,7 +142,7 @@ def run(
     apply_language(app, WindowSettings(settings).text("language", SYSTEM))
     # The client library logs every lost connection. The window shows those with their real cause.
     logging.getLogger("librdkafka").setLevel(logging.CRITICAL)
-    library = Library(path.parent / "saved-clusters", default_data_dir())
+    library = library_beside(path)
     if isinstance(options, Attachment):
         entry = library.of_address(options.address, is_read_only=options.is_read_only, properties_file=options.properties_file)
     elif (free := with_free_folder(app, options or ClusterOptions(), settings)) is not None:

@@ -14,6 +14,7 @@ Target amd64-unicode
 !endif
 !include MUI2.nsh
 !include FileFunc.nsh
+!include Sections.nsh
 !include TextFunc.nsh
 !include WordFunc.nsh
 !include x64.nsh
@@ -26,6 +27,7 @@ Target amd64-unicode
 !define EXIT_RUNNING 3
 !define EXIT_NOT_WRITTEN 4
 !define EXIT_FOREIGN_FOLDER 5
+!define EXIT_CLUSTERS_LEFT 6
 
 Var HasMadeFolder
 
@@ -333,6 +335,7 @@ Section "un.KafkaLab"
   ${EndIf}
   Call un.RefuseWhileRunning
   SetOutPath "$TEMP"
+  Call un.DeleteClustersIfAsked
   !insertmacro ForEachLine "$INSTDIR\${LIST}" un.RemoveFile
   Delete "$INSTDIR\${LIST}"
   RMDir "$INSTDIR"
@@ -344,11 +347,8 @@ Section "un.KafkaLab"
   ${EndIf}
 SectionEnd
 
-; What the program keeps there by itself. Clusters and exports that the user has put beside that stay.
-Section /o "un.Clusters and settings"
-  RMDir /r "${DATA}\cluster"
-  RMDir /r "${DATA}\clusters"
-  RMDir /r "${DATA}\saved-clusters"
+; The clusters are gone by now. Files that the user has put there stay, with the folders that hold them.
+Section /o "un.Clusters and settings" DATA_SECTION
   Delete "${DATA}\window.ini"
   Delete "${DATA}\saved-items.json"
   Delete "${DATA}\Logs\kafkalab.log"
@@ -356,3 +356,23 @@ Section /o "un.Clusters and settings"
   RMDir "${DATA}\Logs"
   RMDir "${DATA}"
 SectionEnd
+
+; Only the program can tell a cluster's files from others. With -B Python writes no compiled modules, which the list would lack.
+Function un.DeleteClustersIfAsked
+  ${IfNotThen} ${SectionIsSelected} ${DATA_SECTION} ${|} Return ${|}
+  nsExec::ExecToLog '"$INSTDIR\python\python.exe" -I -B -m kafkalab.app.remove_data --delete-clusters'
+  Pop $0
+  ${If} $0 != 0
+    SetErrorLevel ${EXIT_CLUSTERS_LEFT}
+    MessageBox MB_ICONEXCLAMATION "Some clusters could not be deleted. They stay in ${DATA}." /SD IDOK
+  ${EndIf}
+FunctionEnd
+
+Function un.onInit
+  ${GetParameters} $0
+  ClearErrors
+  ${GetOptions} $0 "/DELETEDATA" $1
+  ${IfNot} ${Errors}
+    !insertmacro SelectSection ${DATA_SECTION}
+  ${EndIf}
+FunctionEnd

@@ -437,6 +437,7 @@ def try_program(*, is_short: bool) -> None:
     import_all(program)
     try_cluster(setup, program)
     if is_short:
+        try_setup.remove_with_data(program)
         return
     simulate(program)
     with Screen() as screen:
@@ -449,6 +450,9 @@ def try_program(*, is_short: bool) -> None:
     try_window(program, wine.FOLDER / "window.png")
     update(setup, program)
     uninstall(program)
+    require(Program(setup, "/S").end(UPDATE_TIMEOUT_S) == 0, "the setup failed after the program had been removed")
+    wine.adapt_numpy(program / "python")
+    try_setup.remove_with_data(program)
 
 
 def main(arguments: list[str]) -> None:

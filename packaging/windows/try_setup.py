@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
@@ -13,6 +14,7 @@ from windows.wine import Program
 
 FOREIGN_FOLDER: Final = 5
 """The exit status of the setup and the uninstaller."""
+CLUSTERS_LEFT: Final = 6
 COMMON: Final = ("KafkaLab.exe", "bin/kafkalab.exe", "licenses/kafkalab/LICENSE", "python/Lib/os.py", f"{PACKAGES}kafkalab/version.py")
 OLD: Final = dict.fromkeys((*COMMON, "bin/kafka-topics.sh", f"{PACKAGES}lark/parsers/earley.pyc"), "old")
 NEW: Final = dict.fromkeys((*COMMON, "bin/kafka-newer.sh"), "new")
@@ -33,6 +35,20 @@ USERS: Final = {
     f"{PACKAGES}six.py": "the user's",
     f"{PACKAGES}six-1.0.dist-info/RECORD": "six.py,,\nsix-1.0.dist-info/RECORD,,\n",
 }
+USERS_DATA: Final = dict.fromkeys(
+    ("export.csv", "cluster/notes.txt", "cluster/broker-1/메모.txt", "clusters/mine/plan.txt", "saved-clusters/notes.txt"), "the user's"
+)
+MAKE_CLUSTERS: Final = """
+from kafkalab import Lab
+from kafkalab.app.places import library_beside, settings_path
+from kafkalab.engine.cluster.options import ClusterOptions
+
+library = library_beside(settings_path())
+for folder in (library.default_folder, library.create("Second", ClusterOptions(), "").folder):
+    with Lab(data_dir=folder) as lab:
+        lab.create_topic("doomed")
+settings_path().touch()
+"""
 
 
 def run() -> None:
@@ -56,6 +72,38 @@ def run() -> None:
 
     _update_and_remove(new, _write(wine.DRIVE_C / "Unlisted", UNLISTED))
     done("they did so too in an installation that had no list of its files")
+
+    folder = wine.DRIVE_C / "Broken"
+    require(_set_up(new, folder) == 0, "a new folder was refused")
+    data = _write(_data_folder(), {**USERS_DATA, "window.ini": "ours"})
+    status = _remove_with_data(folder)
+    require(status == CLUSTERS_LEFT, f"the uninstaller without a Python ended with {status}")
+    _require_only(data, USERS_DATA)
+    shutil.rmtree(data)
+    done("asked to delete the data, an uninstaller whose program does not start deleted only the settings")
+
+
+def remove_with_data(program: Path) -> None:
+    """The uninstaller of the real program, with the box "Clusters and settings" ticked, leaves the user's files and no cluster."""
+    script = _write(wine.DRIVE_C, {"make_clusters.py": MAKE_CLUSTERS}) / "make_clusters.py"
+    python = Program(program / "python" / "python.exe", wine.windows_path(script))
+    require(python.end() == 0, f"no clusters were made: {python.said[-10:]}")
+    data = _write(_data_folder(), USERS_DATA)
+    require(len(list(data.rglob("cluster.json"))) >= 2, f"the clusters are not in {data}")
+    status = _remove_with_data(program)
+    require(status == 0 and not (program / "KafkaLab.exe").exists(), f"the uninstaller ended with {status}")
+    _require_only(data, USERS_DATA)
+    done("the program was removed with its clusters and settings, and the user's files among them stayed")
+
+
+def _data_folder() -> Path:
+    (local,) = (path for path in wine.DRIVE_C.glob("users/*/AppData/Local") if path.parts[-3] != "Public")
+    return local / "kafkalab"
+
+
+def _remove_with_data(folder: Path) -> int:
+    # Told its folder the uninstaller works where it is, and its status can be had.
+    return Program(folder / "uninstall.exe", "/S", "/DELETEDATA", f"_?={wine.windows_path(folder)}").end()
 
 
 def _update_and_remove(setup: Path, folder: Path) -> None:

@@ -81,6 +81,7 @@ class Library:
     def __init__(self, directory: Path, default_folder: Path) -> None:
         self._directory = directory
         self.default_folder: Final = default_folder
+        self._folders = default_folder.parent / "clusters"
 
     def read(self) -> tuple[list[SavedCluster], list[str]]:
         """All clusters, the default one first and the others by name; and a message for each file that cannot be read."""
@@ -178,6 +179,21 @@ class Library:
         self._path(entry).unlink(missing_ok=True)
         return is_left
 
+    def delete_all(self) -> list[str]:
+        """Forget all clusters, and delete those in folders that KafkaLab has chosen. Returns a message for each that had to stay."""
+        entries, problems = self.read()
+        for entry in entries:
+            try:
+                self.delete(entry, with_files=self.has_made(entry))
+            except HostError as e:
+                problems.append(str(e))
+            except OSError as e:
+                problems.append(f"{e.filename}: {e.strerror}")
+        for folder in (self._directory, self._folders):
+            with suppress(OSError):  # It has other files, or is not there.
+                folder.rmdir()
+        return problems
+
     def note_opened(self, entry: SavedCluster) -> None:
         """Remember that a cluster was opened, and with which options.
 
@@ -221,7 +237,7 @@ class Library:
         return SavedCluster(key=key, name=name, options=replace(options, data_dir=self._folder_for(key)), preset=preset)
 
     def _folder_for(self, key: str) -> Path:
-        return self.default_folder.parent / "clusters" / key
+        return self._folders / key
 
     def _path(self, entry: SavedCluster) -> Path:
         return self._directory / f"{entry.key}.json"

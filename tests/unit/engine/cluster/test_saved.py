@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from kafkalab import Lab
+from kafkalab.app import places, remove_data
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.plan.layout import remembered_plan
@@ -69,6 +70,36 @@ def test_deleting_keeps_all_files_of_others(library: Library, folder: Path) -> N
         (folder / name).write_text("mine")
     assert library.delete(library.of_folder(folder), with_files=True)
     assert _files(folder) == others
+
+
+def test_the_uninstaller_deletes_only_what_kafkalab_made(
+    folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    data = tmp_path / "data"
+    monkeypatch.setattr(places, "default_data_dir", lambda: data / "cluster")
+    monkeypatch.setattr(remove_data, "settings_path", lambda: data / "window.ini")
+    library, chosen = places.library_beside(data / "window.ini"), _files(folder)
+    shutil.copytree(folder, library.default_folder)
+    library.attach("Elsewhere", "127.0.0.1:1", is_read_only=True)
+    mine = library.save(library.of_folder(folder))
+    busy, _ = (library.duplicate(mine, name) for name in ("Busy", "Idle"))
+    others = {"cluster/notes.txt", "cluster/broker-1/dir-1/dir-0/dump.log", "clusters/plan.txt", "saved-clusters/notes.txt"}
+    for name in others:
+        (data / name).write_text("mine")
+    before = _files(data)
+    assert remove_data.main([]) == 2 and _files(data) == before
+
+    assert busy.folder is not None
+    lock = DirLock(busy.folder)
+    assert remove_data.main([remove_data.CONSENT]) == 1 and "is in use by process" in capsys.readouterr().err
+    lock.release()
+    assert _files(data) == others | {name for name in before if busy.key in name}
+
+    assert remove_data.main([remove_data.CONSENT]) == 0
+    assert (_files(data), _files(folder)) == (others, chosen)
+    for name in ("clusters/plan.txt", "saved-clusters/notes.txt"):
+        (data / name).unlink()
+    assert library.delete_all() == [] and list(data.iterdir()) == [library.default_folder]
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="links need a privilege")

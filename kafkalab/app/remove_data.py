@@ -1,0 +1,25 @@
+"""Deletes the window's clusters. The Windows uninstaller runs it, if its user asks for that, before the program's files go."""
+
+from __future__ import annotations
+
+import sys
+from typing import Final
+
+from kafkalab.app.places import library_beside, settings_path
+
+CONSENT: Final = "--delete-clusters"
+"""Without this argument nothing is deleted."""
+
+
+def main(arguments: list[str]) -> int:
+    """The exit status: 1 if a cluster could not be deleted, 2 for other arguments."""
+    if arguments != [CONSENT]:
+        sys.stderr.write(f"This deletes the clusters of KafkaLab's window for good. To go on, give {CONSENT}.\n")
+        return 2
+    problems = library_beside(settings_path()).delete_all()
+    sys.stderr.writelines(f"{problem}\n" for problem in problems)
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
