@@ -10,6 +10,8 @@ from contextlib import suppress
 from queue import SimpleQueue
 from typing import Final
 
+from kafkalab.engine.server.affinity import use_all_cores
+
 Work = Callable[[], None]
 Done = Callable[[OSError | None], None]
 
@@ -55,6 +57,7 @@ class DiskWorker:
                 thread.join(max(0.0, deadline - time.monotonic()))
 
     def _run(self) -> None:
+        use_all_cores()
         while (task := self._queue.get()) is not None:
             work, done = task
             error: OSError | None = None

@@ -27,6 +27,7 @@ from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
 from kafkalab.engine.log.disk.storage import Storage
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 from kafkalab.engine.raft.quorum_state_store import FileQuorumStateStore, QuorumStateStore
+from kafkalab.engine.server.affinity import CoreAffinity
 from kafkalab.engine.server.descriptors import descriptors_of_process
 from kafkalab.engine.server.disk_worker import DiskWorker
 from kafkalab.engine.server.loop_clock import LoopClock
@@ -124,11 +125,11 @@ def _has_long_paths() -> bool:
 
 def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop) -> Machine:
     """The machine that this process runs on."""
-    neighbour = Neighbour(spec.data_dir)
     disk_worker = DiskWorker(loop, f"kafkalab-disk-{spec.node_id}")
     give_free_memory_back()
     descriptors = descriptors_of_process()
     storage = FaultyStorage(faults=spec.disk_faults, open_files=descriptors.open_files, background=disk_worker, wait=time.sleep)
+    neighbour = Neighbour(spec.data_dir, CoreAffinity(loop), lambda: storage.appended_bytes)
     return Machine(
         clock=LoopClock(loop, spec.clock_offset_ms, neighbour.report_traffic),
         rng=SystemRandom(),

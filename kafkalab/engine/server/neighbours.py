@@ -3,32 +3,48 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 from pathlib import Path
 from time import monotonic
 from typing import Final
+
+from kafkalab.engine.server.affinity import CoreAffinity
 
 BUSY_S: Final = 0.25
 """A node is busy while its reports of traffic are at most this far apart."""
 SERVING_S: Final = 1.0
 """A node that was busy still counts as serving for this long: it reports no traffic while it takes over leaderships."""
+SMALL_REQUESTS_BYTES_MAX: Final = 2 * 1024 * 1024
+"""A node that appends more between two reports has large batches, which other cores can copy at the same time."""
 
 _busy_at: Final[dict[Path, float]] = {}
 """By the node's folder. Each node writes its own entry; readers work on a copy."""
 
 
 class Neighbour:
-    """One node among those of the process."""
+    """One node among those of the process.
 
-    def __init__(self, folder: Path) -> None:
+    :param appended_bytes: returns how much the node has appended to its logs so far.
+    """
+
+    def __init__(self, folder: Path, affinity: CoreAffinity, appended_bytes: Callable[[], int]) -> None:
         self._folder = folder
+        self._affinity = affinity
+        self._appended_bytes = appended_bytes
+        self._reported_bytes = 0
         self._reported_at = -math.inf
 
     def report_traffic(self) -> None:
         """The node has waited for some dozens of requests since its last report."""
-        now = monotonic()
-        if now - self._reported_at <= BUSY_S:
+        now, appended_bytes = monotonic(), self._appended_bytes()
+        is_busy = now - self._reported_at <= BUSY_S
+        if is_busy:
             _busy_at[self._folder] = now
-        self._reported_at = now
+        if is_busy and appended_bytes - self._reported_bytes <= SMALL_REQUESTS_BYTES_MAX and self.are_others_serving():
+            self._affinity.join_others()
+        else:
+            self._affinity.leave()
+        self._reported_at, self._reported_bytes = now, appended_bytes
 
     def are_others_serving(self) -> bool:
         """Whether another node of this process is busy with requests."""

@@ -120,6 +120,8 @@ class FaultyStorage(FileStorage):
 
     def make_dirs(self, path: Path) -> None:
         self.faults.check_read(path)
+        if os.path.isdir(path):
+            return
         missing = list(takewhile(lambda parent: not os.path.exists(parent), (path, *path.parents)))
         if missing:
             self.faults.check_change(path)

@@ -27,6 +27,7 @@ RETRY_WAIT_S: Final = 0.02
 """All retries together take half a second: long enough for a virus scanner to close a file."""
 PAGE_BYTES: Final = 4_096
 """A write of up to one page at the start of a file is not torn by a kill or by a full disk."""
+READ_BYTES: Final = 65_536
 
 _Arguments = ParamSpec("_Arguments")
 _Result = TypeVar("_Result")
@@ -160,6 +161,7 @@ class OpenableFile:
             return
         self.recently_used = True
         total = len(head) + len(body)
+        self._storage.appended_bytes += total
         written = os.writev(fd, (head, body)) if _HAS_WRITEV else os.write(fd, head + body)
         if written != total:
             # After a signal the rest can be written. On a full disk that raises the error.
@@ -275,6 +277,7 @@ class FileStorage:
         background: Background | None = None,
         wait: Callable[[float], None] | None = None,
     ) -> None:
+        self.appended_bytes = 0
         self._background = background
         self._wait = wait
         self._budget = open_files or OpenFilesBudget()
@@ -534,9 +537,18 @@ def _write_file(path: Path | str, content: bytes, flags: int) -> int:
 
 
 def _read_file(path: Path) -> bytes:
-    # A start reads thousands of small files. Without a buffer that is faster than Path.read_bytes.
-    with open(path, "rb", buffering=0) as file:
-        return file.readall()
+    # A start reads thousands of small files. Path.read_bytes would make twice as many system calls.
+    fd = os.open(path, os.O_RDONLY | getattr(os, "O_BINARY", 0))
+    try:
+        parts = []
+        while part := os.read(fd, READ_BYTES):
+            parts.append(part)
+        return b"".join(parts)
+    except OSError as error:
+        error.filename = str(path)
+        raise
+    finally:
+        os.close(fd)
 
 
 def _sync_and_close(syncs: Sequence[tuple[Callable[[int], None], int]]) -> None:

@@ -47,7 +47,7 @@ def test_a_node_knows_whether_others_are_serving(monkeypatch: pytest.MonkeyPatch
     clock = MagicMock(return_value=0.0)
     monkeypatch.setattr(neighbours, "monotonic", clock)
     monkeypatch.setattr(neighbours, "_busy_at", {})
-    busy, idle = Neighbour(Path("1")), Neighbour(Path("2"))
+    busy, idle = Neighbour(Path("1"), MagicMock(), int), Neighbour(Path("2"), MagicMock(), int)
     busy.report_traffic()
     assert not idle.are_others_serving()
     busy.report_traffic()
