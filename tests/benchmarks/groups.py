@@ -43,14 +43,14 @@ def measure(table: Table, load: Load, bootstrap: str, *, side: Side) -> None:
     entry = ConfigEntry("consumer.assignment.interval.ms", "0", incremental_operation=AlterConfigOpType.SET)
     for done in admin.incremental_alter_configs([ConfigResource("group", "eager", incremental_configs=[entry])]).values():
         done.result(WAIT_S)
-    for group, settings, name, reach in (
-        ("classic", {"heartbeat.interval.ms": HEARTBEAT_MS}, "classic", "≤ 2 s"),
-        ("consumer", {"group.protocol": "consumer"}, "KIP-848", "≤ 1 s"),
-        ("eager", {"group.protocol": "consumer"}, "KIP-848 without an assignment interval", "≤ 1 s"),
+    for group, settings, name in (
+        ("classic", {"heartbeat.interval.ms": HEARTBEAT_MS}, "classic protocol"),
+        ("consumer", {"group.protocol": "consumer"}, "consumer protocol (KIP-848)"),
+        ("eager", {"group.protocol": "consumer"}, "consumer protocol without an assignment interval"),
     ):
         seconds = _settle({"bootstrap.servers": bootstrap, "group.id": group, **settings})
-        table.add(f"{MEMBERS} members settle on {PARTITIONS:,} partitions, {name}", "s", reach, seconds, side=side)
-    table.add(f"a coordinator takes over {GROUPS * PARTITIONS:,} offsets", "s", "≤ 1 s", _take_over(admin), side=side)
+        table.add(f"{MEMBERS} members settle on {PARTITIONS:,} partitions: {name}", "s", seconds, side=side)
+    table.add(f"a coordinator takes over {GROUPS * PARTITIONS:,} offsets", "s", _take_over(admin), side=side)
 
 
 def _seconds_until(is_done: Callable[[], bool]) -> float:

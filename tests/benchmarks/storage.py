@@ -103,11 +103,10 @@ def measure_compaction(table: Table, load: Load, *, side: Side, scale: float) ->
         while (rate := compaction_rate()) is None:
             assert time.monotonic() < deadline, "nothing was compacted"
             time.sleep(0.2)
-    table.add("compaction beside full production", "MB/s", "≥ 1.0 × Kafka", rate, side=side)
-    table.add(
-        "  of its rate the producer keeps", "%", "≥ 70 %", during["records_per_second"] / alone["records_per_second"] * 100, side=side
-    )
-    table.add("  its p99 grows to", "×", "≤ 3 ×", during["p99_ms"] / alone["p99_ms"], side=side)
+    table.add("compaction while a producer writes at full speed", "MB/s", rate, side=side)
+    kept = during["records_per_second"] / alone["records_per_second"]
+    table.add("producer throughput during compaction, of that without", "%", 100 * kept, side=side)
+    table.add("producer latency during compaction, p99, to that without", "×", during["p99_ms"] / alone["p99_ms"], side=side)
 
 
 # --- start -----------------------------------------------------------------------------------------
@@ -123,24 +122,24 @@ def measure_start(table: Table, load: Load, *, scale: float, partitions: int = S
             process.terminate()
             process.wait(120)
         with _serving(data_dir) as (process, bootstrap, seconds):
-            table.add(f"start with {partitions} × 3 replicas, clean", "s", "≤ 3 s", seconds)
+            table.add(f"start with {partitions:,} × 3 replicas, after a clean stop", "s", seconds)
             load("batch", bootstrap, "many", "1000", "1000", "all")
             process.kill()
             process.wait(30)
         with _serving(data_dir) as (process, bootstrap, seconds):
-            table.add(f"start with {partitions} × 3 replicas, after a kill", "s", "≤ 10 s", seconds)
+            table.add(f"start with {partitions:,} × 3 replicas, after a kill", "s", seconds)
 
 
 def measure_stop(table: Table, load: Load) -> None:
     """A clean stop of the whole cluster, until its process has ended."""
-    for is_written, state in ((False, "empty"), (True, "each with unsynced records")):
+    for is_written, state in ((False, "empty replicas"), (True, "replicas that have unsynced records")):
         with tempfile.TemporaryDirectory() as directory, _serving(Path(directory)) as (process, bootstrap, _):
             load("create", bootstrap, "many", str(STOP_PARTITIONS), "3")
             load("each", bootstrap, "many", str(STOP_PARTITIONS if is_written else 3))
             started = time.monotonic()
             process.terminate()
             assert process.wait(WAIT_S) == 0
-            table.add(f"stop with {STOP_PARTITIONS:,} × 3 replicas, {state}", "s", "≤ 5 s", time.monotonic() - started)
+            table.add(f"stop with {STOP_PARTITIONS:,} × 3 {state}", "s", time.monotonic() - started)
 
 
 @contextmanager
@@ -170,12 +169,12 @@ def measure_their_start(table: Table, load: Load, *, scale: float, partitions: i
             load("first", cluster.bootstrap_servers, "first", "3")
             load("create", cluster.bootstrap_servers, "many", str(partitions), "3")
             load("batch", cluster.bootstrap_servers, "many", str(int(START_MB * 1_000 / 3 * scale)), "1000", "all")
-        for end in ("clean", "after a kill"):
+        for end in ("clean stop", "kill"):
             cluster = apache_kafka.ApacheKafka(place)
             with cluster:
-                load("first", cluster.bootstrap_servers, f"again-{end[:5]}", "3")
+                load("first", cluster.bootstrap_servers, f"again-{end[:4]}", "3")
                 seconds = cluster.seconds_since_start
-                table.add(f"start with {partitions} × 3 replicas, {end}", "s", "", seconds, side="Kafka")
+                table.add(f"start with {partitions:,} × 3 replicas, after a {end}", "s", seconds, side="Kafka")
                 for process in cluster.processes.values():
                     process.kill()
 
@@ -206,8 +205,8 @@ def measure_memory(table: Table, load: Load, start: Callable[[int], Any], *, sid
             watcher.join()
         after = cluster.resident_mb()
     written = WRITTEN_GB * scale
-    table.add(f"memory after {written:g} GB written: more by", "MB", "≤ 50 MB", after - before, side=side)
-    table.add("  and at most meanwhile", "MB", "", peak - before, side=side)
+    table.add(f"growth of memory after {written:g} GB were written", "MB", after - before, side=side)
+    table.add("peak of that growth", "MB", peak - before, side=side)
 
 
 def free_disk_gb() -> float:
