@@ -52,7 +52,7 @@ def _find_kafka_node(folder: Path) -> ClusterPlan | None:
 class DesktopApp(Session):
     """Starts the cluster and the sample traffic, and offers another start when one fails."""
 
-    _cluster_ended = Signal(str)
+    _cluster_ended = Signal(object)  # A signal of str would drop the template of the reason.
 
     def __init__(self, app: QApplication, switcher: Switcher, settings: QSettings, process: ChildProcess | None = None) -> None:
         options, reader, cluster = switcher.current.options, DeferredReader(), ClusterModel()
@@ -128,7 +128,7 @@ class DesktopApp(Session):
         offered = self._start_again if self.host.may_start else None
         if offered is not None:
             self.window.apply(self.cluster.nothing_started())
-        self.window.tell(str(failure), error=True, action=offered)
+        self.window.tell(tr_message(str(failure)), error=True, action=offered)
 
     def _tell_end(self, why: str) -> None:
         if self._closing is None and self.host.may_start:

@@ -10,12 +10,11 @@ import logging
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
-from functools import cache, lru_cache
 from pathlib import Path
 from string import Formatter
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.texts import Translatable, translatable
 from kafkalab.ui.resources import resources_dir
 
 __all__ = ["tr", "trn", "tr_message", "translatable", "LANGUAGES", "SYSTEM", "chosen_language", "current_language", "use_language"]
@@ -25,13 +24,6 @@ _log = logging.getLogger(__name__)
 ENGLISH: Final = "en"
 SYSTEM: Final = "system"
 """The preference that leaves the choice to the operating system."""
-WINDOW_SOURCES: Final = ("kafkalab/ui/", "kafkalab/app", "kafkalab/engine/telemetry/wording/")
-"""The source files that translate their own texts. Texts of all others reach the window as finished English messages."""
-NESTED_FIELDS: Final = frozenset({"reason", "link", "party", "other_party"})
-"""Placeholders of a message whose value is a message itself. Other values may be the user's names, which must not change."""
-_ANY_VALUE: Final = ".{0,1000}?"
-_NODE: Final = r"(?:\S+ )?-?\d+"
-"""``2`` or ``broker 2``, so that "Restart {node_id}" does not match every sentence that begins with its verb."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +44,6 @@ LANGUAGES: Final[Mapping[str, Language]] = {
 _language = ENGLISH
 _forms: dict[tuple[str, str], list[str]] = {}
 """The translations by English text and meaning: one text, or one for each plural form."""
-_message_templates: set[str] = set()
 
 
 def tr(text: str, meaning: str = "") -> str:
@@ -74,42 +65,17 @@ def trn(singular: str, plural: str, n: int, /, **values: object) -> str:
     return template.format(n=f"{n:,}".replace(",", "\u2009"), **values)
 
 
-@lru_cache(maxsize=1024)
 def tr_message(message: str) -> str:
-    """Translate a finished message that was made from a :func:`translatable` template below the window, or in another process.
+    """A message from below the window, or from another process, in the user's language.
 
-    Any other message, such as a broker's, is returned unchanged.
+    Its template is translated, and so are those of its values. A message without one, such as a broker's, is returned unchanged.
     """
-    if not _forms or (message, "") in _forms:
-        return tr(message)
-    # An event with several causes lists them.
-    parts = re.split(", (?:and )?", message)
-    if len(parts) > 1 and all(tr_message(part) != part for part in parts):
-        return ", ".join(map(tr_message, parts))
-    for fixed, pattern, translation in _message_patterns():
-        # The test for fixed text saves compiling hundreds of patterns.
-        if fixed in message and (found := re.fullmatch(pattern, message, re.DOTALL)):
-            values = {name: tr_message(value) if name in NESTED_FIELDS else value for name, value in found.groupdict().items()}
-            # The values are text already, so the template's formats do not apply again.
-            return _with_particles("".join(text + values.get(name or "", "") for text, name, _, _ in Formatter().parse(translation)))
-    return message
-
-
-@cache
-def _message_patterns() -> list[tuple[str, str, str]]:
-    """The longest fixed part, the pattern and the translation of each message with placeholders. The most specific come first."""
-    patterns = []
-    for template in sorted(_message_templates, key=lambda text: (-len(re.sub(r"\{.*?\}", "", text)), text)):
-        fixed, pattern, names = "", "", set()
-        for text, name, _, _ in Formatter().parse(template) if placeholders(template) else ():
-            fixed = max(fixed, text, key=len)
-            pattern += re.escape(text)
-            if name:
-                pattern += f"(?P={name})" if name in names else f"(?P<{name}>{_NODE if name == 'node_id' else _ANY_VALUE})"
-                names.add(name)
-        if names:
-            patterns.append((fixed, pattern, tr(template)))
-    return patterns
+    if not _forms or not isinstance(message, Translatable):
+        return message
+    template = tr(message.template, message.meaning)
+    if message.values is None:
+        return template
+    return template.format(**{name: tr_message(value) if isinstance(value, str) else value for name, value in message.values.items()})
 
 
 def placeholders(text: str) -> frozenset[str]:
@@ -136,9 +102,6 @@ def use_language(code: str) -> None:
     global _language
     _language = code
     _forms.clear()
-    _message_templates.clear()
-    _message_patterns.cache_clear()
-    tr_message.cache_clear()
     if (folder := resources_dir()) is not None:
         for path in sorted((folder / "translations").glob(f"*_{code}.ts")):
             _load(path)
@@ -152,17 +115,13 @@ def _load(path: Path) -> None:
     except (OSError, ElementTree.ParseError) as error:
         _log.warning("the texts of %s stay English: %s", path, error)
         return
-    for context in catalog.iter("context"):
-        is_below_window = not context.findtext("name", "").startswith(WINDOW_SOURCES)
-        for message in context.iter("message"):
-            source, translation = message.findtext("source", ""), message.find("translation")
-            if translation is None or translation.get("type"):
-                continue
-            forms = [form.text or "" for form in list(translation) or [translation]]
-            if all(forms):
-                _forms[source, message.findtext("comment", "")] = [_KoreanTemplate(f) if _OPEN_PARTICLE.search(f) else f for f in forms]
-                if is_below_window:
-                    _message_templates.add(source)
+    for message in catalog.iter("message"):
+        source, translation = message.findtext("source", ""), message.find("translation")
+        if translation is None or translation.get("type"):
+            continue
+        forms = [form.text or "" for form in list(translation) or [translation]]
+        if all(forms):
+            _forms[source, message.findtext("comment", "")] = [_KoreanTemplate(f) if _OPEN_PARTICLE.search(f) else f for f in forms]
 
 
 # --- Korean particles ----------------------------------------------------------------------------------------

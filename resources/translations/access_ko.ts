@@ -2,52 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/engine/cluster/acl_commands.py</name>
-    <message>
-      <source>Add an ACL of {principal}</source>
-      <translation>{principal}의 ACL 추가</translation>
-    </message>
-    <message>
-      <source>Allows or denies a principal an operation on a resource.</source>
-      <translation>주체가 리소스에 수행하는 작업을 허용하거나 거부합니다.</translation>
-    </message>
-    <message>
-      <source>There is no such ACL. All of its parts must match, also the host and the pattern.</source>
-      <translation>해당 ACL이 없습니다. 호스트와 패턴을 포함한 모든 항목이 일치해야 합니다.</translation>
-    </message>
-    <message>
-      <source>Remove an ACL of {principal}</source>
-      <translation>{principal}의 ACL 제거</translation>
-    </message>
-    <message>
-      <source>Removes one ACL. Connected clients are affected at once.</source>
-      <translation>ACL 하나를 제거합니다. 연결된 클라이언트에 즉시 적용됩니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/engine/common/acl_input.py</name>
-    <message>
-      <source>A name in an ACL can have at most 32,767 bytes.</source>
-      <translation>ACL의 이름은 최대 32,767바이트입니다.</translation>
-    </message>
-    <message>
-      <source>Write the principal like User:alice, or User:* for everyone.</source>
-      <translation>주체는 User:alice처럼 입력하세요. 모든 사용자는 User:*입니다.</translation>
-    </message>
-    <message>
-      <source>A star matches all topics only as the whole name. For a prefix, leave it out and make the ACL prefixed.</source>
-      <translation>별표는 이름 전체일 때만 모든 토픽과 일치합니다. 접두사를 쓰려면 별표를 빼고 접두사 ACL로 만드세요.</translation>
-    </message>
-    <message>
-      <source>The host must be one IP address, or * for all: Kafka compares no names or ranges.</source>
-      <translation>호스트는 IP 주소 하나이거나 전체를 뜻하는 *여야 합니다. Kafka는 이름이나 범위를 비교하지 않습니다.</translation>
-    </message>
-    <message>
-      <source>Kafka compares hosts as text. Write this one as {host}.</source>
-      <translation>Kafka는 호스트를 문자열로 비교합니다. {host} 형식으로 입력하세요.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/access/acls_page.py</name>
     <message>
       <source>Principal</source>
@@ -317,19 +271,6 @@
     <message>
       <source>The ACL that denied it has been removed. No ACL allows it yet.</source>
       <translation>이를 거부하던 ACL이 제거되었습니다. 허용하는 ACL은 아직 없습니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/model/client_access.py</name>
-    <message numerus="yes">
-      <source>{n} times, {total} in all, last by {quota}</source>
-      <translation>
-        <numerusform>{n}회, 총 {total}, 마지막 원인 {quota}</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>{limit} per node, set for {entity}</source>
-      <translation>노드당 {limit}, 설정 대상 {entity}</translation>
     </message>
   </context>
 </TS>

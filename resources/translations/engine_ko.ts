@@ -2,6 +2,89 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/engine/broker/apis/alter_partition.py</name>
+    <message>
+      <source>{replicas} caught up</source>
+      <translation>{replicas}이(가) 따라잡음</translation>
+    </message>
+    <message>
+      <source>{replicas} fell behind for {ms} ms</source>
+      <translation>{replicas}이(가) {ms} ms 동안 뒤처짐</translation>
+    </message>
+    <message>
+      <source>the reassignment is complete</source>
+      <translation>재할당 완료</translation>
+    </message>
+    <message>
+      <source>the leader has recovered</source>
+      <translation>리더 복구 완료</translation>
+    </message>
+    <message>
+      <source>replicas {others} and {last}</source>
+      <translation>복제본 {others}, {last}</translation>
+    </message>
+    <message>
+      <source>replica {last}</source>
+      <translation>복제본 {last}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/broker/apis/alter_partition_reassignments.py</name>
+    <message>
+      <source>its replicas were reassigned</source>
+      <translation>복제본 재할당됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/broker/apis/assign_replicas_to_dirs.py</name>
+    <message>
+      <source>broker {broker_id} reported the directories of its replicas</source>
+      <translation>브로커 {broker_id}이(가) 복제본의 디렉터리를 보고함</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/broker/apis/broker_heartbeat.py</name>
+    <message>
+      <source>controlled shutdown</source>
+      <translation>정상 종료</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} lost a log directory</source>
+      <translation>브로커 {broker_id}이(가) 로그 디렉터리를 잃음</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} lost {count} log directories</source>
+      <translation>브로커 {broker_id}이(가) 로그 디렉터리 {count}개를 잃음</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} requested it</source>
+      <translation>브로커 {broker_id}의 요청</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} was unfenced</source>
+      <translation>브로커 {broker_id} 펜싱 해제됨</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} is shutting down</source>
+      <translation>브로커 {broker_id} 종료 중</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} shut down</source>
+      <translation>브로커 {broker_id} 종료됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/broker/apis/broker_registration.py</name>
+    <message>
+      <source>broker {broker_id} registered again</source>
+      <translation>브로커 {broker_id} 다시 등록됨</translation>
+    </message>
+    <message>
+      <source>it registered again</source>
+      <translation>다시 등록됨</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/broker/apis/consumer_group_heartbeat.py</name>
     <message>
       <source>The broker's group.coordinator.rebalance.protocols lacks consumer. Add it, and restart the broker.</source>
@@ -10,6 +93,186 @@
     <message>
       <source>This cluster's folder has group.version=0. To enable the consumer protocol, run: {command}</source>
       <translation>이 클러스터의 폴더는 group.version=0입니다. 컨슈머 프로토콜을 켜려면 다음 명령을 실행하세요: {command}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/broker/apis/elect_leaders.py</name>
+    <message>
+      <source>a preferred election was requested</source>
+      <translation>선호 리더 선출 요청됨</translation>
+    </message>
+    <message>
+      <source>an unclean election was requested</source>
+      <translation>언클린 선출 요청됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/broker/apis/unregister_broker.py</name>
+    <message>
+      <source>broker {broker_id} was unregistered</source>
+      <translation>브로커 {broker_id} 등록 해제됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/broker/topic_creation.py</name>
+    <message>
+      <source>{setting} is {factor}, and the cluster has 1 broker</source>
+      <translation>{setting}은(는) {factor}인데 클러스터의 브로커는 1개</translation>
+    </message>
+    <message>
+      <source>{setting} is {factor}, and the cluster has {count} brokers</source>
+      <translation>{setting}은(는) {factor}인데 클러스터의 브로커는 {count}개</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/client.py</name>
+    <message>
+      <source>There is no topic {topic!r}.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>There is no partition {partition}.</source>
+      <translation>{partition} 파티션이 없습니다.</translation>
+    </message>
+    <message>
+      <source>{partition} has no leader.</source>
+      <translation>{partition}에 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>No success within {seconds} s: {reason}</source>
+      <translation>{seconds}초 안에 성공하지 못했습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>Broker {broker} is not in service.</source>
+      <translation>브로커 {broker}이(가) 서비스 중이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>No broker is running.</source>
+      <translation>실행 중인 브로커가 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/connection.py</name>
+    <message>
+      <source>Nothing listens at {address}. Check the port, and that the broker runs.</source>
+      <translation>{address}에서 수신 중인 프로그램이 없습니다. 포트와 브로커 실행 여부를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>The host of {address} was not found. Check its spelling.</source>
+      <translation>{address}의 호스트를 찾을 수 없습니다. 철자를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{address} did not respond in time.</source>
+      <translation>{address}에서 제시간에 응답하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>{address} closed the connection.</source>
+      <translation>{address}에서 연결을 닫았습니다.</translation>
+    </message>
+    <message>
+      <source>The connection to {address} failed: {reason}</source>
+      <translation>{address} 연결에 실패했습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>The broker at {address} does not support {api}, or only in versions that KafkaLab does not.</source>
+      <translation>{address}의 브로커가 {api} 요청을 지원하지 않거나, KafkaLab이 지원하지 않는 버전만 지원합니다.</translation>
+    </message>
+    <message>
+      <source>A number or a text does not fit into a {api} request.</source>
+      <translation>숫자나 텍스트가 {api} 요청의 허용 범위를 벗어납니다.</translation>
+    </message>
+    <message>
+      <source>{address} closed the connection. If it needs SASL, set security.protocol and sasl.mechanism.</source>
+      <translation>{address}에서 연결을 닫았습니다. SASL이 필요하다면 security.protocol과 sasl.mechanism을 설정하세요.</translation>
+    </message>
+    <message>
+      <source>{address} hung up during the TLS handshake. If it does not use TLS, change security.protocol.</source>
+      <translation>{address}에서 TLS 핸드셰이크 중에 연결을 끊었습니다. TLS를 사용하지 않는다면 security.protocol을 바꾸세요.</translation>
+    </message>
+    <message>
+      <source>The program at {address} is not a Kafka broker. Check the port.</source>
+      <translation>{address}의 프로그램은 Kafka 브로커가 아닙니다. 포트를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{address} expects TLS. Set security.protocol to SSL or SASL_SSL.</source>
+      <translation>{address}에는 TLS가 필요합니다. security.protocol을 SSL 또는 SASL_SSL로 설정하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/groups.py</name>
+    <message>
+      <source>Group {group} has no member {member}.</source>
+      <translation>{group} 그룹에 {member} 멤버가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Group {group} has members ({error}). Stop its consumers first.</source>
+      <translation>{group} 그룹에 멤버가 있습니다({error}). 먼저 컨슈머를 중지하세요.</translation>
+    </message>
+    <message>
+      <source>There is no group {group} ({error}).</source>
+      <translation>{group} 그룹이 없습니다({error}).</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/metadata.py</name>
+    <message>
+      <source>{text} is not an address. Write host:port, such as localhost:9092.</source>
+      <translation>주소가 아닙니다: {text}. localhost:9092처럼 호스트:포트 형식으로 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/offset_lists.py</name>
+    <message>
+      <source>Line {line} is not topic,partition,offset, such as orders,0,500.</source>
+      <translation>{line}번째 줄이 orders,0,500과 같은 토픽,파티션,오프셋 형식이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>Line {line} gives a second offset for {partition}.</source>
+      <translation>{line}번째 줄에 {partition}의 오프셋이 중복됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/placement.py</name>
+    <message>
+      <source>{replicas} replicas cannot be placed on {brokers} brokers. Change one of the two numbers.</source>
+      <translation>복제본 {replicas}개를 브로커 {brokers}개에 배치할 수 없습니다. 둘 중 하나를 바꾸세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/reassignments.py</name>
+    <message>
+      <source>{partition} needs at least one broker, and each only once.</source>
+      <translation>{partition}에는 브로커가 하나 이상 필요하며 중복될 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Broker {broker} is not in service.</source>
+      <translation>브로커 {broker}이(가) 서비스 중이 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/resets.py</name>
+    <message>
+      <source>Group {group} has no committed offsets. Name a topic.</source>
+      <translation>{group} 그룹에 커밋된 오프셋이 없습니다. 토픽을 지정하세요.</translation>
+    </message>
+    <message>
+      <source>{partition} has no committed offset to shift.</source>
+      <translation>{partition}에는 이동할 커밋된 오프셋이 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/sasl.py</name>
+    <message>
+      <source>The login at {address} failed: {reason}</source>
+      <translation>{address} 로그인에 실패했습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>{address} does not offer {mechanism}. Set sasl.mechanism to one of: {offered}.</source>
+      <translation>{address}에서는 {mechanism} 메커니즘을 제공하지 않습니다. sasl.mechanism을 다음 중 하나로 설정하세요: {offered}.</translation>
+    </message>
+    <message>
+      <source>{address} does not use SASL. Set security.protocol to PLAINTEXT or SSL.</source>
+      <translation>{address}에서는 SASL을 사용하지 않습니다. security.protocol을 PLAINTEXT 또는 SSL로 설정하세요.</translation>
     </message>
   </context>
   <context>
@@ -24,549 +287,226 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/engine/cluster/commands.py</name>
+    <name>kafkalab/engine/client/tls_failures.py</name>
     <message>
-      <source>Create topic {name}</source>
-      <translation>{name} 토픽 생성</translation>
+      <source>The certificate of {address} is for another host. Connect by a name that is in the certificate.</source>
+      <translation>{address}의 인증서는 다른 호스트용입니다. 인증서에 있는 이름으로 연결하세요.</translation>
     </message>
     <message>
-      <source>Empty fields mean the broker's defaults.</source>
-      <translation>비워 둔 항목에는 브로커의 기본값을 사용합니다.</translation>
+      <source>The certificate of {address} is from an unknown authority. Add that authority to ssl.truststore.location.</source>
+      <translation>{address}의 인증서는 알 수 없는 인증 기관에서 발급했습니다. ssl.truststore.location에 그 인증 기관을 추가하세요.</translation>
     </message>
     <message>
-      <source>Change settings of topic {name}</source>
-      <translation>{name} 토픽 설정 변경</translation>
+      <source>The certificate of {address} is signed with SHA-1 or MD5, or has a short key. Unlike Java 17, KafkaLab needs SHA-256 and 2048 bits.</source>
+      <translation>{address}의 인증서가 SHA-1 또는 MD5로 서명되었거나 키가 짧습니다. Java 17과 달리 KafkaLab에는 SHA-256과 2048비트가 필요합니다.</translation>
     </message>
     <message>
-      <source>Takes effect while the topic is in use.</source>
-      <translation>토픽을 사용하는 중에도 적용됩니다.</translation>
+      <source>{address} does not use TLS. Set security.protocol to PLAINTEXT or SASL_PLAINTEXT.</source>
+      <translation>{address}에서는 TLS를 사용하지 않습니다. security.protocol을 PLAINTEXT 또는 SASL_PLAINTEXT로 설정하세요.</translation>
     </message>
     <message>
-      <source>Delete topic {name}</source>
-      <translation>{name} 토픽 삭제</translation>
+      <source>{address} does not accept this client's certificate ({reason}). Check ssl.keystore.location.</source>
+      <translation>{address}에서 이 클라이언트의 인증서를 거부했습니다({reason}). ssl.keystore.location을 확인하세요.</translation>
     </message>
     <message>
-      <source>Also deletes its records and the offsets that groups committed.</source>
-      <translation>레코드와 그룹이 커밋한 오프셋도 삭제합니다.</translation>
+      <source>The TLS handshake with {address} failed: {reason}</source>
+      <translation>{address} TLS 핸드셰이크에 실패했습니다: {reason}</translation>
     </message>
     <message>
-      <source>Makes the first replica the leader, if it is in sync; unclean: any live replica.</source>
-      <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다. 언클린 선출은 살아 있는 아무 복제본이나 선택합니다.</translation>
+      <source>The certificate of {address} is not valid yet. Check the clocks.</source>
+      <translation>{address}의 인증서가 아직 유효하지 않습니다. 시계를 확인하세요.</translation>
     </message>
     <message>
-      <source>New replicas copy the log, then the old ones are removed.</source>
-      <translation>새 복제본이 로그를 복사한 뒤 이전 복제본이 제거됩니다.</translation>
+      <source>The certificate of {address} has expired, or that of its authority. Unlike Java, KafkaLab checks the trust store's dates too.</source>
+      <translation>{address}의 인증서 또는 그 인증 기관의 인증서가 만료되었습니다. Java와 달리 KafkaLab은 트러스트 스토어의 유효 기간도 확인합니다.</translation>
     </message>
     <message>
-      <source>Kill {node_id}</source>
-      <translation>{node_id} 강제 종료</translation>
-    </message>
-    <message>
-      <source>Ends it like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.</source>
-      <translation>SIGKILL처럼 종료합니다. 아무것도 플러시하지 않고 소켓은 리셋됩니다. 재시작하면 복귀합니다.</translation>
-    </message>
-    <message>
-      <source>Stop {node_id}</source>
-      <translation>{node_id} 중지</translation>
-    </message>
-    <message>
-      <source>Controlled shutdown: leadership moves to other brokers first.</source>
-      <translation>정상 종료: 먼저 리더를 다른 브로커로 넘깁니다.</translation>
-    </message>
-    <message>
-      <source>Restart {node_id}</source>
-      <translation>{node_id} 재시작</translation>
-    </message>
-    <message>
-      <source>Starts it with the same address and files, after a controlled shutdown if it is running.</source>
-      <translation>같은 주소와 파일로 시작합니다. 실행 중이면 먼저 정상 종료합니다.</translation>
-    </message>
-    <message>
-      <source>Pause {node_id}</source>
-      <translation>{node_id} 일시 정지</translation>
-    </message>
-    <message>
-      <source>Stops it from answering. Its sockets stay open.</source>
-      <translation>응답을 멈춥니다. 소켓은 열려 있습니다.</translation>
-    </message>
-    <message>
-      <source>Resume {node_id}</source>
-      <translation>{node_id} 재개</translation>
-    </message>
-    <message>
-      <source>Lets a paused node answer again.</source>
-      <translation>일시 정지된 노드가 다시 응답합니다.</translation>
-    </message>
-    <message>
-      <source>Power loss of {node_id}</source>
-      <translation>{node_id} 전원 차단</translation>
-    </message>
-    <message>
-      <source>Kills the node and discards all data that was not synced to disk.</source>
-      <translation>노드를 강제 종료하고 디스크에 동기화되지 않은 데이터를 모두 버립니다.</translation>
-    </message>
-    <message>
-      <source>Kafka spreads the replicas of new topics over racks. A running broker is restarted.</source>
-      <translation>Kafka는 새 토픽의 복제본을 여러 랙(rack)에 분산합니다. 실행 중인 브로커는 재시작됩니다.</translation>
-    </message>
-    <message>
-      <source>Add a broker</source>
-      <translation>브로커 추가</translation>
-    </message>
-    <message>
-      <source>It starts empty, as in Kafka, and gets replicas of new topics and those that are moved to it.</source>
-      <translation>Kafka에서처럼 빈 상태로 시작하며, 새 토픽의 복제본과 옮겨 온 복제본을 받습니다.</translation>
-    </message>
-    <message>
-      <source>Remove {node_id}</source>
-      <translation>{node_id} 제거</translation>
-    </message>
-    <message>
-      <source>Moves its replicas to other brokers, then stops and unregisters it, and deletes its files.</source>
-      <translation>복제본을 다른 브로커로 옮긴 뒤 중지하고, 등록을 해제하고, 파일을 삭제합니다.</translation>
-    </message>
-    <message>
-      <source>Makes writes fail.</source>
-      <translation>쓰기가 실패하게 합니다.</translation>
-    </message>
-    <message>
-      <source>Makes it broken, read-only or missing.</source>
-      <translation>고장, 읽기 전용 또는 사라진 상태로 만듭니다.</translation>
-    </message>
-    <message>
-      <source>Heal the disk of {node_id}</source>
-      <translation>{node_id}의 디스크 복구</translation>
-    </message>
-    <message>
-      <source>Log directories that went offline are used again after a restart.</source>
-      <translation>오프라인이 된 로그 디렉터리는 재시작 후 다시 사용됩니다.</translation>
-    </message>
-    <message>
-      <source>Nothing gets through in either direction. Both ends notice only by timeouts.</source>
-      <translation>양방향 모두 차단됩니다. 양쪽 모두 시간 초과로만 알 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>Nothing gets through in one direction.</source>
-      <translation>한 방향이 차단됩니다.</translation>
-    </message>
-    <message>
-      <source>Data arrives later.</source>
-      <translation>데이터가 늦게 도착합니다.</translation>
-    </message>
-    <message>
-      <source>Lost packets are sent again, as in TCP.</source>
-      <translation>유실된 패킷은 TCP처럼 재전송됩니다.</translation>
-    </message>
-    <message>
-      <source>Limits the bytes per second of each connection.</source>
-      <translation>각 연결의 초당 바이트 수를 제한합니다.</translation>
-    </message>
-    <message>
-      <source>Delivers the data that was held back.</source>
-      <translation>보류된 데이터를 전달합니다.</translation>
-    </message>
-    <message>
-      <source>Only the wall clock jumps, not the timers.</source>
-      <translation>시스템 시각만 바뀌고 타이머는 그대로입니다.</translation>
-    </message>
-    <message>
-      <source>Add a controller</source>
-      <translation>컨트롤러 추가</translation>
-    </message>
-    <message>
-      <source>It becomes a voter once it has caught up. A static quorum becomes a dynamic one (KIP-853).</source>
-      <translation>로그를 따라잡으면 투표자가 됩니다. 정적 쿼럼은 동적 쿼럼으로 바뀝니다(KIP-853).</translation>
-    </message>
-    <message>
-      <source>Removes it from the voters and stops it for good.</source>
-      <translation>투표자에서 제거하고 영구히 중지합니다.</translation>
-    </message>
-    <message>
-      <source>KafkaLab is only a client of this cluster. Nodes, links and disks can be changed in its own clusters.</source>
-      <translation>KafkaLab은 이 클러스터의 클라이언트일 뿐입니다. 노드, 링크, 디스크는 자체 클러스터에서만 변경할 수 있습니다.</translation>
+      <source>{address} requires a client certificate. Set ssl.keystore.location.</source>
+      <translation>{address}에는 클라이언트 인증서가 필요합니다. ssl.keystore.location을 설정하세요.</translation>
     </message>
   </context>
   <context>
-    <name>resources/translations/engine_messages.txt</name>
+    <name>kafkalab/engine/client/topics.py</name>
+    <message>
+      <source>The broker repeats a page of DescribeTopicPartitions.</source>
+      <translation>브로커가 DescribeTopicPartitions의 같은 페이지를 되풀이합니다.</translation>
+    </message>
+    <message>
+      <source>{topic} has {count} partitions, and Kafka can only add more.</source>
+      <translation>{topic} 토픽의 파티션은 {count}개이며, Kafka에서는 늘릴 수만 있습니다.</translation>
+    </message>
+    <message>
+      <source>The offset for {partition} must be from 0 to {end}, its high watermark.</source>
+      <translation>{partition}의 오프셋은 0부터 하이 워터마크인 {end}까지여야 합니다.</translation>
+    </message>
+    <message>
+      <source>Records of {topic} can only be deleted while its cleanup.policy includes delete.</source>
+      <translation>{topic} 토픽의 레코드는 cleanup.policy에 delete가 있을 때만 삭제할 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/client/transport.py</name>
+    <message>
+      <source>The request was cancelled.</source>
+      <translation>요청이 취소되었습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/acl_commands.py</name>
+    <message>
+      <source>Adding an ACL</source>
+      <translation>ACL 추가</translation>
+    </message>
+    <message>
+      <source>Add an ACL of {principal}</source>
+      <translation>{principal}의 ACL 추가</translation>
+    </message>
+    <message>
+      <source>Add an ACL</source>
+      <translation>ACL 추가</translation>
+    </message>
+    <message>
+      <source>Allows or denies a principal an operation on a resource.</source>
+      <translation>주체가 리소스에 수행하는 작업을 허용하거나 거부합니다.</translation>
+    </message>
+    <message>
+      <source>Removing an ACL</source>
+      <translation>ACL 제거</translation>
+    </message>
+    <message>
+      <source>There is no such ACL. All of its parts must match, also the host and the pattern.</source>
+      <translation>해당 ACL이 없습니다. 호스트와 패턴을 포함한 모든 항목이 일치해야 합니다.</translation>
+    </message>
+    <message>
+      <source>Remove an ACL of {principal}</source>
+      <translation>{principal}의 ACL 제거</translation>
+    </message>
+    <message>
+      <source>Remove an ACL</source>
+      <translation>ACL 제거</translation>
+    </message>
+    <message>
+      <source>Removes one ACL. Connected clients are affected at once.</source>
+      <translation>ACL 하나를 제거합니다. 연결된 클라이언트에 즉시 적용됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/admin.py</name>
+    <message>
+      <source>Creating topic {topic!r}</source>
+      <translation>{topic} 토픽 생성</translation>
+    </message>
+    <message>
+      <source>Looking at topic {topic!r}</source>
+      <translation>{topic} 토픽 조회</translation>
+    </message>
+    <message>
+      <source>There is no topic {topic!r}.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Deleting topic {topic!r}</source>
+      <translation>{topic} 토픽 삭제</translation>
+    </message>
+    <message>
+      <source>Changing topic {topic!r}</source>
+      <translation>{topic} 토픽 변경</translation>
+    </message>
+    <message>
+      <source>{what} was accepted, but some brokers had not applied it after {seconds:g} s.</source>
+      <translation>{what} 요청이 접수되었지만 {seconds:g}초가 지나도 적용하지 않은 브로커가 있습니다.</translation>
+    </message>
+    <message>
+      <source>Electing leaders</source>
+      <translation>리더 선출</translation>
+    </message>
+    <message>
+      <source>Moving {topic}-{partition}</source>
+      <translation>{topic}-{partition} 이동</translation>
+    </message>
+    <message>
+      <source>Writing to topic {topic!r}</source>
+      <translation>{topic} 토픽에 쓰기</translation>
+    </message>
+    <message>
+      <source>no broker is running</source>
+      <translation>실행 중인 브로커 없음</translation>
+    </message>
+    <message>
+      <source>{what} did not succeed within {seconds:g} s: {reason}.</source>
+      <translation>{what}에 {seconds:g}초 안에 성공하지 못했습니다: {reason}.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/attached/host.py</name>
+    <message>
+      <source>No broker is running.</source>
+      <translation>실행 중인 브로커가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster answers, but its brokers cannot be reached at their advertised.listeners. {reason}</source>
+      <translation>클러스터는 응답하지만 advertised.listeners의 주소로 브로커에 연결할 수 없습니다. {reason}</translation>
+    </message>
+    <message>
+      <source>This cluster is attached read-only.</source>
+      <translation>이 클러스터는 읽기 전용으로 연결되어 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/attached/sightings.py</name>
+    <message>
+      <source>It has replicas, but the cluster does not list it as in service.</source>
+      <translation>복제본은 있지만 서비스 중인 브로커 목록에 없습니다.</translation>
+    </message>
+    <message>
+      <source>The active controller does not hear from it.</source>
+      <translation>활성 컨트롤러가 이 노드의 요청을 받지 못하고 있습니다.</translation>
+    </message>
+    <message>
+      <source>No active controller answers.</source>
+      <translation>응답하는 활성 컨트롤러가 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/broker_removal.py</name>
+    <message>
+      <source>Node {node} is a controller, and cannot be removed as a broker.</source>
+      <translation>노드 {node}은(는) 컨트롤러이므로 브로커로서 제거할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>It is the only broker. Add another one first.</source>
+      <translation>유일한 브로커입니다. 먼저 다른 브로커를 추가하세요.</translation>
+    </message>
+    <message>
+      <source>{setting} is {value}, so topics could not be created with fewer brokers. Add a broker first.</source>
+      <translation>{setting} 값이 {value}이므로 브로커가 줄면 토픽을 생성할 수 없습니다. 먼저 브로커를 추가하세요.</translation>
+    </message>
+    <message>
+      <source>The quorum has no leader.</source>
+      <translation>쿼럼에 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Replicas are still moving away from broker {node} ({count} left). Remove it again when they have moved.</source>
+      <translation>브로커 {node}의 복제본이 아직 이동 중입니다({count}개 남음). 이동이 끝나면 다시 제거하세요.</translation>
+    </message>
+    <message>
+      <source>Moving the replicas of broker {broker_id}</source>
+      <translation>브로커 {broker_id}의 복제본 이동</translation>
+    </message>
+    <message>
+      <source>Unregistering broker {broker_id}</source>
+      <translation>브로커 {broker_id} 등록 해제</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/command.py</name>
     <message>
       <source>you</source>
       <translation>사용자</translation>
     </message>
     <message>
-      <source>a power cut</source>
-      <translation>전원 차단</translation>
-    </message>
-    <message>
-      <source>signal {number}</source>
-      <translation>시그널 {number}</translation>
-    </message>
-    <message>
-      <source>it ended by itself</source>
-      <translation>스스로 종료됨</translation>
-    </message>
-    <message>
-      <source>no heartbeat for {ms} ms (broker.session.timeout.ms)</source>
-      <translation>{ms} ms 동안 하트비트 없음(broker.session.timeout.ms)</translation>
-    </message>
-    <message>
-      <source>broker {node_id} requested it</source>
-      <translation>브로커 {node_id}의 요청</translation>
-    </message>
-    <message>
-      <source>it registered again</source>
-      <translation>다시 등록됨</translation>
-    </message>
-    <message>
-      <source>{delay} ms late</source>
-      <translation>{delay} ms 지연</translation>
-    </message>
-    <message>
-      <source>{percent} % lost</source>
-      <translation>{percent} % 유실</translation>
-    </message>
-    <message>
-      <source>{rate} bytes/s</source>
-      <translation>{rate} 바이트/초</translation>
-    </message>
-    <message>
-      <source>nothing is wrong</source>
-      <translation>이상 없음</translation>
-    </message>
-    <message>
-      <source>1 partition is only there</source>
-      <translation>파티션 1개가 그곳에만 있음</translation>
-    </message>
-    <message>
-      <source>{count} partitions are only there</source>
-      <translation>파티션 {count}개가 그곳에만 있음</translation>
-    </message>
-    <message>
-      <source>1 partition has no other replica that may lead</source>
-      <translation>파티션 1개에 리더 자격이 있는 다른 복제본 없음</translation>
-    </message>
-    <message>
-      <source>{count} partitions have no other replica that may lead</source>
-      <translation>파티션 {count}개에 리더 자격이 있는 다른 복제본 없음</translation>
-    </message>
-    <message>
-      <source>log directory {directory} failed and the node cannot do without it: {reason}</source>
-      <translation>노드에 꼭 필요한 로그 디렉터리 {directory} 고장: {reason}</translation>
-    </message>
-    <message>
-      <source>replica {node_id} caught up</source>
-      <translation>복제본 {node_id}이(가) 따라잡음</translation>
-    </message>
-    <message>
-      <source>replicas {first} and {last} caught up</source>
-      <translation>복제본 {first}, {last}이(가) 따라잡음</translation>
-    </message>
-    <message>
-      <source>replica {node_id} fell behind for {ms} ms</source>
-      <translation>복제본 {node_id}이(가) {ms} ms 동안 뒤처짐</translation>
-    </message>
-    <message>
-      <source>replicas {first} and {last} fell behind for {ms} ms</source>
-      <translation>복제본 {first}, {last}이(가) {ms} ms 동안 뒤처짐</translation>
-    </message>
-    <message>
-      <source>the reassignment is complete</source>
-      <translation>재할당 완료</translation>
-    </message>
-    <message>
-      <source>the leader has recovered</source>
-      <translation>리더 복구 완료</translation>
-    </message>
-    <message>
-      <source>its replicas were reassigned</source>
-      <translation>복제본 재할당됨</translation>
-    </message>
-    <message>
-      <source>broker {node_id} reported the directories of its replicas</source>
-      <translation>브로커 {node_id}이(가) 복제본의 디렉터리를 보고함</translation>
-    </message>
-    <message>
-      <source>broker {node_id} lost a log directory</source>
-      <translation>브로커 {node_id}이(가) 로그 디렉터리를 잃음</translation>
-    </message>
-    <message>
-      <source>broker {node_id} lost {count} log directories</source>
-      <translation>브로커 {node_id}이(가) 로그 디렉터리 {count}개를 잃음</translation>
-    </message>
-    <message>
-      <source>broker {node_id} was fenced</source>
-      <translation>브로커 {node_id} 펜싱됨</translation>
-    </message>
-    <message>
-      <source>broker {node_id} was unfenced</source>
-      <translation>브로커 {node_id} 펜싱 해제됨</translation>
-    </message>
-    <message>
-      <source>broker {node_id} is shutting down</source>
-      <translation>브로커 {node_id} 종료 중</translation>
-    </message>
-    <message>
-      <source>broker {node_id} shut down</source>
-      <translation>브로커 {node_id} 종료됨</translation>
-    </message>
-    <message>
-      <source>broker {node_id} registered again</source>
-      <translation>브로커 {node_id} 다시 등록됨</translation>
-    </message>
-    <message>
-      <source>broker {node_id} was unregistered</source>
-      <translation>브로커 {node_id} 등록 해제됨</translation>
-    </message>
-    <message>
-      <source>a preferred election was requested</source>
-      <translation>선호 리더 선출 요청됨</translation>
-    </message>
-    <message>
-      <source>an unclean election was requested</source>
-      <translation>언클린 선출 요청됨</translation>
-    </message>
-    <message>
-      <source>an unclean election became allowed</source>
-      <translation>언클린 선출 허용됨</translation>
-    </message>
-    <message>
-      <source>leadership went back to the preferred replica</source>
-      <translation>선호 복제본이 다시 리더가 됨</translation>
-    </message>
-    <message>
-      <source>the topic allows unclean leader election</source>
-      <translation>토픽이 언클린 리더 선출을 허용함</translation>
-    </message>
-    <message>
-      <source>log start offset</source>
-      <translation>로그 시작 오프셋</translation>
-    </message>
-    <message>
-      <source>broker {node_id}, the leader, ended leader epoch {epoch} at offset {offset}</source>
-      <translation>리더인 브로커 {node_id}의 리더 에포크 {epoch}이(가) 오프셋 {offset}에서 끝남</translation>
-    </message>
-    <message>
-      <source>the log of broker {node_id}, the leader, ends at {offset}</source>
-      <translation>리더인 브로커 {node_id}의 로그가 {offset}에서 끝남</translation>
-    </message>
-    <message>
-      <source>the log of broker {node_id}, the leader, starts at {offset}</source>
-      <translation>리더인 브로커 {node_id}의 로그가 {offset}에서 시작함</translation>
-    </message>
-    <message>
-      <source>member {member} joined</source>
-      <translation>멤버 {member} 참여</translation>
-    </message>
-    <message>
-      <source>member {member} joined again</source>
-      <translation>멤버 {member} 재참여</translation>
-    </message>
-    <message>
-      <source>member {member} left</source>
-      <translation>멤버 {member} 탈퇴</translation>
-    </message>
-    <message>
-      <source>member {member} left ({note})</source>
-      <translation>멤버 {member} 탈퇴({note})</translation>
-    </message>
-    <message>
-      <source>member {member} changed its subscription</source>
-      <translation>멤버 {member}의 구독 변경</translation>
-    </message>
-    <message>
-      <source>member {member} came back with the classic protocol</source>
-      <translation>멤버 {member} 복귀(classic 프로토콜)</translation>
-    </message>
-    <message>
-      <source>member {member}: no heartbeat for {span}</source>
-      <translation>멤버 {member}: {span} 동안 하트비트 없음</translation>
-    </message>
-    <message>
-      <source>member {member}: sent no SyncGroup for {span}</source>
-      <translation>멤버 {member}: {span} 동안 SyncGroup 없음</translation>
-    </message>
-    <message>
-      <source>member {member}: did not join again within {span}</source>
-      <translation>멤버 {member}: {span} 안에 재참여하지 않음</translation>
-    </message>
-    <message>
-      <source>member {member}: did not give up its partitions within {span}</source>
-      <translation>멤버 {member}: {span} 안에 파티션을 반납하지 않음</translation>
-    </message>
-    <message>
-      <source>static member {member} came back</source>
-      <translation>정적 멤버 {member} 복귀</translation>
-    </message>
-    <message>
-      <source>static member {member} came back with another protocol</source>
-      <translation>정적 멤버 {member} 복귀(다른 프로토콜)</translation>
-    </message>
-    <message>
-      <source>leader {member} assigned the partitions</source>
-      <translation>리더 {member}의 파티션 할당 완료</translation>
-    </message>
-    <message>
-      <source>leader {member} requested a rebalance</source>
-      <translation>리더 {member}의 리밸런스 요청</translation>
-    </message>
-    <message>
-      <source>{members} did not join in time</source>
-      <translation>{members}: 제때 참여하지 않음</translation>
-    </message>
-    <message>
-      <source>{members} sent no SyncGroup for {span}</source>
-      <translation>{members}: {span} 동안 SyncGroup 없음</translation>
-    </message>
-    <message>
-      <source>every member joined</source>
-      <translation>모든 멤버 참여</translation>
-    </message>
-    <message>
-      <source>every member has its partitions</source>
-      <translation>모든 멤버가 파티션을 받음</translation>
-    </message>
-    <message>
-      <source>the last member is gone</source>
-      <translation>마지막 멤버가 떠남</translation>
-    </message>
-    <message>
-      <source>the group is larger than group.max.size</source>
-      <translation>그룹이 group.max.size보다 큼</translation>
-    </message>
-    <message>
-      <source>the assignment could not be stored ({error})</source>
-      <translation>할당을 저장하지 못함({error})</translation>
-    </message>
-    <message>
-      <source>the target assignment of epoch {epoch} was computed</source>
-      <translation>에포크 {epoch}의 목표 할당 계산됨</translation>
-    </message>
-    <message>
-      <source>the subscribed topics changed</source>
-      <translation>구독 토픽 변경됨</translation>
-    </message>
-    <message>
-      <source>the topics that match a regular expression changed</source>
-      <translation>정규식과 일치하는 토픽 변경됨</translation>
-    </message>
-    <message>
-      <source>replaced by a classic group</source>
-      <translation>classic 그룹으로 대체됨</translation>
-    </message>
-    <message>
-      <source>its offsets expired</source>
-      <translation>오프셋 만료됨</translation>
-    </message>
-    <message>
-      <source>it has neither members nor committed offsets</source>
-      <translation>멤버도 커밋된 오프셋도 없음</translation>
-    </message>
-    <message>
-      <source>controller {node_id} started an election</source>
-      <translation>컨트롤러 {node_id}이(가) 선출을 시작함</translation>
-    </message>
-    <message>
-      <source>controller {node_id} was elected</source>
-      <translation>컨트롤러 {node_id} 선출됨</translation>
-    </message>
-    <message>
-      <source>controller {node_id} was the leader</source>
-      <translation>컨트롤러 {node_id}이(가) 리더였음</translation>
-    </message>
-    <message>
-      <source>controller {node_id} resigned</source>
-      <translation>컨트롤러 {node_id} 사임</translation>
-    </message>
-    <message>
-      <source>controller {node_id} answered no fetch for {ms} ms</source>
-      <translation>컨트롤러 {node_id}이(가) {ms} ms 동안 페치에 응답하지 않음</translation>
-    </message>
-    <message>
-      <source>controllers {ids} voted for it</source>
-      <translation>컨트롤러 {ids} 찬성</translation>
-    </message>
-    <message>
-      <source>controllers {ids} would vote for it</source>
-      <translation>사전 투표에서 컨트롤러 {ids} 찬성</translation>
-    </message>
-    <message>
-      <source>it votes for controller {node_id}</source>
-      <translation>컨트롤러 {node_id}에 투표함</translation>
-    </message>
-    <message>
-      <source>no leader is known</source>
-      <translation>알려진 리더 없음</translation>
-    </message>
-    <message>
-      <source>it resigned in the previous epoch</source>
-      <translation>이전 에포크에서 사임함</translation>
-    </message>
-    <message>
-      <source>its leader is silent</source>
-      <translation>리더 응답 없음</translation>
-    </message>
-    <message>
-      <source>its leader is alive</source>
-      <translation>리더가 살아 있음</translation>
-    </message>
-    <message>
-      <source>its candidacy got no majority</source>
-      <translation>과반 득표 실패</translation>
-    </message>
-    <message>
-      <source>its pre-vote got no majority</source>
-      <translation>사전 투표에서 과반 득표 실패</translation>
-    </message>
-    <message>
-      <source>its pre-vote got no majority in time</source>
-      <translation>사전 투표에서 시간 안에 과반 득표 실패</translation>
-    </message>
-    <message>
-      <source>its pre-vote was rejected</source>
-      <translation>사전 투표 거부됨</translation>
-    </message>
-    <message>
-      <source>a voter does not support pre-votes</source>
-      <translation>사전 투표를 지원하지 않는 투표자가 있음</translation>
-    </message>
-    <message>
-      <source>learned from the vote response of controller {node_id}</source>
-      <translation>컨트롤러 {node_id}의 투표 응답으로 확인</translation>
-    </message>
-    <message>
-      <source>learned from controller {node_id}</source>
-      <translation>컨트롤러 {node_id}을(를) 통해 확인</translation>
-    </message>
-    <message>
-      <source>learned from a fetch response</source>
-      <translation>페치 응답으로 확인</translation>
-    </message>
-    <message>
-      <source>learned from a snapshot response</source>
-      <translation>스냅샷 응답으로 확인</translation>
-    </message>
-    <message>
-      <source>learned from the leader's response</source>
-      <translation>리더의 응답으로 확인</translation>
-    </message>
-    <message>
-      <source>no majority of the controllers fetched for {ms} ms</source>
-      <translation>{ms} ms 동안 페치한 컨트롤러가 과반에 못 미침</translation>
-    </message>
-    <message>
-      <source>it is the only voter</source>
-      <translation>유일한 투표자</translation>
-    </message>
-    <message>
-      <source>it shuts down</source>
-      <translation>종료 중</translation>
-    </message>
-    <message>
-      <source>it was removed from the voters</source>
-      <translation>투표자에서 제거됨</translation>
-    </message>
-    <message>
-      <source>it was not committed, and the log of leader {node_id} differs</source>
-      <translation>커밋되지 않았고 리더 {node_id}의 로그와 다름</translation>
+      <source>clients</source>
+      <translation>클라이언트</translation>
     </message>
     <message>
       <source>from {party} to {other_party}</source>
@@ -577,28 +517,31 @@
       <translation>{party} – {other_party}</translation>
     </message>
     <message>
+      <source>node {id}</source>
+      <translation>노드 {id}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/commands.py</name>
+    <message>
+      <source>a power cut</source>
+      <translation>전원 차단</translation>
+    </message>
+    <message>
       <source>Isolate {party} from {other_party}</source>
       <translation>{party}을(를) {other_party}(으)로부터 격리</translation>
     </message>
     <message>
-      <source>Cut what {party} sends to {other_party}</source>
+      <source>all other nodes</source>
+      <translation>다른 모든 노드</translation>
+    </message>
+    <message>
+      <source>Cut the link from {party} to {other_party}</source>
       <translation>{party} → {other_party} 차단</translation>
     </message>
     <message>
-      <source>Cut what {party} send to {other_party}</source>
-      <translation>{party} → {other_party} 차단</translation>
-    </message>
-    <message>
-      <source>Delay {link} by {ms} ms</source>
-      <translation>{link} {ms} ms 지연</translation>
-    </message>
-    <message>
-      <source>Lose {percent} % {link}</source>
-      <translation>{link} {percent} % 유실</translation>
-    </message>
-    <message>
-      <source>Slow {link} down to {rate} bytes/s</source>
-      <translation>{link} 속도를 {rate} 바이트/초로 제한</translation>
+      <source>Heal all links</source>
+      <translation>모든 링크 복구</translation>
     </message>
     <message>
       <source>Heal the links of {party}</source>
@@ -609,12 +552,12 @@
       <translation>{party} – {other_party} 링크 복구</translation>
     </message>
     <message>
-      <source>Set the clock of {node_id} forward by {seconds} s</source>
-      <translation>{node_id}의 시계를 {seconds}초 앞으로</translation>
+      <source>Set the clock of {node_id} forward by {seconds:g} s</source>
+      <translation>{node_id}의 시계를 {seconds:g}초 앞으로</translation>
     </message>
     <message>
-      <source>Set the clock of {node_id} back by {seconds} s</source>
-      <translation>{node_id}의 시계를 {seconds}초 뒤로</translation>
+      <source>Set the clock of {node_id} back by {seconds:g} s</source>
+      <translation>{node_id}의 시계를 {seconds:g}초 뒤로</translation>
     </message>
     <message>
       <source>Take {node_id} out of its rack</source>
@@ -645,20 +588,20 @@
       <translation>언클린 리더 선출</translation>
     </message>
     <message>
-      <source>Elect any leaders of {topic}</source>
-      <translation>{topic}의 언클린 리더 선출</translation>
-    </message>
-    <message>
-      <source>Elect any leader of {partition}</source>
-      <translation>{partition}의 언클린 리더 선출</translation>
-    </message>
-    <message>
       <source>Elect preferred leaders</source>
       <translation>선호 리더 선출</translation>
     </message>
     <message>
+      <source>Elect any leaders of {topic}</source>
+      <translation>{topic}의 언클린 리더 선출</translation>
+    </message>
+    <message>
       <source>Elect preferred leaders of {topic}</source>
       <translation>{topic}의 선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Elect any leader of {partition}</source>
+      <translation>{partition}의 언클린 리더 선출</translation>
     </message>
     <message>
       <source>Elect the preferred leader of {partition}</source>
@@ -669,136 +612,405 @@
       <translation>{partition} 이동 취소</translation>
     </message>
     <message>
-      <source>Move {topic}-{partition} to {brokers}</source>
-      <translation>{topic}-{partition}을(를) {brokers}(으)로 이동</translation>
+      <source>Move {partition} to {brokers}</source>
+      <translation>{partition}을(를) {brokers}(으)로 이동</translation>
     </message>
     <message>
-      <source>Resume</source>
-      <translation>재개</translation>
+      <source>Topic {topic!r} was created, but some of its partitions had no leader after {seconds:g} s.</source>
+      <translation>{topic} 토픽은 생성되었지만 {seconds:g}초가 지나도 리더가 없는 파티션이 있습니다.</translation>
     </message>
     <message>
-      <source>Power loss</source>
-      <translation>전원 차단</translation>
+      <source>Create topic {name}</source>
+      <translation>{name} 토픽 생성</translation>
     </message>
     <message>
-      <source>Set rack</source>
-      <translation>랙(rack) 지정</translation>
+      <source>Create topic</source>
+      <translation>토픽 생성</translation>
     </message>
     <message>
-      <source>Fill disk</source>
-      <translation>디스크 채우기</translation>
+      <source>Empty fields mean the broker's defaults.</source>
+      <translation>비워 둔 항목에는 브로커의 기본값을 사용합니다.</translation>
     </message>
     <message>
-      <source>Break disk</source>
-      <translation>디스크 고장 내기</translation>
-    </message>
-    <message>
-      <source>Heal the disk</source>
-      <translation>디스크 복구</translation>
-    </message>
-    <message>
-      <source>Cut</source>
-      <translation>차단</translation>
-    </message>
-    <message>
-      <source>Delay</source>
-      <translation>지연</translation>
-    </message>
-    <message>
-      <source>Lose</source>
-      <translation>유실</translation>
-    </message>
-    <message>
-      <source>Slow</source>
-      <translation>속도 제한</translation>
-    </message>
-    <message>
-      <source>Jump clock</source>
-      <translation>시계 변경</translation>
+      <source>Change settings of topic {name}</source>
+      <translation>{name} 토픽 설정 변경</translation>
     </message>
     <message>
       <source>Change settings of topic</source>
       <translation>토픽 설정 변경</translation>
     </message>
     <message>
+      <source>Takes effect while the topic is in use.</source>
+      <translation>토픽을 사용하는 중에도 적용됩니다.</translation>
+    </message>
+    <message>
+      <source>Deleting topic {topic!r} was accepted, but it was still there after {seconds:g} s.</source>
+      <translation>{topic} 토픽 삭제가 접수되었지만 {seconds:g}초가 지나도 남아 있습니다.</translation>
+    </message>
+    <message>
+      <source>Delete topic {name}</source>
+      <translation>{name} 토픽 삭제</translation>
+    </message>
+    <message>
+      <source>Delete topic</source>
+      <translation>토픽 삭제</translation>
+    </message>
+    <message>
+      <source>Also deletes its records and the offsets that groups committed.</source>
+      <translation>레코드와 그룹이 커밋한 오프셋도 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>There is no topic {topic!r}.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message>
       <source>Elect leaders</source>
       <translation>리더 선출</translation>
+    </message>
+    <message>
+      <source>Makes the first replica the leader, if it is in sync; unclean: any live replica.</source>
+      <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다. 언클린 선출은 살아 있는 아무 복제본이나 선택합니다.</translation>
+    </message>
+    <message>
+      <source>Moving {topic}-{partition} was accepted, but it was not done after {seconds:g} s.</source>
+      <translation>{topic}-{partition} 이동이 접수되었지만 {seconds:g}초 안에 끝나지 않았습니다.</translation>
     </message>
     <message>
       <source>Reassign</source>
       <translation>재할당</translation>
     </message>
     <message>
-      <source>Add partitions</source>
-      <translation>파티션 추가</translation>
+      <source>New replicas copy the log, then the old ones are removed.</source>
+      <translation>새 복제본이 로그를 복사한 뒤 이전 복제본이 제거됩니다.</translation>
     </message>
     <message>
-      <source>Delete records</source>
-      <translation>레코드 삭제</translation>
+      <source>Kill {node_id}</source>
+      <translation>{node_id} 강제 종료</translation>
     </message>
     <message>
-      <source>Empty topic</source>
-      <translation>토픽 비우기</translation>
+      <source>Kill</source>
+      <translation>강제 종료</translation>
     </message>
     <message>
-      <source>Move replicas</source>
-      <translation>복제본 이동</translation>
+      <source>Ends it like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.</source>
+      <translation>SIGKILL처럼 종료합니다. 아무것도 플러시하지 않고 소켓은 리셋됩니다. 재시작하면 복귀합니다.</translation>
     </message>
     <message>
-      <source>Propose a plan</source>
-      <translation>계획 제안</translation>
+      <source>Stop {node_id}</source>
+      <translation>{node_id} 중지</translation>
     </message>
     <message>
-      <source>Throttle moves</source>
-      <translation>이동 속도 제한</translation>
+      <source>Stop</source>
+      <translation>중지</translation>
     </message>
     <message>
-      <source>Cancel moves</source>
-      <translation>이동 취소</translation>
+      <source>Controlled shutdown: leadership moves to other brokers first.</source>
+      <translation>정상 종료: 먼저 리더를 다른 브로커로 넘깁니다.</translation>
     </message>
     <message>
-      <source>Reset offsets</source>
-      <translation>오프셋 재설정</translation>
+      <source>Restart {node_id}</source>
+      <translation>{node_id} 재시작</translation>
     </message>
     <message>
-      <source>Set offsets</source>
-      <translation>오프셋 지정</translation>
+      <source>Restart</source>
+      <translation>재시작</translation>
     </message>
     <message>
-      <source>Remove members</source>
-      <translation>멤버 제거</translation>
+      <source>Starts it with the same address and files, after a controlled shutdown if it is running.</source>
+      <translation>같은 주소와 파일로 시작합니다. 실행 중이면 먼저 정상 종료합니다.</translation>
     </message>
     <message>
-      <source>Delete group</source>
-      <translation>그룹 삭제</translation>
+      <source>Pause {node_id}</source>
+      <translation>{node_id} 일시 정지</translation>
     </message>
     <message>
-      <source>Remove an ACL</source>
-      <translation>ACL 제거</translation>
+      <source>Pause</source>
+      <translation>일시 정지</translation>
     </message>
     <message>
-      <source>not started</source>
-      <translation>시작되지 않음</translation>
+      <source>Stops it from answering. Its sockets stay open.</source>
+      <translation>응답을 멈춥니다. 소켓은 열려 있습니다.</translation>
     </message>
     <message>
-      <source>The cluster was not started.</source>
-      <translation>클러스터가 시작되지 않았습니다.</translation>
+      <source>Resume {node_id}</source>
+      <translation>{node_id} 재개</translation>
     </message>
     <message>
-      <source>The cluster was closed.</source>
-      <translation>클러스터가 닫혔습니다.</translation>
+      <source>Resume</source>
+      <translation>재개</translation>
     </message>
     <message>
-      <source>The process of the cluster ended ({reason}).</source>
-      <translation>클러스터 프로세스가 종료되었습니다({reason}).</translation>
+      <source>Lets a paused node answer again.</source>
+      <translation>일시 정지된 노드가 다시 응답합니다.</translation>
     </message>
     <message>
-      <source>The cluster cannot become ready: {reason}.</source>
-      <translation>클러스터를 준비할 수 없습니다: {reason}.</translation>
+      <source>Power loss of {node_id}</source>
+      <translation>{node_id} 전원 차단</translation>
     </message>
     <message>
-      <source>After {seconds} s the cluster is not well: {reason}.</source>
-      <translation>{seconds}초가 지나도 클러스터가 정상이 아닙니다: {reason}.</translation>
+      <source>Power loss</source>
+      <translation>전원 차단</translation>
+    </message>
+    <message>
+      <source>Kills the node and discards all data that was not synced to disk.</source>
+      <translation>노드를 강제 종료하고 디스크에 동기화되지 않은 데이터를 모두 버립니다.</translation>
+    </message>
+    <message>
+      <source>Set rack</source>
+      <translation>랙(rack) 지정</translation>
+    </message>
+    <message>
+      <source>Kafka spreads the replicas of new topics over racks. A running broker is restarted.</source>
+      <translation>Kafka는 새 토픽의 복제본을 여러 랙(rack)에 분산합니다. 실행 중인 브로커는 재시작됩니다.</translation>
+    </message>
+    <message>
+      <source>Add a broker</source>
+      <translation>브로커 추가</translation>
+    </message>
+    <message>
+      <source>It starts empty, as in Kafka, and gets replicas of new topics and those that are moved to it.</source>
+      <translation>Kafka에서처럼 빈 상태로 시작하며, 새 토픽의 복제본과 옮겨 온 복제본을 받습니다.</translation>
+    </message>
+    <message>
+      <source>Remove {node_id}</source>
+      <translation>{node_id} 제거</translation>
+    </message>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
+    </message>
+    <message>
+      <source>Moves its replicas to other brokers, then stops and unregisters it, and deletes its files.</source>
+      <translation>복제본을 다른 브로커로 옮긴 뒤 중지하고, 등록을 해제하고, 파일을 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>Fill disk</source>
+      <translation>디스크 채우기</translation>
+    </message>
+    <message>
+      <source>Makes writes fail.</source>
+      <translation>쓰기가 실패하게 합니다.</translation>
+    </message>
+    <message>
+      <source>To fill a disk, use fill_disk.</source>
+      <translation>디스크를 채우려면 fill_disk를 사용하세요.</translation>
+    </message>
+    <message>
+      <source>Break disk</source>
+      <translation>디스크 고장 내기</translation>
+    </message>
+    <message>
+      <source>Makes it broken, read-only or missing.</source>
+      <translation>고장, 읽기 전용 또는 사라진 상태로 만듭니다.</translation>
+    </message>
+    <message>
+      <source>Heal the disk of {node_id}</source>
+      <translation>{node_id}의 디스크 복구</translation>
+    </message>
+    <message>
+      <source>Heal the disk</source>
+      <translation>디스크 복구</translation>
+    </message>
+    <message>
+      <source>Log directories that went offline are used again after a restart.</source>
+      <translation>오프라인이 된 로그 디렉터리는 재시작 후 다시 사용됩니다.</translation>
+    </message>
+    <message>
+      <source>Isolate</source>
+      <translation>격리</translation>
+    </message>
+    <message>
+      <source>Nothing gets through in either direction. Both ends notice only by timeouts.</source>
+      <translation>양방향 모두 차단됩니다. 양쪽 모두 시간 초과로만 알 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Cut</source>
+      <translation>차단</translation>
+    </message>
+    <message>
+      <source>Nothing gets through in one direction.</source>
+      <translation>한 방향이 차단됩니다.</translation>
+    </message>
+    <message>
+      <source>Delay</source>
+      <translation>지연</translation>
+    </message>
+    <message>
+      <source>Data arrives later.</source>
+      <translation>데이터가 늦게 도착합니다.</translation>
+    </message>
+    <message>
+      <source>Delay {link} by {ms:g} ms</source>
+      <translation>{link} {ms:g} ms 지연</translation>
+    </message>
+    <message>
+      <source>Lose</source>
+      <translation>유실</translation>
+    </message>
+    <message>
+      <source>Lost packets are sent again, as in TCP.</source>
+      <translation>유실된 패킷은 TCP처럼 재전송됩니다.</translation>
+    </message>
+    <message>
+      <source>Lose {percent:g} % {link}</source>
+      <translation>{link} {percent:g} % 유실</translation>
+    </message>
+    <message>
+      <source>Slow</source>
+      <translation>속도 제한</translation>
+    </message>
+    <message>
+      <source>Limits the bytes per second of each connection.</source>
+      <translation>각 연결의 초당 바이트 수를 제한합니다.</translation>
+    </message>
+    <message>
+      <source>Slow {link} down to {rate:.0f} bytes/s</source>
+      <translation>{link} 속도를 {rate:.0f} 바이트/초로 제한</translation>
+    </message>
+    <message>
+      <source>Heal</source>
+      <translation>복구</translation>
+    </message>
+    <message>
+      <source>Delivers the data that was held back.</source>
+      <translation>보류된 데이터를 전달합니다.</translation>
+    </message>
+    <message>
+      <source>Jump clock</source>
+      <translation>시계 변경</translation>
+    </message>
+    <message>
+      <source>Only the wall clock jumps, not the timers.</source>
+      <translation>시스템 시각만 바뀌고 타이머는 그대로입니다.</translation>
+    </message>
+    <message>
+      <source>Add a controller</source>
+      <translation>컨트롤러 추가</translation>
+    </message>
+    <message>
+      <source>It becomes a voter once it has caught up. A static quorum becomes a dynamic one (KIP-853).</source>
+      <translation>로그를 따라잡으면 투표자가 됩니다. 정적 쿼럼은 동적 쿼럼으로 바뀝니다(KIP-853).</translation>
+    </message>
+    <message>
+      <source>Removes it from the voters and stops it for good.</source>
+      <translation>투표자에서 제거하고 영구히 중지합니다.</translation>
+    </message>
+    <message>
+      <source>KafkaLab is only a client of this cluster. Nodes, links and disks can be changed in its own clusters.</source>
+      <translation>KafkaLab은 이 클러스터의 클라이언트일 뿐입니다. 노드, 링크, 디스크는 자체 클러스터에서만 변경할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>There is no order {verb!r}; there are {verbs}.</source>
+      <translation>{verb!r} 명령은 없습니다. 있는 명령: {verbs}.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/data_folder/absent_brokers.py</name>
+    <message>
+      <source>1 partition is only there</source>
+      <translation>파티션 1개가 그곳에만 있음</translation>
+    </message>
+    <message>
+      <source>{count} partitions are only there</source>
+      <translation>파티션 {count}개가 그곳에만 있음</translation>
+    </message>
+    <message>
+      <source>1 partition has no other replica that may lead</source>
+      <translation>파티션 1개에 리더 자격이 있는 다른 복제본 없음</translation>
+    </message>
+    <message>
+      <source>{count} partitions have no other replica that may lead</source>
+      <translation>파티션 {count}개에 리더 자격이 있는 다른 복제본 없음</translation>
+    </message>
+    <message>
+      <source>{first}, and {second}</source>
+      <translation>{first}, {second}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/data_folder/kafka_folder.py</name>
+    <message>
+      <source>holds logs of Apache Kafka, but no meta.properties that names their cluster</source>
+      <translation>Apache Kafka의 로그가 있지만 클러스터를 알려 주는 meta.properties가 없습니다</translation>
+    </message>
+    <message>
+      <source>belongs to broker {node_id} of an Apache Kafka cluster with ZooKeeper, which cannot be started here</source>
+      <translation>여기서 시작할 수 없는 ZooKeeper 기반 Apache Kafka 클러스터의 브로커 {node_id}에 속합니다</translation>
+    </message>
+    <message>
+      <source>{path} does not name a node and a cluster. Repair it or choose another folder.</source>
+      <translation>{path} 파일에 노드와 클러스터가 적혀 있지 않습니다. 파일을 고치거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>is one of several log directories of node {node_id} of Apache Kafka, and the metadata is in another</source>
+      <translation>Apache Kafka 노드 {node_id}의 여러 로그 디렉터리 중 하나이며 메타데이터는 다른 디렉터리에 있습니다</translation>
+    </message>
+    <message>
+      <source>{error}. Repair it or choose another folder.</source>
+      <translation>{error}. 파일을 고치거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>belongs to {role} {node_id} of an Apache Kafka cluster, which does not start without {others}</source>
+      <translation>Apache Kafka 클러스터의 {role} {node_id}에 속하며 {others} 없이는 시작할 수 없습니다</translation>
+    </message>
+    <message>
+      <source>node</source>
+      <translation>노드</translation>
+    </message>
+    <message>
+      <source>broker</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>controller</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>controllers</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>belongs to controller {node_id} of an Apache Kafka cluster; the records are on {brokers}</source>
+      <translation>Apache Kafka 클러스터의 컨트롤러 {node_id}에 속하며 레코드는 {brokers}에 있습니다</translation>
+    </message>
+    <message>
+      <source>brokers</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>is one of {count} log directories of node {node_id} of Apache Kafka, which needs all of them</source>
+      <translation>Apache Kafka 노드 {node_id}의 로그 디렉터리 {count}개 중 하나이며 노드에는 모두가 필요합니다</translation>
+    </message>
+    <message>
+      <source>The data folder {path} {reason}. Start the whole cluster, which is in {parent}.</source>
+      <translation>{path} 데이터 폴더: {reason}. {parent}에 있는 클러스터 전체를 시작하세요.</translation>
+    </message>
+    <message>
+      <source>The data folder {path} {reason}. Look into it with: {command}; or choose another folder.</source>
+      <translation>{path} 데이터 폴더: {reason}. 다른 폴더를 선택하거나 다음 명령으로 내용을 확인하세요: {command}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/errors.py</name>
+    <message>
+      <source>No run of free ports was found near it.</source>
+      <translation>근처에서 연속된 빈 포트를 찾지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Port {port} is free: start with port {port}.</source>
+      <translation>비어 있는 포트 {port}(으)로 시작하세요.</translation>
+    </message>
+    <message>
+      <source>Ports {port} to {last} are free: start with port {port}.</source>
+      <translation>포트 {port}~{last}이(가) 비어 있습니다. 포트 {port}(으)로 시작하세요.</translation>
+    </message>
+    <message>
+      <source>Port {port} is free: give it port {port}.</source>
+      <translation>비어 있는 포트 {port}을(를) 지정하세요.</translation>
+    </message>
+    <message>
+      <source>Ports {port} to {last} are free: give it port {port}.</source>
+      <translation>포트 {port}~{last}이(가) 비어 있습니다. 포트 {port}을(를) 지정하세요.</translation>
     </message>
     <message>
       <source>Port {port} on {host} is in use by another program. {reason}</source>
@@ -809,112 +1021,867 @@
       <translation>다른 프로그램이 {listener} 리스너용인 {host}의 포트 {port}을(를) 사용 중입니다. {reason}</translation>
     </message>
     <message>
-      <source>No run of free ports was found near it.</source>
-      <translation>근처에서 연속된 빈 포트를 찾지 못했습니다.</translation>
+      <source>process {pid}</source>
+      <translation>프로세스 {pid}</translation>
     </message>
     <message>
-      <source>Port {port} is free: start with port {port}.</source>
-      <translation>비어 있는 포트 {port}(으)로 시작하세요.</translation>
+      <source>another process</source>
+      <translation>다른 프로세스</translation>
     </message>
     <message>
-      <source>Port {port} is free: give it port {port}.</source>
-      <translation>비어 있는 포트 {port}을(를) 지정하세요.</translation>
+      <source>The data folder {path} is in use by {holder}. Stop that process or choose another folder.</source>
+      <translation>{holder}이(가) {path} 데이터 폴더를 사용 중입니다. 그 프로세스를 중지하거나 다른 폴더를 선택하세요.</translation>
     </message>
     <message>
-      <source>Ports {port} to {last} are free: start with port {port}.</source>
-      <translation>포트 {port}~{last}이(가) 비어 있습니다. 포트 {port}(으)로 시작하세요.</translation>
+      <source>The data folder {path} is open in a KafkaLab window ({holder}). Show it with: kafkalab app --data-dir {path}; or choose another folder.</source>
+      <translation>{path} 데이터 폴더가 KafkaLab 창({holder})에 열려 있습니다. 다른 폴더를 선택하거나 다음 명령으로 그 창을 여세요: kafkalab app --data-dir {path}</translation>
     </message>
     <message>
-      <source>Ports {port} to {last} are free: give it port {port}.</source>
-      <translation>포트 {port}~{last}이(가) 비어 있습니다. 포트 {port}을(를) 지정하세요.</translation>
+      <source>node {node_id}: {reason}</source>
+      <translation>노드 {node_id}: {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/evacuation.py</name>
+    <message>
+      <source>No running broker has all records of {partition}. Restart its brokers first, or delete the topic.</source>
+      <translation>실행 중인 브로커 중 {partition}의 레코드를 모두 가진 것이 없습니다. 해당 브로커를 재시작하거나 토픽을 삭제하세요.</translation>
     </message>
     <message>
-      <source>No port from {first} to {last} on {host} is free.</source>
-      <translation>{host}의 포트 {first}~{last} 중 빈 포트가 없습니다.</translation>
+      <source>No other broker in service can take the replica of {partition}. Add or restart a broker first.</source>
+      <translation>{partition}의 복제본을 받을 수 있는 다른 브로커가 없습니다. 먼저 브로커를 추가하거나 재시작하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/health.py</name>
+    <message>
+      <source>node</source>
+      <translation>노드</translation>
     </message>
     <message>
-      <source>The data folder {path} is in use by process {pid}. Stop that process or choose another folder.</source>
-      <translation>프로세스 {pid}이(가) {path} 데이터 폴더를 사용 중입니다. 그 프로세스를 중지하거나 다른 폴더를 선택하세요.</translation>
+      <source>no controller leads the quorum (epoch {epoch})</source>
+      <translation>쿼럼을 이끄는 컨트롤러 없음(에포크 {epoch})</translation>
+    </message>
+    <message>
+      <source>no broker is running</source>
+      <translation>실행 중인 브로커 없음</translation>
+    </message>
+    <message>
+      <source>broker</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>brokers</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>controller</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>controllers</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>{left} of {count} {nodes} are left ({reason})</source>
+      <translation>{nodes} {count}개 중 {left}개만 남음({reason})</translation>
+    </message>
+    <message>
+      <source>{role} {node_id} is {state}</source>
+      <translation>{role} {node_id} {state}</translation>
+    </message>
+    <message>
+      <source>broker {node_id} is not registered</source>
+      <translation>브로커 {node_id} 등록되지 않음</translation>
+    </message>
+    <message>
+      <source>broker {node_id} is fenced</source>
+      <translation>브로커 {node_id} 펜싱됨</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} is shutting down</source>
+      <translation>브로커 {broker_id} 종료 중</translation>
+    </message>
+    <message>
+      <source>{topic}-{partition} has no leader</source>
+      <translation>{topic}-{partition}에 리더 없음</translation>
+    </message>
+    <message>
+      <source>{topic}-{partition} has {isr} of {replicas} in sync</source>
+      <translation>{topic}-{partition}의 복제본 {replicas} 중 {isr}만 동기화됨</translation>
+    </message>
+    <message>
+      <source>{names} and {count} more</source>
+      <translation>{names} 외 {count}개</translation>
+    </message>
+    <message>
+      <source>{found} of {expected} partitions are known</source>
+      <translation>파티션 {expected}개 중 {found}개만 확인됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/host.py</name>
+    <message>
+      <source>The cluster was started before.</source>
+      <translation>클러스터가 이미 시작되었습니다.</translation>
+    </message>
+    <message>
+      <source>Broker {node} was started, but is not in service yet. It needs a quorum with a leader.</source>
+      <translation>브로커 {node}을(를) 시작했지만 아직 서비스 중이 아닙니다. 리더가 있는 쿼럼이 필요합니다.</translation>
+    </message>
+    <message>
+      <source>The folder belongs to a single Apache Kafka node and has no place for another node's files.</source>
+      <translation>Apache Kafka 노드 하나의 폴더이므로 다른 노드의 파일을 둘 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} is a {role}; only brokers stand in racks.</source>
+      <translation>노드 {node_id}은(는) {role}입니다. 랙(rack)은 브로커에만 지정할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} is a {role}; only a dedicated controller can leave the quorum.</source>
+      <translation>노드 {node_id}은(는) {role}입니다. 컨트롤러 전용 노드만 쿼럼에서 제거할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster was not started.</source>
+      <translation>클러스터가 시작되지 않았습니다.</translation>
     </message>
     <message>
       <source>The data folder {path} cannot be used: {error}. Change its permissions or choose another folder.</source>
       <translation>{path} 데이터 폴더를 사용할 수 없습니다: {error}. 권한을 바꾸거나 다른 폴더를 선택하세요.</translation>
     </message>
     <message>
+      <source>The keys in {folder} cannot be written: {error}. Change its owner or its permissions.</source>
+      <translation>{folder} 폴더에 키를 쓸 수 없습니다: {error}. 소유자나 권한을 바꾸세요.</translation>
+    </message>
+    <message>
+      <source>its state is unknown</source>
+      <translation>상태를 알 수 없음</translation>
+    </message>
+    <message>
+      <source>The cluster cannot become ready: {reason}.</source>
+      <translation>클러스터를 준비할 수 없습니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>After {seconds:.1f} s the cluster is not healthy: {reason}.</source>
+      <translation>{seconds:.1f}초가 지나도 클러스터가 정상이 아닙니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>Broker {node_id} does not accept connections on {address}.</source>
+      <translation>브로커 {node_id}이(가) {address}에서 연결을 받지 않습니다.</translation>
+    </message>
+    <message>
       <source>The disk of the data folder {path} is full ({size} kB free). Free some space or choose another folder.</source>
       <translation>{path} 데이터 폴더의 디스크가 가득 찼습니다({size} kB 남음). 공간을 확보하거나 다른 폴더를 선택하세요.</translation>
     </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/moves.py</name>
     <message>
-      <source>The cluster in this folder is of a newer KafkaLab: its format is {found}, and this version knows {known}. Update KafkaLab or choose another folder.</source>
-      <translation>더 새로운 KafkaLab에서 만든 클러스터입니다(형식 {found}, 이 버전은 {known}). KafkaLab을 업데이트하거나 다른 폴더를 선택하세요.</translation>
+      <source>The replicas are still moving after {seconds} s. The move goes on; cancel-moves ends it.</source>
+      <translation>{seconds}초가 지났지만 복제본이 아직 이동 중입니다. 이동은 계속되며 cancel-moves로 취소할 수 있습니다.</translation>
     </message>
     <message>
-      <source>{path} is not what KafkaLab wrote there ({error}). Mend it or choose another folder.</source>
-      <translation>{path} 파일이 KafkaLab이 저장한 내용과 다릅니다({error}). 파일을 고치거나 다른 폴더를 선택하세요.</translation>
+      <source>No replicas are moving.</source>
+      <translation>이동 중인 복제본이 없습니다.</translation>
     </message>
     <message>
-      <source>The folder is one node's of Apache Kafka, and has no place for another node's files.</source>
-      <translation>Apache Kafka 노드 하나의 폴더이므로 다른 노드의 파일을 둘 수 없습니다.</translation>
+      <source>A throttle must be at least 1 byte per second.</source>
+      <translation>속도 제한은 초당 1바이트 이상이어야 합니다.</translation>
     </message>
     <message>
-      <source>There are no more than {count} brokers, those that have left among them.</source>
-      <translation>브로커는 제거된 것을 포함해 최대 {count}개입니다.</translation>
+      <source>Broker {broker} hides the rate of its throttle, so it could not be restored. Move without a throttle.</source>
+      <translation>브로커 {broker}에서 속도 제한 값을 알려 주지 않아 나중에 복원할 수 없습니다. 속도 제한 없이 이동하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/nodes/disk_faults.py</name>
+    <message>
+      <source>The kind of a disk fault must be one of {kinds}, not {kind!r}.</source>
+      <translation>디스크 장애의 종류는 {kinds} 중 하나여야 합니다. 입력한 값: {kind!r}</translation>
     </message>
     <message>
-      <source>There are no more than {count} controllers, those that have left among them.</source>
-      <translation>컨트롤러는 제거된 것을 포함해 최대 {count}개입니다.</translation>
+      <source>Node {node_id} has no log directory {directory}; it has 1 to {count}.</source>
+      <translation>노드 {node_id}에는 로그 디렉터리 {directory}이(가) 없습니다. 1~{count}만 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/nodes/link_faults.py</name>
+    <message>
+      <source>A delay must be 0 ms or more, not {ms:g} ± {jitter:g} ms.</source>
+      <translation>지연은 0 ms 이상이어야 합니다. 입력한 값: {ms:g} ± {jitter:g} ms</translation>
+    </message>
+    <message>
+      <source>A probability must be from 0 to 1, not {probability:g}.</source>
+      <translation>확률은 0~1 사이여야 합니다. 입력한 값: {probability:g}</translation>
+    </message>
+    <message>
+      <source>A rate must be at least 1 byte per second, or 0 for no limit, not {rate:g}.</source>
+      <translation>속도는 1 바이트/초 이상이거나 0(제한 없음)이어야 합니다. 입력한 값: {rate:g}</translation>
+    </message>
+    <message>
+      <source>There is no node {node_id}; there are {ids}, and 'clients'.</source>
+      <translation>노드 {node_id}이(가) 없습니다. 있는 노드: {ids}, 그리고 'clients'.</translation>
+    </message>
+    <message>
+      <source>There is no link from {party} to {other_party}: a link has two ends.</source>
+      <translation>{party} → {other_party} 링크는 없습니다. 링크의 양 끝은 서로 달라야 합니다.</translation>
+    </message>
+    <message>
+      <source>cut</source>
+      <translation>차단됨</translation>
+    </message>
+    <message>
+      <source>{delay} ms late</source>
+      <translation>{delay} ms 지연</translation>
+    </message>
+    <message>
+      <source>{percent:g} % lost</source>
+      <translation>{percent:g} % 유실</translation>
+    </message>
+    <message>
+      <source>{rate:g} bytes/s</source>
+      <translation>{rate:g} 바이트/초</translation>
+    </message>
+    <message>
+      <source>nothing is wrong</source>
+      <translation>이상 없음</translation>
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>node {id}</source>
+      <translation>노드 {id}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/nodes/node_supervisor.py</name>
+    <message>
+      <source>new</source>
+      <translation>시작 전</translation>
+    </message>
+    <message>
+      <source>starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>running</source>
+      <translation>실행 중</translation>
+    </message>
+    <message>
+      <source>paused</source>
+      <translation>일시 정지됨</translation>
+    </message>
+    <message>
+      <source>stopping</source>
+      <translation>중지 중</translation>
+    </message>
+    <message>
+      <source>stopped</source>
+      <translation>중지됨</translation>
+    </message>
+    <message>
+      <source>killed</source>
+      <translation>강제 종료됨</translation>
+    </message>
+    <message>
+      <source>crashed</source>
+      <translation>비정상 종료됨</translation>
     </message>
     <message>
       <source>There is no node {node_id}; there are {ids}.</source>
       <translation>노드 {node_id}이(가) 없습니다. 있는 노드: {ids}.</translation>
     </message>
     <message>
-      <source>There is no topic '{topic}'.</source>
-      <translation>{topic} 토픽이 없습니다.</translation>
+      <source>Node {node_id} cannot be started: it is {state}.</source>
+      <translation>노드 {node_id}을(를) 시작할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be started: it is {reason}.</source>
-      <translation>노드 {node_id}을(를) 시작할 수 없습니다. 현재 상태: {reason}.</translation>
+      <source>Node {node_id} cannot be killed: it is {state}.</source>
+      <translation>노드 {node_id}을(를) 강제 종료할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be killed: it is {reason}.</source>
-      <translation>노드 {node_id}을(를) 강제 종료할 수 없습니다. 현재 상태: {reason}.</translation>
+      <source>Node {node_id} cannot be stopped: it is {state}.</source>
+      <translation>노드 {node_id}을(를) 중지할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be stopped: it is {reason}.</source>
-      <translation>노드 {node_id}을(를) 중지할 수 없습니다. 현재 상태: {reason}.</translation>
+      <source>signal {number}</source>
+      <translation>시그널 {number}</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be paused: it is {reason}.</source>
-      <translation>노드 {node_id}을(를) 일시 정지할 수 없습니다. 현재 상태: {reason}.</translation>
+      <source>it ended by itself</source>
+      <translation>스스로 종료됨</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be resumed: it is {reason}.</source>
-      <translation>노드 {node_id}을(를) 재개할 수 없습니다. 현재 상태: {reason}.</translation>
+      <source>Node {node_id} cannot be paused: it is {state}.</source>
+      <translation>노드 {node_id}을(를) 일시 정지할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
     <message>
-      <source>Node {node_id} is a {party}; only brokers stand in racks.</source>
-      <translation>노드 {node_id}은(는) {party}입니다. 랙(rack)은 브로커에만 지정할 수 있습니다.</translation>
+      <source>Node {node_id} cannot be resumed: it is {state}.</source>
+      <translation>노드 {node_id}을(를) 재개할 수 없습니다. 현재 상태: {state}.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/nodes/process_runner.py</name>
+    <message>
+      <source>node {node_id} did not start within {seconds:g} s</source>
+      <translation>노드 {node_id}이(가) {seconds:g}초 안에 시작되지 않음</translation>
     </message>
     <message>
-      <source>Node {node_id} is a {party}; only a node that is nothing but a controller can leave the quorum.</source>
-      <translation>노드 {node_id}은(는) {party}입니다. 컨트롤러 전용 노드만 쿼럼에서 제거할 수 있습니다.</translation>
+      <source>the process of node {node_id} ended</source>
+      <translation>노드 {node_id}의 프로세스가 종료됨</translation>
     </message>
     <message>
-      <source>Controller {node_id} did not catch up with the quorum within {seconds} s.</source>
-      <translation>컨트롤러 {node_id}이(가) {seconds}초 안에 쿼럼을 따라잡지 못했습니다.</translation>
+      <source>its process ended with exit status {status}</source>
+      <translation>프로세스가 종료 코드 {status}(으)로 끝남</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/options.py</name>
+    <message>
+      <source>The isolation was {isolation!r}; it can be 'thread' or 'process'.</source>
+      <translation>격리 방식은 'thread' 또는 'process'여야 합니다. 입력한 값: {isolation!r}</translation>
     </message>
     <message>
-      <source>Topic '{topic}' was created, but within {seconds} s not all of its partitions were led.</source>
-      <translation>{topic} 토픽은 생성되었지만 {seconds}초가 지나도 리더가 없는 파티션이 있습니다.</translation>
+      <source>A secure cluster makes its own keys. Leave out {key}, or start with --no-secure to use yours.</source>
+      <translation>보안 클러스터는 키를 직접 만듭니다. {key} 설정을 빼거나, 자신의 키를 쓰려면 --no-secure로 시작하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/plan/layout.py</name>
+    <message>
+      <source>brokers</source>
+      <translation>브로커</translation>
     </message>
     <message>
-      <source>Deleting topic '{topic}' was accepted, but it was still there after {seconds} s.</source>
-      <translation>{topic} 토픽 삭제가 접수되었지만 {seconds}초가 지나도 남아 있습니다.</translation>
+      <source>controllers</source>
+      <translation>컨트롤러</translation>
     </message>
     <message>
-      <source>Moving {partition} was accepted, but it was not done after {seconds} s.</source>
-      <translation>{partition} 이동이 접수되었지만 {seconds}초 안에 끝나지 않았습니다.</translation>
+      <source>The number of {nodes} was {count}; it can be 1 to {limit}.</source>
+      <translation>{nodes} 수는 1~{limit}개여야 합니다. 입력한 값: {count}</translation>
+    </message>
+    <message>
+      <source>The cluster id was {cluster_id!r}; it can have 1 to 255 letters, digits and ._-+/=. kafkalab random-uuid makes one.</source>
+      <translation>클러스터 ID는 영문자, 숫자, ._-+/= 1~255자여야 합니다. 입력한 값: {cluster_id!r}. kafkalab random-uuid로 만들 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>The number of log directories was {count}; it can be 1 to {limit}.</source>
+      <translation>로그 디렉터리 수는 1~{limit}개여야 합니다. 입력한 값: {count}</translation>
+    </message>
+    <message>
+      <source>The port</source>
+      <translation>포트</translation>
+    </message>
+    <message>
+      <source>The port of listener {name}</source>
+      <translation>{name} 리스너의 포트</translation>
+    </message>
+    <message>
+      <source>{what} was {port}; with {brokers} brokers it can be 0 (any free ports) to {limit}.</source>
+      <translation>브로커가 {brokers}개이면 {what}은(는) 0(임의의 빈 포트)~{limit} 사이여야 합니다. 입력한 값: {port}</translation>
+    </message>
+    <message>
+      <source>The data folder {path} holds cluster {found}, not {asked}. A cluster keeps its id: start it with --cluster-id {found}, or choose another folder.</source>
+      <translation>{path} 데이터 폴더의 클러스터는 {asked}이(가) 아니라 {found}입니다. 클러스터 ID는 바꿀 수 없습니다. --cluster-id {found} 옵션으로 시작하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The brokers {ids} were removed from the cluster in {path}: start it with more brokers.</source>
+      <translation>{path}의 클러스터에서 브로커 {ids}이(가) 제거되었습니다. 브로커 수를 늘려 시작하세요.</translation>
+    </message>
+    <message>
+      <source>A cluster can have at most {count} controllers, including removed ones.</source>
+      <translation>컨트롤러는 제거된 것을 포함해 최대 {count}개입니다.</translation>
+    </message>
+    <message>
+      <source>A cluster can have at most {count} brokers, including removed ones.</source>
+      <translation>브로커는 제거된 것을 포함해 최대 {count}개입니다.</translation>
+    </message>
+    <message>
+      <source>The data folder {path} holds a cluster whose controllers are {found}, not {asked}. A start cannot change its quorum: start it with {count} controllers, {mode}, or choose another folder.</source>
+      <translation>{path} 데이터 폴더에 있는 클러스터의 컨트롤러는 {asked}이(가) 아니라 {found}입니다. 시작할 때는 쿼럼을 바꿀 수 없습니다. 컨트롤러 {count}개({mode})로 시작하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>combined</source>
+      <translation>겸용</translation>
+    </message>
+    <message>
+      <source>not combined</source>
+      <translation>분리</translation>
+    </message>
+    <message>
+      <source>The data folder {path} holds nodes with 1 log directory each, not {asked}. Their data would not be found: start it with 1, or choose another folder.</source>
+      <translation>{path} 데이터 폴더의 노드에는 로그 디렉터리가 {asked}개가 아니라 1개씩 있어 데이터를 찾을 수 없게 됩니다. 1개로 시작하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The data folder {path} holds nodes with {found} log directories each, not {asked}. Their data would not be found: start it with {found} or more, or choose another folder.</source>
+      <translation>{path} 데이터 폴더의 노드에는 로그 디렉터리가 {asked}개가 아니라 {found}개씩 있어 데이터를 찾을 수 없게 됩니다. {found}개 이상으로 시작하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>{path} cannot be read: {error}.</source>
+      <translation>{path}을(를) 읽을 수 없습니다: {error}.</translation>
+    </message>
+    <message>
+      <source>{path} cannot be read: it is not UTF-8.</source>
+      <translation>{path} 파일이 UTF-8이 아니어서 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>{path} is not what KafkaLab wrote there: {reason}. Repair it or choose another folder.</source>
+      <translation>{path} 파일이 KafkaLab이 저장한 내용과 다릅니다({reason}). 파일을 고치거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>it is not valid JSON at line {line}, column {column}</source>
+      <translation>{line}행 {column}열이 올바른 JSON이 아님</translation>
+    </message>
+    <message>
+      <source>the field {name} is missing</source>
+      <translation>{name} 필드 없음</translation>
+    </message>
+    <message>
+      <source>a part of it has the wrong type</source>
+      <translation>일부 값의 타입이 잘못됨</translation>
+    </message>
+    <message>
+      <source>The cluster in this folder was made by a newer KafkaLab: its format is {found}, and this version knows {known}. Update KafkaLab or choose another folder.</source>
+      <translation>더 새로운 KafkaLab에서 만든 클러스터입니다(형식 {found}, 이 버전은 {known}). KafkaLab을 업데이트하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/plan/listeners.py</name>
+    <message>
+      <source>The port was {port}, which is for listener {listener}; listener {other} has it. Choose another one.</source>
+      <translation>{listener} 리스너에 지정한 포트 {port}은(는) {other} 리스너가 사용합니다. 다른 포트를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>--host and --advertised-host are for one listener, and {setting} names {names}: say there what each has.</source>
+      <translation>--host와 --advertised-host는 리스너가 하나일 때만 쓸 수 있는데 {setting}에 {names}이(가) 있습니다. 그 설정에서 각각 지정하세요.</translation>
+    </message>
+    <message>
+      <source>host</source>
+      <translation>호스트</translation>
+    </message>
+    <message>
+      <source>advertised host</source>
+      <translation>광고 호스트</translation>
+    </message>
+    <message>
+      <source>The advertised host was {host!r}, to which no client can connect: name one that they reach.</source>
+      <translation>클라이언트는 광고 호스트 {host!r}에 연결할 수 없습니다. 클라이언트가 접근할 수 있는 호스트를 지정하세요.</translation>
+    </message>
+    <message>
+      <source>The {what} was {host!r}; it can be a name or an address, without a port.</source>
+      <translation>{what}은(는) 포트 없는 이름이나 주소여야 합니다. 입력한 값: {host!r}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/plan/ports.py</name>
+    <message>
+      <source>Brokers listen on addresses and names of this machine: set another with --host, or in listeners.</source>
+      <translation>브로커는 이 컴퓨터의 주소와 이름에서만 수신할 수 있습니다. --host나 listeners로 다른 주소를 지정하세요.</translation>
+    </message>
+    <message>
+      <source>No listener can be opened on {host}: {error}. {advice}</source>
+      <translation>{host}에서 리스너를 열 수 없습니다: {error}. {advice}</translation>
+    </message>
+    <message>
+      <source>No listener can be opened on {host}, port {port}: {error}. {advice}</source>
+      <translation>{host}의 포트 {port}에서 리스너를 열 수 없습니다: {error}. {advice}</translation>
+    </message>
+    <message>
+      <source>No port from {first} to {last} on {host} is free.</source>
+      <translation>{host}의 포트 {first}~{last} 중 빈 포트가 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/processes/child_process.py</name>
+    <message>
+      <source>signal {number}</source>
+      <translation>시그널 {number}</translation>
+    </message>
+    <message>
+      <source>exit status {status}</source>
+      <translation>종료 코드 {status}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/quorum_admin.py</name>
+    <message>
+      <source>Describing the quorum</source>
+      <translation>쿼럼 조회</translation>
+    </message>
+    <message>
+      <source>Raising kraft.version</source>
+      <translation>kraft.version 올리기</translation>
+    </message>
+    <message>
+      <source>Controller {node_id} did not catch up with the quorum within {seconds:g} s.</source>
+      <translation>컨트롤러 {node_id}이(가) {seconds:g}초 안에 쿼럼을 따라잡지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Adding controller {node_id}</source>
+      <translation>컨트롤러 {node_id} 추가</translation>
+    </message>
+    <message>
+      <source>Controller {node_id} is not among the voters {ids}.</source>
+      <translation>컨트롤러 {node_id}은(는) 투표자({ids})가 아닙니다.</translation>
+    </message>
+    <message>
+      <source>Removing controller {node_id}</source>
+      <translation>컨트롤러 {node_id} 제거</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/remote/remote_host.py</name>
+    <message>
+      <source>The cluster was closed.</source>
+      <translation>클러스터가 닫혔습니다.</translation>
+    </message>
+    <message>
+      <source>The process of the cluster ended ({reason}).</source>
+      <translation>클러스터 프로세스가 종료되었습니다({reason}).</translation>
+    </message>
+    <message>
+      <source>The cluster was not started.</source>
+      <translation>클러스터가 시작되지 않았습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/saved/folders.py</name>
+    <message>
+      <source>{path} is a link. Move its files into the cluster's folder first.</source>
+      <translation>{path} 경로는 링크입니다. 먼저 파일을 클러스터 폴더로 옮기세요.</translation>
+    </message>
+    <message>
+      <source>Apache Kafka wrote {folder}. KafkaLab neither copies nor deletes it.</source>
+      <translation>{folder} 폴더는 Apache Kafka가 기록했습니다. KafkaLab은 이를 복사하거나 삭제하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster in {folder} is in use by process {pid}. Stop it first.</source>
+      <translation>{folder}의 클러스터를 프로세스 {pid}이(가) 사용 중입니다. 먼저 중지하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/saved/library.py</name>
+    <message>
+      <source>{path} is not a saved cluster: {reason}. Correct or delete it.</source>
+      <translation>{path} 파일은 저장된 클러스터가 아닙니다: {reason}. 수정하거나 삭제하세요.</translation>
+    </message>
+    <message>
+      <source>Enter a name.</source>
+      <translation>이름을 입력하세요.</translation>
+    </message>
+    <message>
+      <source>A name has at most {count} characters.</source>
+      <translation>이름은 최대 {count}자입니다.</translation>
+    </message>
+    <message>
+      <source>Another cluster is called {name}.</source>
+      <translation>이름이 {name}인 클러스터가 이미 있습니다.</translation>
+    </message>
+    <message>
+      <source>Enter the address of a broker, such as localhost:9092.</source>
+      <translation>localhost:9092와 같은 브로커 주소를 입력하세요.</translation>
+    </message>
+    <message>
+      <source>A listener with TLS or SASL needs a file of client properties.</source>
+      <translation>TLS나 SASL을 사용하는 리스너에는 클라이언트 설정 파일이 필요합니다.</translation>
+    </message>
+    <message>
+      <source>{folder} contains no cluster. Choose a folder with cluster.json, or a log directory of Apache Kafka.</source>
+      <translation>{folder}에 클러스터가 없습니다. cluster.json이 있는 폴더나 Apache Kafka의 로그 디렉터리를 선택하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/saved/presets.py</name>
+    <message>
+      <source>Learn</source>
+      <translation>학습용</translation>
+    </message>
+    <message>
+      <source>Short timeouts and small segments: failovers, retention and compaction take seconds.</source>
+      <translation>짧은 제한 시간과 작은 세그먼트로 장애 조치, 보존, 컴팩션이 몇 초 만에 일어납니다.</translation>
+    </message>
+    <message>
+      <source>Kafka's defaults</source>
+      <translation>Kafka 기본값</translation>
+    </message>
+    <message>
+      <source>Three brokers and three controllers, with every setting as in Apache Kafka.</source>
+      <translation>브로커 3개와 컨트롤러 3개이며 모든 설정이 Apache Kafka와 같습니다.</translation>
+    </message>
+    <message>
+      <source>One node</source>
+      <translation>단일 노드</translation>
+    </message>
+    <message>
+      <source>Broker and controller in one. The lightest cluster to develop against.</source>
+      <translation>브로커와 컨트롤러가 하나입니다. 개발용으로 가장 가볍습니다.</translation>
+    </message>
+    <message>
+      <source>Secure</source>
+      <translation>보안</translation>
+    </message>
+    <message>
+      <source>TLS, users and ACLs. Certificates and passwords are made for you.</source>
+      <translation>TLS, 사용자, ACL을 사용합니다. 인증서와 비밀번호는 자동으로 생성됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/secure/keys.py</name>
+    <message>
+      <source>No certificate can be made for {hosts}: one of them is not a host name.</source>
+      <translation>{hosts} 중에 호스트 이름이 아닌 것이 있어 인증서를 만들 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>{path} cannot be read: {error}. Change its owner or its permissions.</source>
+      <translation>{path}을(를) 읽을 수 없습니다: {error}. 소유자나 권한을 바꾸세요.</translation>
+    </message>
+    <message>
+      <source>The password in {path} can have up to 200 ASCII characters, without blanks, quotes and backslashes.</source>
+      <translation>{path}의 비밀번호는 공백, 따옴표, 역슬래시가 없는 ASCII 문자로 최대 200자입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/secure/setup.py</name>
+    <message>
+      <source>KafkaLab has made no user {user!r}. A secure cluster has {users}.</source>
+      <translation>KafkaLab은 {user!r} 사용자를 만들지 않았습니다. 보안 클러스터의 사용자: {users}.</translation>
+    </message>
+    <message>
+      <source>On the plaintext listener {listener}, nodes are {principal}, which is not in super.users</source>
+      <translation>평문 리스너 {listener}에서 노드는 {principal}인데 super.users에 없습니다</translation>
+    </message>
+    <message>
+      <source>Remove it from listeners and advertised.listeners, so that KafkaLab secures it, or add {principal} to super.users.</source>
+      <translation>KafkaLab이 보호하도록 listeners와 advertised.listeners에서 빼거나 super.users에 {principal}을(를) 추가하세요.</translation>
+    </message>
+    <message>
+      <source>{cause}: {count} controllers could not elect a leader. {advice}</source>
+      <translation>{cause}. 컨트롤러 {count}개가 리더를 선출할 수 없습니다. {advice}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/secure/users.py</name>
+    <message>
+      <source>Creating the users</source>
+      <translation>사용자 생성</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/single_node.py</name>
+    <message>
+      <source>{path} cannot be read: {error}.</source>
+      <translation>{path}을(를) 읽을 수 없습니다: {error}.</translation>
+    </message>
+    <message>
+      <source>Stored node id {stored} doesn't match previous node id {node_id} in {path}. Each node needs log.dirs of its own.</source>
+      <translation>저장된 노드 ID {stored}이(가) {path}의 이전 노드 ID {node_id}과(와) 다릅니다. 노드마다 별도의 log.dirs가 필요합니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/wire_commands.py</name>
+    <message>
+      <source>Adding partitions to {topic!r}</source>
+      <translation>{topic} 토픽에 파티션 추가</translation>
+    </message>
+    <message>
+      <source>Add partitions to {topic}</source>
+      <translation>{topic}에 파티션 추가</translation>
+    </message>
+    <message>
+      <source>Add partitions</source>
+      <translation>파티션 추가</translation>
+    </message>
+    <message>
+      <source>Keys then map to other partitions. Partitions cannot be removed again.</source>
+      <translation>키가 다른 파티션에 배정됩니다. 추가한 파티션은 제거할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Deleting records</source>
+      <translation>레코드 삭제</translation>
+    </message>
+    <message>
+      <source>Delete records</source>
+      <translation>레코드 삭제</translation>
+    </message>
+    <message>
+      <source>Deletes the records before an offset for good.</source>
+      <translation>오프셋 이전의 레코드를 영구히 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>Emptying {topic!r}</source>
+      <translation>{topic} 토픽 비우기</translation>
+    </message>
+    <message>
+      <source>Empty topic {topic}</source>
+      <translation>{topic} 토픽 비우기</translation>
+    </message>
+    <message>
+      <source>Empty topic</source>
+      <translation>토픽 비우기</translation>
+    </message>
+    <message>
+      <source>Deletes all its records for good. Settings and committed offsets stay.</source>
+      <translation>모든 레코드를 영구히 삭제합니다. 설정과 커밋된 오프셋은 유지됩니다.</translation>
+    </message>
+    <message>
+      <source>Moving replicas</source>
+      <translation>복제본 이동</translation>
+    </message>
+    <message>
+      <source>Move replicas</source>
+      <translation>복제본 이동</translation>
+    </message>
+    <message>
+      <source>Moves several partitions, with a throttle that is removed at the end.</source>
+      <translation>여러 파티션을 이동합니다. 속도 제한은 끝나면 해제됩니다.</translation>
+    </message>
+    <message>
+      <source>Proposing a plan</source>
+      <translation>계획 제안</translation>
+    </message>
+    <message>
+      <source>Propose a plan</source>
+      <translation>계획 제안</translation>
+    </message>
+    <message>
+      <source>Spreads replicas and preferred leaders evenly over brokers and racks.</source>
+      <translation>복제본과 선호 리더를 브로커와 랙에 고르게 분산합니다.</translation>
+    </message>
+    <message>
+      <source>Throttling moves</source>
+      <translation>이동 속도 제한</translation>
+    </message>
+    <message>
+      <source>Throttle moves</source>
+      <translation>이동 속도 제한</translation>
+    </message>
+    <message>
+      <source>Changes the rate of the moves in progress, or removes all throttles.</source>
+      <translation>진행 중인 이동의 속도를 바꾸거나 모든 속도 제한을 해제합니다.</translation>
+    </message>
+    <message>
+      <source>Cancelling moves</source>
+      <translation>이동 취소</translation>
+    </message>
+    <message>
+      <source>Cancel moves</source>
+      <translation>이동 취소</translation>
+    </message>
+    <message>
+      <source>The partitions keep the replicas that they had.</source>
+      <translation>파티션이 원래 복제본을 유지합니다.</translation>
+    </message>
+    <message>
+      <source>Give exactly one of: to (earliest or latest), offset, shift, timestamp_ms, seconds_ago.</source>
+      <translation>to(earliest 또는 latest), offset, shift, timestamp_ms, seconds_ago 중 하나만 지정하세요.</translation>
+    </message>
+    <message>
+      <source>Resetting group {group!r}</source>
+      <translation>{group} 그룹 재설정</translation>
+    </message>
+    <message>
+      <source>Reset offsets of {group}</source>
+      <translation>{group} 오프셋 재설정</translation>
+    </message>
+    <message>
+      <source>Reset offsets</source>
+      <translation>오프셋 재설정</translation>
+    </message>
+    <message>
+      <source>Makes a group without members read records again, or skip them.</source>
+      <translation>멤버가 없는 그룹이 레코드를 다시 읽거나 건너뛰게 합니다.</translation>
+    </message>
+    <message>
+      <source>Setting offsets of group {group!r}</source>
+      <translation>{group} 그룹의 오프셋 지정</translation>
+    </message>
+    <message>
+      <source>Set offsets of {group}</source>
+      <translation>{group} 오프셋 지정</translation>
+    </message>
+    <message>
+      <source>Set offsets</source>
+      <translation>오프셋 지정</translation>
+    </message>
+    <message>
+      <source>Commits or deletes single offsets of a group without members.</source>
+      <translation>멤버가 없는 그룹의 개별 오프셋을 커밋하거나 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>Removing members of group {group!r}</source>
+      <translation>{group} 그룹의 멤버 제거</translation>
+    </message>
+    <message>
+      <source>Remove members of {group}</source>
+      <translation>{group} 멤버 제거</translation>
+    </message>
+    <message>
+      <source>Remove members</source>
+      <translation>멤버 제거</translation>
+    </message>
+    <message>
+      <source>Their partitions go to the others at once. A running consumer joins again.</source>
+      <translation>파티션이 즉시 다른 멤버에게 넘어갑니다. 실행 중인 컨슈머는 다시 참여합니다.</translation>
+    </message>
+    <message>
+      <source>Deleting group {group!r}</source>
+      <translation>{group} 그룹 삭제</translation>
+    </message>
+    <message>
+      <source>Delete group {group}</source>
+      <translation>{group} 그룹 삭제</translation>
+    </message>
+    <message>
+      <source>Delete group</source>
+      <translation>그룹 삭제</translation>
+    </message>
+    <message>
+      <source>Deletes a group without members, with its committed offsets.</source>
+      <translation>멤버가 없는 그룹을 커밋된 오프셋과 함께 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>{name}={value} cannot be read. Write it like orders-0={example}.</source>
+      <translation>{name}={value}을(를) 읽을 수 없습니다. orders-0={example}처럼 쓰세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/common/acl_input.py</name>
+    <message>
+      <source>A name in an ACL can have at most 32,767 bytes.</source>
+      <translation>ACL의 이름은 최대 32,767바이트입니다.</translation>
+    </message>
+    <message>
+      <source>Write the principal like User:alice, or User:* for everyone.</source>
+      <translation>주체는 User:alice처럼 입력하세요. 모든 사용자는 User:*입니다.</translation>
+    </message>
+    <message>
+      <source>A star matches all topics only as the whole name. For a prefix, leave it out and make the ACL prefixed.</source>
+      <translation>별표는 이름 전체일 때만 모든 토픽과 일치합니다. 접두사를 쓰려면 별표를 빼고 접두사 ACL로 만드세요.</translation>
+    </message>
+    <message>
+      <source>The host must be one IP address, or * for all: Kafka compares no names or ranges.</source>
+      <translation>호스트는 IP 주소 하나이거나 전체를 뜻하는 *여야 합니다. Kafka는 이름이나 범위를 비교하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Kafka compares hosts as text. Write this one as {host}.</source>
+      <translation>Kafka는 호스트를 문자열로 비교합니다. {host} 형식으로 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/common/topic_names.py</name>
+    <message>
+      <source>Topic name is invalid: it has {length} characters, and the paths of Windows leave room for {limit} below this data folder. Enable long paths in Windows, or choose a folder with a shorter path</source>
+      <translation>토픽 이름이 {length}자인데 이 데이터 폴더 아래의 Windows 경로에는 {limit}자까지만 쓸 수 있습니다. Windows에서 긴 경로를 허용하거나 경로가 더 짧은 폴더를 선택하세요</translation>
+    </message>
+    <message>
+      <source>Topic name is invalid: Windows keeps file names that begin with '{name}' for a device</source>
+      <translation>Windows는 '{name}'(으)로 시작하는 파일 이름을 장치용으로 예약하므로 토픽 이름으로 쓸 수 없습니다</translation>
+    </message>
+    <message>
+      <source>Topic name is invalid: the empty string is not allowed</source>
+      <translation>토픽 이름은 비워 둘 수 없습니다</translation>
     </message>
     <message>
       <source>Topic name is invalid: '{name}' is not allowed</source>
@@ -927,6 +1894,943 @@
     <message>
       <source>Topic name is invalid: '{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'</source>
       <translation>토픽 이름에는 영문자, 숫자, '.', '_', '-'만 쓸 수 있습니다: {name}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/controller/brokers.py</name>
+    <message>
+      <source>broker {broker_id} was fenced</source>
+      <translation>브로커 {broker_id} 펜싱됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/controller/controller.py</name>
+    <message>
+      <source>an unclean election became allowed</source>
+      <translation>언클린 선출 허용됨</translation>
+    </message>
+    <message>
+      <source>no heartbeat for {ms} ms (broker.session.timeout.ms)</source>
+      <translation>{ms} ms 동안 하트비트 없음(broker.session.timeout.ms)</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/controller/periodic.py</name>
+    <message>
+      <source>leadership went back to the preferred replica</source>
+      <translation>선호 복제본이 다시 리더가 됨</translation>
+    </message>
+    <message>
+      <source>the topic allows unclean leader election</source>
+      <translation>토픽이 언클린 리더 선출을 허용함</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/coordinator/group/consumer/classic_members.py</name>
+    <message>
+      <source>member {member} came back with the classic protocol</source>
+      <translation>멤버 {member} 복귀(classic 프로토콜)</translation>
+    </message>
+    <message>
+      <source>sent no SyncGroup for {ms} ms</source>
+      <translation>{ms} ms 동안 SyncGroup을 보내지 않음</translation>
+    </message>
+    <message>
+      <source>member {member} joined</source>
+      <translation>멤버 {member} 참여</translation>
+    </message>
+    <message>
+      <source>member {member} left</source>
+      <translation>멤버 {member} 탈퇴</translation>
+    </message>
+    <message>
+      <source>did not join again within {ms} ms</source>
+      <translation>{ms} ms 안에 다시 참여하지 않음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/coordinator/group/consumer/groups.py</name>
+    <message>
+      <source>replaced by a classic group</source>
+      <translation>classic 그룹으로 대체됨</translation>
+    </message>
+    <message>
+      <source>member {member} joined</source>
+      <translation>멤버 {member} 참여</translation>
+    </message>
+    <message>
+      <source>member {member} changed its subscription</source>
+      <translation>멤버 {member}의 구독 변경</translation>
+    </message>
+    <message>
+      <source>the subscribed topics changed</source>
+      <translation>구독 토픽 변경됨</translation>
+    </message>
+    <message>
+      <source>the topics that match a regular expression changed</source>
+      <translation>정규식과 일치하는 토픽 변경됨</translation>
+    </message>
+    <message>
+      <source>member {member} left</source>
+      <translation>멤버 {member} 탈퇴</translation>
+    </message>
+    <message>
+      <source>no heartbeat for {span}</source>
+      <translation>{span} 동안 하트비트 없음</translation>
+    </message>
+    <message>
+      <source>did not give up its partitions within {span}</source>
+      <translation>{span} 안에 파티션을 반납하지 않음</translation>
+    </message>
+    <message>
+      <source>member {member}: {reason}</source>
+      <translation>멤버 {member}: {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/coordinator/group/consumer/telemetry.py</name>
+    <message>
+      <source>every member has its partitions</source>
+      <translation>모든 멤버가 파티션을 받음</translation>
+    </message>
+    <message>
+      <source>the target assignment of epoch {epoch} was computed</source>
+      <translation>에포크 {epoch}의 목표 할당 계산됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/coordinator/group/rebalance.py</name>
+    <message>
+      <source>{cause} ({note})</source>
+      <translation>{cause}({note})</translation>
+    </message>
+    <message>
+      <source>leader {member} assigned the partitions</source>
+      <translation>리더 {member}의 파티션 할당 완료</translation>
+    </message>
+    <message>
+      <source>the group is larger than group.max.size</source>
+      <translation>그룹이 group.max.size보다 큼</translation>
+    </message>
+    <message>
+      <source>member {member} joined again</source>
+      <translation>멤버 {member} 재참여</translation>
+    </message>
+    <message>
+      <source>leader {member} requested a rebalance</source>
+      <translation>리더 {member}의 리밸런스 요청</translation>
+    </message>
+    <message>
+      <source>member {member} changed its subscription</source>
+      <translation>멤버 {member}의 구독 변경</translation>
+    </message>
+    <message>
+      <source>member {member} joined</source>
+      <translation>멤버 {member} 참여</translation>
+    </message>
+    <message>
+      <source>another process joined with the instance id {instance_id}</source>
+      <translation>다른 프로세스가 인스턴스 ID {instance_id}(으)로 참여</translation>
+    </message>
+    <message>
+      <source>static member {member} came back with another protocol</source>
+      <translation>정적 멤버 {member} 복귀(다른 프로토콜)</translation>
+    </message>
+    <message>
+      <source>static member {member} came back</source>
+      <translation>정적 멤버 {member} 복귀</translation>
+    </message>
+    <message>
+      <source>it did not join again before the rebalance timeout</source>
+      <translation>리밸런스 제한 시간 안에 다시 참여하지 않음</translation>
+    </message>
+    <message>
+      <source>the last member is gone</source>
+      <translation>마지막 멤버가 떠남</translation>
+    </message>
+    <message>
+      <source>{members} did not join in time</source>
+      <translation>{members}: 제때 참여하지 않음</translation>
+    </message>
+    <message>
+      <source>every member joined</source>
+      <translation>모든 멤버 참여</translation>
+    </message>
+    <message>
+      <source>the assignment could not be stored ({error})</source>
+      <translation>할당을 저장하지 못함({error})</translation>
+    </message>
+    <message>
+      <source>no SyncGroup for {span}</source>
+      <translation>{span} 동안 SyncGroup 없음</translation>
+    </message>
+    <message>
+      <source>{members} sent no SyncGroup for {span}</source>
+      <translation>{members}: {span} 동안 SyncGroup 없음</translation>
+    </message>
+    <message>
+      <source>member {member} left</source>
+      <translation>멤버 {member} 탈퇴</translation>
+    </message>
+    <message>
+      <source>it left</source>
+      <translation>나감</translation>
+    </message>
+    <message>
+      <source>no heartbeat for {span}</source>
+      <translation>{span} 동안 하트비트 없음</translation>
+    </message>
+    <message>
+      <source>member {member}: no heartbeat for {span}</source>
+      <translation>멤버 {member}: {span} 동안 하트비트 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/coordinator/group/shard.py</name>
+    <message>
+      <source>its offsets expired</source>
+      <translation>오프셋 만료됨</translation>
+    </message>
+    <message>
+      <source>it has neither members nor committed offsets</source>
+      <translation>멤버도 커밋된 오프셋도 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/log/partition/retention.py</name>
+    <message>
+      <source>log start offset</source>
+      <translation>로그 시작 오프셋</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/election_requests.py</name>
+    <message>
+      <source>controller {node_id} started an election</source>
+      <translation>컨트롤러 {node_id}이(가) 선출을 시작함</translation>
+    </message>
+    <message>
+      <source>it votes for controller {node_id}</source>
+      <translation>컨트롤러 {node_id}에 투표함</translation>
+    </message>
+    <message>
+      <source>controller {node_id} was elected</source>
+      <translation>컨트롤러 {node_id} 선출됨</translation>
+    </message>
+    <message>
+      <source>controller {node_id} was the leader</source>
+      <translation>컨트롤러 {node_id}이(가) 리더였음</translation>
+    </message>
+    <message>
+      <source>controller {node_id} resigned</source>
+      <translation>컨트롤러 {node_id} 사임</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/elections.py</name>
+    <message>
+      <source>no leader is known</source>
+      <translation>알려진 리더 없음</translation>
+    </message>
+    <message>
+      <source>it resigned in the previous epoch</source>
+      <translation>이전 에포크에서 사임함</translation>
+    </message>
+    <message>
+      <source>controller {node_id} answered no fetch for {ms} ms</source>
+      <translation>컨트롤러 {node_id}이(가) {ms} ms 동안 페치에 응답하지 않음</translation>
+    </message>
+    <message>
+      <source>its leader is silent</source>
+      <translation>리더 응답 없음</translation>
+    </message>
+    <message>
+      <source>controllers {ids} voted for it</source>
+      <translation>컨트롤러 {ids} 찬성</translation>
+    </message>
+    <message>
+      <source>its candidacy got no majority</source>
+      <translation>과반 득표 실패</translation>
+    </message>
+    <message>
+      <source>its pre-vote got no majority</source>
+      <translation>사전 투표에서 과반 득표 실패</translation>
+    </message>
+    <message>
+      <source>its pre-vote got no majority in time</source>
+      <translation>사전 투표에서 시간 안에 과반 득표 실패</translation>
+    </message>
+    <message>
+      <source>a voter does not support pre-votes</source>
+      <translation>사전 투표를 지원하지 않는 투표자가 있음</translation>
+    </message>
+    <message>
+      <source>learned from the vote response of controller {node_id}</source>
+      <translation>컨트롤러 {node_id}의 투표 응답으로 확인</translation>
+    </message>
+    <message>
+      <source>controllers {ids} would vote for it</source>
+      <translation>사전 투표에서 컨트롤러 {ids} 찬성</translation>
+    </message>
+    <message>
+      <source>its pre-vote was rejected</source>
+      <translation>사전 투표 거부됨</translation>
+    </message>
+    <message>
+      <source>its leader is alive</source>
+      <translation>리더가 살아 있음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/fetcher.py</name>
+    <message>
+      <source>learned from a fetch response</source>
+      <translation>페치 응답으로 확인</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/leader_duties.py</name>
+    <message>
+      <source>learned from controller {node_id}</source>
+      <translation>컨트롤러 {node_id}을(를) 통해 확인</translation>
+    </message>
+    <message>
+      <source>no majority of the controllers fetched for {ms:.0f} ms</source>
+      <translation>{ms:.0f} ms 동안 페치한 컨트롤러가 과반에 못 미침</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/membership.py</name>
+    <message>
+      <source>learned from the leader's response</source>
+      <translation>리더의 응답으로 확인</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/node.py</name>
+    <message>
+      <source>it is the only voter</source>
+      <translation>유일한 투표자</translation>
+    </message>
+    <message>
+      <source>it is shutting down</source>
+      <translation>종료 중</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/reporter.py</name>
+    <message>
+      <source>it was not committed, and the log of leader {node_id} differs</source>
+      <translation>커밋되지 않았고 리더 {node_id}의 로그와 다름</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/snapshot_fetcher.py</name>
+    <message>
+      <source>learned from a snapshot response</source>
+      <translation>스냅샷 응답으로 확인</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/raft/voter_changes.py</name>
+    <message>
+      <source>it was removed from the voters</source>
+      <translation>투표자에서 제거됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/replica/fetcher.py</name>
+    <message>
+      <source>broker {node_id}, the leader, ended leader epoch {epoch} at offset {offset}</source>
+      <translation>리더인 브로커 {node_id}의 리더 에포크 {epoch}이(가) 오프셋 {offset}에서 끝남</translation>
+    </message>
+    <message>
+      <source>the log of broker {node_id}, the leader, ends at {offset}</source>
+      <translation>리더인 브로커 {node_id}의 로그가 {offset}에서 끝남</translation>
+    </message>
+    <message>
+      <source>the log of broker {node_id}, the leader, starts at {offset}</source>
+      <translation>리더인 브로커 {node_id}의 로그가 {offset}에서 시작함</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/server/broker_cores.py</name>
+    <message>
+      <source>log directory {directory} failed and the node cannot do without it: {reason}</source>
+      <translation>노드에 꼭 필요한 로그 디렉터리 {directory} 고장: {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/clients.py</name>
+    <message>
+      <source>plaintext to a TLS port</source>
+      <translation>TLS 포트에 평문 연결</translation>
+    </message>
+    <message>
+      <source>TLS to a plaintext port</source>
+      <translation>평문 포트에 TLS 연결</translation>
+    </message>
+    <message>
+      <source>unknown authority</source>
+      <translation>알 수 없는 인증 기관</translation>
+    </message>
+    <message>
+      <source>wrong host name</source>
+      <translation>호스트 이름 불일치</translation>
+    </message>
+    <message>
+      <source>certificate expired</source>
+      <translation>인증서 만료</translation>
+    </message>
+    <message>
+      <source>certificate not valid yet</source>
+      <translation>아직 유효하지 않은 인증서</translation>
+    </message>
+    <message>
+      <source>no client certificate</source>
+      <translation>클라이언트 인증서 없음</translation>
+    </message>
+    <message>
+      <source>certificate refused</source>
+      <translation>인증서 거부됨</translation>
+    </message>
+    <message>
+      <source>no rule for its certificate</source>
+      <translation>인증서에 맞는 규칙 없음</translation>
+    </message>
+    <message>
+      <source>TLS handshake failed</source>
+      <translation>TLS 핸드셰이크 실패</translation>
+    </message>
+    <message>
+      <source>request without a login</source>
+      <translation>로그인 없이 요청</translation>
+    </message>
+    <message>
+      <source>login at a port without SASL</source>
+      <translation>SASL이 없는 포트에 로그인</translation>
+    </message>
+    <message>
+      <source>wrong SASL mechanism</source>
+      <translation>잘못된 SASL 메커니즘</translation>
+    </message>
+    <message>
+      <source>unknown user</source>
+      <translation>알 수 없는 사용자</translation>
+    </message>
+    <message>
+      <source>wrong password</source>
+      <translation>잘못된 비밀번호</translation>
+    </message>
+    <message>
+      <source>token refused</source>
+      <translation>토큰 거부됨</translation>
+    </message>
+    <message>
+      <source>login expired</source>
+      <translation>로그인 만료</translation>
+    </message>
+    <message>
+      <source>login failed</source>
+      <translation>로그인 실패</translation>
+    </message>
+    <message>
+      <source>handshake not completed</source>
+      <translation>핸드셰이크 미완료</translation>
+    </message>
+    <message>
+      <source>node {id}</source>
+      <translation>노드 {id}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} attempts</source>
+      <translation>
+        <numerusform>{n}회 시도</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{name} refused {peer}: {words}</source>
+      <translation>{name}이(가) {peer} 거부: {words}</translation>
+    </message>
+    <message>
+      <source>{name} failed to handle {api}: UNKNOWN_SERVER_ERROR (-1)</source>
+      <translation>{name}의 {api} 처리 실패: UNKNOWN_SERVER_ERROR (-1)</translation>
+    </message>
+    <message>
+      <source>{client} cannot join {group_id} with group.protocol=consumer</source>
+      <translation>{client}이(가) group.protocol=consumer로 {group_id}에 참여할 수 없음</translation>
+    </message>
+    <message>
+      <source>a client</source>
+      <translation>클라이언트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/contact.py</name>
+    <message>
+      <source>in service</source>
+      <translation>서비스 중</translation>
+    </message>
+    <message>
+      <source>fenced</source>
+      <translation>펜싱됨</translation>
+    </message>
+    <message>
+      <source>not reached</source>
+      <translation>응답 없음</translation>
+    </message>
+    <message>
+      <source>cluster id {id}</source>
+      <translation>클러스터 ID {id}</translation>
+    </message>
+    <message>
+      <source>connected to {address}</source>
+      <translation>{address}에 연결됨</translation>
+    </message>
+    <message>
+      <source>what {api} tells stays unknown</source>
+      <translation>{api} 정보를 알 수 없음</translation>
+    </message>
+    <message>
+      <source>no connection to {address}</source>
+      <translation>{address} 연결 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/faults.py</name>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>{source} and {target} are cut off from each other</source>
+      <translation>{source}과(와) {target} 사이 차단됨</translation>
+    </message>
+    <message>
+      <source>{target} receives nothing from {source}</source>
+      <translation>{target}이(가) {source}(으)로부터 수신하지 못함</translation>
+    </message>
+    <message>
+      <source>link between {source} and {target}: {fault}</source>
+      <translation>{source} – {target} 링크: {fault}</translation>
+    </message>
+    <message>
+      <source>link from {source} to {target}: {fault}</source>
+      <translation>{source} → {target} 링크: {fault}</translation>
+    </message>
+    <message>
+      <source>link between {source} and {target} healed</source>
+      <translation>{source} – {target} 링크 복구됨</translation>
+    </message>
+    <message>
+      <source>now {offset}</source>
+      <translation>현재 {offset}</translation>
+    </message>
+    <message>
+      <source>now correct</source>
+      <translation>현재 정확함</translation>
+    </message>
+    <message>
+      <source>clock of {name} jumped by {seconds:+g} s</source>
+      <translation>{name}의 시계 {seconds:+g}초 변경됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/groups.py</name>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>epoch {number}</source>
+      <translation>에포크 {number}</translation>
+    </message>
+    <message>
+      <source>generation {number}</source>
+      <translation>세대 {number}</translation>
+    </message>
+    <message>
+      <source>offsets of group {group_id} deleted</source>
+      <translation>그룹 {group_id}의 오프셋 삭제됨</translation>
+    </message>
+    <message>
+      <source>offsets of group {group_id} set</source>
+      <translation>그룹 {group_id}의 오프셋 설정됨</translation>
+    </message>
+    <message>
+      <source>offsets of group {group_id} reset</source>
+      <translation>그룹 {group_id}의 오프셋 재설정됨</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} more partitions</source>
+      <translation>
+        <numerusform>그 외 파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>by a client that is not a member</source>
+      <translation>멤버가 아닌 클라이언트가 변경</translation>
+    </message>
+    <message>
+      <source>{groups}, {offsets} loaded in {span}</source>
+      <translation>{groups}, {offsets} 로드에 {span} 소요</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} groups</source>
+      <translation>
+        <numerusform>그룹 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} offsets</source>
+      <translation>
+        <numerusform>오프셋 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{name} is the coordinator for __consumer_offsets-{partition}</source>
+      <translation>{name}이(가) __consumer_offsets-{partition}의 코디네이터가 됨</translation>
+    </message>
+    <message>
+      <source>{name} only answers reads as the coordinator for {topic}-{partition}</source>
+      <translation>{name}이(가) {topic}-{partition}의 코디네이터로서 읽기 요청에만 응답함</translation>
+    </message>
+    <message>
+      <source>the partition is below min.insync.replicas: its last records cannot be committed</source>
+      <translation>파티션이 min.insync.replicas 미만이어서 마지막 레코드를 커밋할 수 없음</translation>
+    </message>
+    <message>
+      <source>transaction of {transactional_id} timed out: aborted</source>
+      <translation>{transactional_id}의 트랜잭션 시간 초과: 중단됨</translation>
+    </message>
+    <message>
+      <source>open for {span}</source>
+      <translation>{span} 동안 열림</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/logs.py</name>
+    <message>
+      <source>{name} on {node}: log truncated to offset {to_offset}</source>
+      <translation>{node}의 {name}: 로그를 오프셋 {to_offset}까지 잘라냄</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records removed</source>
+      <translation>
+        <numerusform>레코드 {n}개 제거됨</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{name} recovered the log of {topic}-{partition}</source>
+      <translation>{name}이(가) {topic}-{partition} 로그를 복구함</translation>
+    </message>
+    <message>
+      <source>{size} of incomplete records removed</source>
+      <translation>불완전한 레코드 {size} 제거됨</translation>
+    </message>
+    <message>
+      <source>no incomplete records</source>
+      <translation>불완전한 레코드 없음</translation>
+    </message>
+    <message numerus="yes">
+      <source>{node} lost a log directory with {n} replicas</source>
+      <translation>
+        <numerusform>{node}이(가) 복제본 {n}개가 있는 로그 디렉터리를 잃음</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{node} cannot use its log files of {topic}-{partition}</source>
+      <translation>{node}이(가) {topic}-{partition} 로그 파일을 사용할 수 없음</translation>
+    </message>
+    <message>
+      <source>{name} on {node} compacted</source>
+      <translation>{node}의 {name} 컴팩션 완료</translation>
+    </message>
+    <message>
+      <source>{count} records removed</source>
+      <translation>레코드 {count}개 제거됨</translation>
+    </message>
+    <message>
+      <source>{name} on {node} is no longer compacted</source>
+      <translation>{node}의 {name} 컴팩션 중단됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>{name} on {node}: {n} old segments deleted, log start {log_start_offset}</source>
+      <translation>
+        <numerusform>{node}의 {name}: 오래된 세그먼트 {n}개 삭제됨, 로그 시작 {log_start_offset}</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/nodes.py</name>
+    <message>
+      <source>process {pid}</source>
+      <translation>프로세스 {pid}</translation>
+    </message>
+    <message>
+      <source>{name} started</source>
+      <translation>{name} 시작됨</translation>
+    </message>
+    <message>
+      <source>broker {names} is not started</source>
+      <translation>브로커 {names} 시작되지 않음</translation>
+    </message>
+    <message>
+      <source>brokers {names} are not started</source>
+      <translation>브로커 {names} 시작되지 않음</translation>
+    </message>
+    <message>
+      <source>{name} stopped</source>
+      <translation>{name} 중지됨</translation>
+    </message>
+    <message>
+      <source>controlled shutdown</source>
+      <translation>정상 종료</translation>
+    </message>
+    <message>
+      <source>node {id} removed from the cluster</source>
+      <translation>노드 {id}이(가) 클러스터에서 제거됨</translation>
+    </message>
+    <message>
+      <source>{node} killed</source>
+      <translation>{node} 강제 종료됨</translation>
+    </message>
+    <message>
+      <source>{node} crashed</source>
+      <translation>{node} 비정상 종료됨</translation>
+    </message>
+    <message>
+      <source>{name} paused</source>
+      <translation>{name} 일시 정지됨</translation>
+    </message>
+    <message>
+      <source>{name} resumed</source>
+      <translation>{name} 재개됨</translation>
+    </message>
+    <message>
+      <source>broker epoch {count}</source>
+      <translation>브로커 에포크 {count}</translation>
+    </message>
+    <message>
+      <source>{name} registered</source>
+      <translation>{name} 등록됨</translation>
+    </message>
+    <message>
+      <source>{name} fenced</source>
+      <translation>{name} 펜싱됨</translation>
+    </message>
+    <message>
+      <source>unfenced by {node}</source>
+      <translation>{node}이(가) 펜싱 해제</translation>
+    </message>
+    <message>
+      <source>unfenced</source>
+      <translation>펜싱 해제됨</translation>
+    </message>
+    <message>
+      <source>{name} in service</source>
+      <translation>{name} 서비스 중</translation>
+    </message>
+    <message>
+      <source>{name} {states}, epoch {epoch}</source>
+      <translation>{name} {states}, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{voters} refused {candidate}, epoch {epoch}</source>
+      <translation>{voters}이(가) {candidate}을(를) 거부함, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{voters} would vote for {candidate}, epoch {epoch}</source>
+      <translation>{voters}이(가) {candidate}에 사전 투표함, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{voters} voted for {candidate}, epoch {epoch}</source>
+      <translation>{voters}이(가) {candidate}에 투표함, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>pre-vote</source>
+      <translation>사전 투표</translation>
+    </message>
+    <message>
+      <source>vote</source>
+      <translation>투표</translation>
+    </message>
+    <message>
+      <source>votes from {votes}</source>
+      <translation>찬성: {votes}</translation>
+    </message>
+    <message>
+      <source>{node} leads the quorum, epoch {epoch}</source>
+      <translation>{node}이(가) 쿼럼 리더가 됨, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>the nodes waited up to {wait} for a processor: timeouts, elections and fenced brokers from here on may have no other cause</source>
+      <translation>노드가 프로세서를 최대 {wait} 기다렸습니다. 이후의 시간 초과, 선출, 브로커 펜싱은 이 때문일 수 있습니다</translation>
+    </message>
+    <message>
+      <source>this machine is too busy</source>
+      <translation>이 컴퓨터의 부하가 너무 높음</translation>
+    </message>
+    <message>
+      <source>the longest wait for a processor was {wait}</source>
+      <translation>프로세서를 가장 오래 기다린 시간: {wait}</translation>
+    </message>
+    <message>
+      <source>this machine has room again</source>
+      <translation>이 컴퓨터에 다시 여유가 생김</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/partitions.py</name>
+    <message>
+      <source>elected from the ISR</source>
+      <translation>ISR에서 선출됨</translation>
+    </message>
+    <message>
+      <source>elected from the ELR: no committed record lost</source>
+      <translation>ELR에서 선출됨: 커밋된 레코드 유실 없음</translation>
+    </message>
+    <message>
+      <source>last known leader, no other replica is known to have more records: {loss}</source>
+      <translation>마지막으로 알려진 리더, 레코드가 더 많다고 알려진 복제본 없음: {loss}</translation>
+    </message>
+    <message>
+      <source>unclean: {loss}</source>
+      <translation>언클린: {loss}</translation>
+    </message>
+    <message>
+      <source>preferred replica</source>
+      <translation>선호 복제본</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} replicas</source>
+      <translation>
+        <numerusform>복제본 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>topic {topic} created</source>
+      <translation>{topic} 토픽 생성됨</translation>
+    </message>
+    <message>
+      <source>topic {topic}, requested by a client, cannot be created</source>
+      <translation>클라이언트가 요청한 {topic} 토픽을 생성할 수 없음</translation>
+    </message>
+    <message>
+      <source>topic {topic} deleted</source>
+      <translation>{topic} 토픽 삭제됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>topic {topic}: {count} → {n} partitions</source>
+      <translation>
+        <numerusform>{topic} 토픽: 파티션 {count} → {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{partition} is moving to {new}, away from {old}</source>
+      <translation>{partition}: {old}에서 {new}(으)로 이동 중</translation>
+    </message>
+    <message>
+      <source>{partition} is moving to {new}</source>
+      <translation>{partition}: {new}(으)로 이동 중</translation>
+    </message>
+    <message>
+      <source>{partition} is moving away from {old}</source>
+      <translation>{partition}: {old}에서 제거 중</translation>
+    </message>
+    <message>
+      <source>reassignment of {name} cancelled</source>
+      <translation>{name} 재할당 취소됨</translation>
+    </message>
+    <message>
+      <source>{name} has moved</source>
+      <translation>{name} 이동 완료</translation>
+    </message>
+    <message>
+      <source>{headline}: replicas {ids}</source>
+      <translation>{headline}: 복제본 {ids}</translation>
+    </message>
+    <message>
+      <source>still eligible to lead: {ids}</source>
+      <translation>리더 자격 유지: {ids}</translation>
+    </message>
+    <message>
+      <source>epoch {old_leader_epoch} → {new_leader_epoch}</source>
+      <translation>에포크 {old_leader_epoch} → {new_leader_epoch}</translation>
+    </message>
+    <message>
+      <source>{name} has no leader, {epochs}{isr}</source>
+      <translation>{name} 리더 없음, {epochs}{isr}</translation>
+    </message>
+    <message>
+      <source>{name} leader {old_leader} → {new_leader}, {epochs}{isr}</source>
+      <translation>{name} 리더 {old_leader} → {new_leader}, {epochs}{isr}</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>records may be lost</source>
+      <translation>레코드 유실 가능</translation>
+    </message>
+    <message>
+      <source>{client}: first write acknowledged</source>
+      <translation>{client}: 첫 쓰기 확인됨</translation>
+    </message>
+    <message>
+      <source>a client</source>
+      <translation>클라이언트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/settings.py</name>
+    <message>
+      <source>settings of topic {name} changed</source>
+      <translation>토픽 {name}의 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>settings of broker {name} changed</source>
+      <translation>브로커 {name}의 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>settings of group {name} changed</source>
+      <translation>그룹 {name}의 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>settings of metrics subscription {name} changed</source>
+      <translation>메트릭 구독 {name}의 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>default settings of all brokers changed</source>
+      <translation>모든 브로커의 기본 설정 변경됨</translation>
+    </message>
+    <message>
+      <source>{setting} back to its default</source>
+      <translation>{setting} 기본값으로 되돌림</translation>
+    </message>
+    <message>
+      <source>{setting} set (the value is hidden)</source>
+      <translation>{setting} 설정됨(값은 숨김)</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/voice.py</name>
+    <message>
+      <source>by {cause}</source>
+      <translation>{cause}에 의해</translation>
     </message>
   </context>
 </TS>

@@ -2,12 +2,12 @@
 
 ``python -m tests.support.translations``, followed by:
 
-    update AREA [PATH ...]   collect the area's texts again, adding these files or folders; list the untranslated
-    fill AREA < lines        the same, and take translations from lines of "ID translation"
-    check [AREA ...]         list what is missing or wrong, without writing
+    update           collect the texts again; list the untranslated with their ids
+    fill < lines     the same, and take translations from lines of "ID translation"
+    check            list what is missing or wrong, without writing
 
-A catalog has one context for each source file, and a file belongs to one catalog. Qt's lupdate is not used, because it knows
-neither ``trn`` nor the texts of commands.
+A catalog has one context for each source file of its area. Qt's lupdate is not used, because it knows neither ``trn`` nor the texts
+of commands.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ import ast
 import hashlib
 import re
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
@@ -29,6 +29,10 @@ from kafkalab.ui.language import placeholders
 ROOT = Path(__file__).resolve().parents[2]
 FORMS_SEPARATOR = " || "
 """Between the plural forms of a translation."""
+SHOWN_ERRORS = frozenset({"HostError", "RequestRefused", "ClientError", "FormatError", "FilterError", "RegistryUnavailable"})
+"""The errors whose messages the window shows."""
+ENGLISH_ONLY = ("kafkalab/cli/", "kafkalab/tools/", "kafkalab/testing/", "kafkalab/scenarios/", "kafkalab/engine/simulation/")
+"""The sources whose texts never reach the window."""
 
 
 @dataclass(frozen=True)
@@ -70,9 +74,12 @@ def _literal(node: ast.expr) -> str:
 
 @cache
 def scan(code: str) -> tuple[list[Text], list[str]]:
-    """The texts of a module, and the calls that cannot work."""
-    texts, mistakes = [], []
-    for name, call, at_import in _calls(ast.parse(code)) if re.search("translatable|language|@command|Voice", code) else ():
+    """The texts of a module, and its mistakes: calls that cannot work, and texts that cannot reach their translation."""
+    if not re.search("|".join(("translatable", "language", "@command", "Voice", "cause=", *SHOWN_ERRORS)), code):
+        return [], []
+    tree = ast.parse(code)
+    texts, mistakes = [], [*_unmarked(tree), *_flattened(tree)]
+    for name, call, at_import in _calls(tree):
         given = [_literal(one) for one in (*call.args, *(keyword.value for keyword in call.keywords))]
         if name == "command":
             texts += map(Text, given)
@@ -86,9 +93,55 @@ def scan(code: str) -> tuple[list[Text], list[str]]:
     return [text for text in dict.fromkeys(texts) if text.source], mistakes
 
 
-def listed_texts(content: str) -> list[Text]:
-    """The texts of a file that has one on each line."""
-    return [Text(line) for line in content.splitlines() if line and not line.startswith("#")]
+def _unmarked(tree: ast.AST) -> Iterator[str]:
+    """The messages of errors and the causes of events that are written without a template."""
+    for node in ast.walk(tree):
+        match node:
+            case ast.Call(ast.Name(name), [message, *_]) if name in SHOWN_ERRORS:
+                pass
+            case ast.keyword("cause", message) | ast.Assign([ast.Attribute(_, "cause")], message):
+                pass
+            case _:
+                continue
+        if isinstance(message, ast.JoinedStr | ast.BinOp) or " " in _literal(message):
+            yield f"{message.lineno}: the window shows this text; make it with translatable() or joined()"
+
+
+def _is_marked(node: ast.AST, names: Collection[str]) -> bool:
+    """Whether an expression is a text with a template, if these names are."""
+    match node:
+        case ast.Call(ast.Name("translatable" | "joined")):
+            return True
+        case ast.Call(ast.Attribute(inner, "format")) | ast.Call(ast.Name("str"), [inner]) | ast.GeneratorExp(inner) | ast.ListComp(inner):
+            return _is_marked(inner, names)
+        case ast.IfExp(_, first, second):
+            return _is_marked(first, names) or _is_marked(second, names)
+    return isinstance(node, ast.Name) and node.id in names
+
+
+def _flattened(scope: ast.AST, outer: Collection[str] = ()) -> Iterator[str]:
+    """The places where a text loses its template. Names are followed within a module, but not through calls or attributes."""
+    names, pending = set(outer), list(ast.iter_child_nodes(scope))
+    own = []
+    for node in pending:
+        own.append(node)
+        if not isinstance(node, ast.FunctionDef | ast.ExceptHandler):
+            pending += ast.iter_child_nodes(node)
+        match node:
+            case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, ast.expr() as value) if _is_marked(value, names):
+                names.add(name)
+            case ast.Expr(ast.Call(ast.Attribute(ast.Name(name), "append"), [value])) if _is_marked(value, names):
+                names.add(name)
+    for node in own:
+        match node:
+            case ast.ExceptHandler(ast.expr() as kinds, str(name)) if set(re.findall(r"\w+", ast.unparse(kinds))) & SHOWN_ERRORS:
+                yield from _flattened(node, {*names, name})
+            case ast.FunctionDef() | ast.ExceptHandler():
+                yield from _flattened(node, names)
+            case ast.FormattedValue(part) | ast.Call(ast.Attribute(ast.Constant(), "join"), [part]) if _is_marked(part, names):
+                yield f"{node.lineno}: a text loses its template here; make it a value of another, or use joined()"
+            case ast.BinOp(left, ast.Add(), right) if _is_marked(left, names) or _is_marked(right, names):
+                yield f"{node.lineno}: a text loses its template in this sum; use joined()"
 
 
 # --- the catalogs --------------------------------------------------------------------------------------------
@@ -131,90 +184,75 @@ def fits(text: Text, translated: str) -> bool:
     return all(placeholders(form) == placeholders(text.source) for form in translated.split(FORMS_SEPARATOR))
 
 
+def area_of(file: str) -> str:
+    """The name of a source file's catalog: that of its feature of the window, or else of its package in ``kafkalab``."""
+    return file.removeprefix("kafkalab/ui/features/").removeprefix("kafkalab/").partition("/")[0].removesuffix(".py")
+
+
 class Catalogs:
-    """All catalogs of one language in a checkout."""
+    """The catalogs of one language in a checkout, and the texts of its source."""
 
     def __init__(self, language: str, root: Path = ROOT) -> None:
-        self.language, self.root = language, root
-        self.folder = root / "resources" / "translations"
-        self.areas = {path.stem.removesuffix(f"_{language}"): read(path) for path in sorted(self.folder.glob(f"*_{language}.ts"))}
+        self.language, self.folder = language, root / "resources" / "translations"
+        self.stored = {path: read(path) for path in sorted(self.folder.glob(f"*_{language}.ts"))}
+        self.entries = [entry for catalog in self.stored.values() for texts in catalog.values() for entry in texts.items() if entry[1]]
+        self.known = dict(self.entries)
+        files = {path.relative_to(root).as_posix(): path for path in sorted((root / "kafkalab").rglob("*.py"))}
+        self.scanned = {file: scan(path.read_text(encoding="utf-8")) for file, path in files.items() if not file.startswith(ENGLISH_ONLY)}
+        self.texts = {text.id: text for texts, _ in self.scanned.values() for text in texts}
 
-    def _scan(self, file: str) -> tuple[list[Text], list[str]]:
-        path = self.root / file
-        content = path.read_text(encoding="utf-8") if path.exists() else ""
-        return scan(content) if path.suffix == ".py" else (listed_texts(content), [])
-
-    def _unlisted(self, paths: Iterable[Path]) -> list[str]:
-        """The source files at these paths that no catalog has."""
-        files = {one.resolve().relative_to(self.root).as_posix() for path in paths for one in (path, *path.rglob("*.py")) if one.is_file()}
-        return sorted(files.difference(*self.areas.values()))
-
-    def translations(self, areas: Iterable[str]) -> dict[Text, str]:
-        return {text: done for area in areas for texts in self.areas.get(area, {}).values() for text, done in texts.items() if done}
-
-    def update(self, area: str, paths: Iterable[Path] = (), lines: Iterable[str] = ()) -> list[str]:
-        """Write an area's catalog anew, and return what remains to be done. Texts that another area has get its translation."""
-        files = {file: texts for file in (*self.areas.get(area, ()), *self._unlisted(paths)) if (texts := self._scan(file)[0])}
-        by_id = {text.id: text for texts in files.values() for text in texts}
-        known = self.translations([*self.areas, area])
+    def fill(self, lines: Iterable[str]) -> list[str]:
+        """Take translations from lines of "ID translation", and return why some were refused."""
         notes = []
         for line in filter(str.strip, lines):
             text_id, _, translated = line.rstrip("\r\n").replace("\\n", "\n").partition(" ")
-            if text_id not in by_id:
+            if text_id not in self.texts:
                 notes.append(f"no text has the id {text_id}")
-            elif not fits(by_id[text_id], translated):
+            elif not fits(self.texts[text_id], translated):
                 notes.append(f"the translation of {text_id} has other placeholders than its text")
             else:
-                known[by_id[text_id]] = translated
-        self.areas[area] = {file: {text: known.get(text, "") for text in texts} for file, texts in files.items()}
-        write(self.folder / f"{area}_{self.language}.ts", self.areas[area], self.language)
-        return notes + self.missing([area]) + self.mistakes([area]) + self.conflicts([area])
+                self.known[self.texts[text_id]] = translated
+        return notes
 
-    def missing(self, areas: Iterable[str]) -> list[str]:
-        """The texts of these areas that have no translation."""
-        known = self.translations(self.areas)
-        texts = (text for area in areas for file in self.areas[area] for text in self._scan(file)[0] if text not in known)
-        return [str(text) for text in dict.fromkeys(texts)]
+    def update(self) -> None:
+        """Write the catalogs anew. A text keeps its translation when it moves to another file."""
+        catalogs: dict[Path, Catalog] = {}
+        for file, (texts, _) in self.scanned.items():
+            if texts:
+                catalog = catalogs.setdefault(self.folder / f"{area_of(file)}_{self.language}.ts", {})
+                catalog[file] = {text: self.known.get(text, "") for text in texts}
+        for path, catalog in catalogs.items():
+            write(path, catalog, self.language)
+        for path in self.stored.keys() - catalogs.keys():
+            path.unlink()
 
-    def unlisted(self) -> list[str]:
-        """The source files with texts that belong to no area."""
-        return [f"{file} is in no catalog" for file in self._unlisted([self.root / "kafkalab"]) if self._scan(file)[0]]
+    def missing(self) -> list[str]:
+        """The texts that have no translation."""
+        return [str(text) for text in self.texts.values() if text not in self.known]
 
-    def mistakes(self, areas: list[str]) -> list[str]:
-        """Calls and translations that cannot work."""
-        calls = [f"{file}:{mistake}" for area in areas for file in self.areas[area] for mistake in self._scan(file)[1]]
-        return calls + [f"other placeholders: {text}" for text, done in self.translations(areas).items() if not fits(text, done)]
+    def mistakes(self) -> list[str]:
+        """Code and translations that cannot work."""
+        calls = [f"{file}:{mistake}" for file, (_, mistakes) in self.scanned.items() for mistake in mistakes]
+        return calls + [f"other placeholders: {text}" for text, done in self.known.items() if not fits(text, done)]
 
-    def conflicts(self, areas: Iterable[str]) -> list[str]:
-        """Texts that two areas translate differently. The window has one translation for each text and meaning."""
-        known = {area: self.translations([area]) for area in self.areas}
-        return [
-            f"agree or give a meaning: {text}: {done} ({area}), {theirs[text]} ({other})"
-            for area in areas
-            for text, done in known[area].items()
-            for other, theirs in known.items()
-            if theirs.get(text, done) != done
-        ]
+    def conflicts(self) -> list[str]:
+        """Texts that are translated differently in two places. The window has one translation for each text and meaning."""
+        last = dict(self.entries)
+        return [f"agree or give a meaning: {text}: {done}, {last[text]}" for text, done in self.entries if last[text] != done]
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("action", choices=("update", "fill", "check"))
-    parser.add_argument("names", nargs="*", metavar="AREA or PATH")
     parser.add_argument("--language", default="ko")
     given = parser.parse_args()
     catalogs = Catalogs(given.language)
-    if given.action == "check":
-        areas = given.names or list(catalogs.areas)
-        if not catalogs.areas.keys() >= set(areas):
-            parser.error(f"the areas are {', '.join(catalogs.areas)}")
-        notes = catalogs.missing(areas) + catalogs.mistakes(areas) + catalogs.conflicts(areas)
-        notes += [] if given.names else catalogs.unlisted()
-    else:
-        if not given.names or not given.names[0].isidentifier():
-            parser.error("name the area first")
-        lines = sys.stdin.buffer.read().decode("utf-8-sig").splitlines() if given.action == "fill" else []
-        notes = catalogs.update(given.names[0], map(Path, given.names[1:]), lines)
+    notes = catalogs.conflicts()
+    # Writing would replace one of two differing translations, which may be the corrected one.
+    if given.action != "check" and not notes:
+        notes += catalogs.fill(sys.stdin.buffer.read().decode("utf-8-sig").splitlines() if given.action == "fill" else [])
+        catalogs.update()
+    notes += catalogs.missing() + catalogs.mistakes()
     sys.stdout.buffer.write(("\n".join(notes or ["complete"]) + "\n").encode())
     return int(given.action == "check" and bool(notes))
 

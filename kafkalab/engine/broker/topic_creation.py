@@ -13,6 +13,7 @@ from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, OFFSETS_TOPIC, TRANSACTIONS_TOPIC
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
@@ -128,5 +129,7 @@ class TopicCreation:
         key = _REPLICATION_FACTORS.get(name, _REPLICATION_FACTOR)
         factor, brokers = self._config.get_int(key), len(self._image.brokers)
         if error is Errors.INVALID_REPLICATION_FACTOR and factor > brokers:
-            return f"{key} is {factor}, and the cluster has {brokers} {'broker' if brokers == 1 else 'brokers'}"
+            one = translatable("{setting} is {factor}, and the cluster has 1 broker")
+            text = one if brokers == 1 else translatable("{setting} is {factor}, and the cluster has {count} brokers")
+            return text.format(setting=key, factor=factor, count=brokers)
         return message or error.name

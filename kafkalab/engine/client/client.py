@@ -145,7 +145,7 @@ class KafkaClient:
         if fresh or topic is None or topic.error:
             topic = self.metadata([name]).topics.get(name)
         if topic is None or topic.error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
-            raise BrokerError(Errors.UNKNOWN_TOPIC_OR_PARTITION, f"There is no topic {name!r}.")
+            raise BrokerError(Errors.UNKNOWN_TOPIC_OR_PARTITION, translatable("There is no topic {topic!r}.").format(topic=name))
         check(topic.error, name)
         return topic
 
@@ -153,14 +153,16 @@ class KafkaClient:
         """A partition's metadata, as last known."""
         partitions = self.topic(partition.topic).partitions
         if not 0 <= partition.partition < len(partitions):
-            raise BrokerError(Errors.UNKNOWN_TOPIC_OR_PARTITION, f"There is no partition {partition}.")
+            raise BrokerError(
+                Errors.UNKNOWN_TOPIC_OR_PARTITION, translatable("There is no partition {partition}.").format(partition=partition)
+            )
         return partitions[partition.partition]
 
     def leader(self, partition: TopicPartition) -> int:
         """The id of a partition's leader, as last known."""
         leader = self.partition(partition).leader
         if leader < 0:
-            raise BrokerError(Errors.LEADER_NOT_AVAILABLE, f"{partition} has no leader.")
+            raise BrokerError(Errors.LEADER_NOT_AVAILABLE, translatable("{partition} has no leader.").format(partition=partition))
         return leader
 
     def by_leader(self, partitions: Collection[TopicPartition], *, partial: bool = False) -> dict[int, list[TopicPartition]]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import joined
 
 
 class ClientError(Exception):
@@ -58,7 +59,7 @@ class BrokerError(ClientError):
         self.message = message
 
     def __str__(self) -> str:
-        return f"{self.error.name} ({self.error.value})" + (f": {self.message}" if self.message else "")
+        return joined((f"{self.error.name} ({self.error.value})", self.message), ": ")
 
 
 def check(error_code: int, message: str | None = None) -> None:

@@ -23,7 +23,7 @@ class AclCommands:
 
     _admin: AdminClient
 
-    @command("Add an ACL of {principal}", tip="Allows or denies a principal an operation on a resource.")
+    @command("Add an ACL of {principal}", title="Add an ACL", tip="Allows or denies a principal an operation on a resource.")
     def add_acl(
         self,
         principal: str,
@@ -39,12 +39,12 @@ class AclCommands:
         """Add an ACL: ``add_acl("User:alice", "Read", "Topic", "orders")``. The cluster must have an authorizer."""
         from kafkalab.engine.client.acls import await_acl, create_acls
 
-        with _session(self._admin, "Adding an ACL", timeout) as client:
+        with _session(self._admin, translatable("Adding an ACL"), timeout) as client:
             acl = checked(parse_acl(principal, operation, resource_type, resource, prefixed=prefixed, deny=deny, host=host))
             create_acls(client, [acl])
             await_acl(client, acl, exists=True)
 
-    @command("Remove an ACL of {principal}", tip="Removes one ACL. Connected clients are affected at once.")
+    @command("Remove an ACL of {principal}", title="Remove an ACL", tip="Removes one ACL. Connected clients are affected at once.")
     def remove_acl(
         self,
         principal: str,
@@ -60,7 +60,7 @@ class AclCommands:
         """Remove the ACL that :meth:`add_acl` adds with the same arguments."""
         from kafkalab.engine.client.acls import await_acl, delete_acls
 
-        with _session(self._admin, "Removing an ACL", timeout) as client:
+        with _session(self._admin, translatable("Removing an ACL"), timeout) as client:
             acl = parse_acl(principal, operation, resource_type, resource, prefixed=prefixed, deny=deny, host=host)
             if not delete_acls(client, [AclFilter(*acl)]):
                 raise HostError(translatable("There is no such ACL. All of its parts must match, also the host and the pattern."))

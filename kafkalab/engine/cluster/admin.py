@@ -23,6 +23,7 @@ from kafkalab.engine.cluster.moves import ReplicaMoves
 from kafkalab.engine.common.config.definition import ConfigSource
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import make_ready
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
@@ -116,7 +117,7 @@ class AdminClient:
 
         :raises RequestRefused: when the controller refuses.
         """
-        what = f"Creating topic {name!r}"
+        what = translatable("Creating topic {topic!r}").format(topic=name)
         deadline = time.monotonic() + timeout_s
         entries: list[CreateTopicsRequest.Config.Body] = [{"name": key, "value": value} for key, value in configs.items()]
         topic: CreateTopicsRequest.Topic.Body = {
@@ -151,7 +152,7 @@ class AdminClient:
                 found[:] = [is_so and _has_configs(connection, name, configs)]
             return topic.error_code, None
 
-        self._retry(f"Looking at topic {name!r}", look, timeout_s)
+        self._retry(translatable("Looking at topic {topic!r}").format(topic=name), look, timeout_s)
         return found[0]
 
     def delete_topic(self, name: str, *, timeout_s: float) -> None:
@@ -168,20 +169,24 @@ class AdminClient:
         def ask(connection: ClientConnection) -> tuple[int, str | None]:
             result = connection.call(ApiKey.DELETE_TOPICS, body).responses[0]
             # Kafka's message speaks of a partition that the server does not host.
-            message = f"There is no topic {name!r}." if result.error_code in _NO_SUCH_TOPIC else result.error_message
+            message = (
+                translatable("There is no topic {topic!r}.").format(topic=name)
+                if result.error_code in _NO_SUCH_TOPIC
+                else result.error_message
+            )
             return result.error_code, message
 
         def is_gone(error: Errors) -> bool:
             return error in _NO_SUCH_TOPIC
 
-        self._retry(f"Deleting topic {name!r}", ask, timeout_s, final=_NO_SUCH_TOPIC, is_done=is_gone)
+        self._retry(translatable("Deleting topic {topic!r}").format(topic=name), ask, timeout_s, final=_NO_SUCH_TOPIC, is_done=is_gone)
 
     def alter_topic(self, name: str, configs: Mapping[str, str | None], *, timeout_s: float) -> None:
         """Change settings of a topic (None removes one), and wait until every broker that responds has applied them.
 
         :raises RequestRefused: when the controller refuses.
         """
-        what = f"Changing topic {name!r}"
+        what = translatable("Changing topic {topic!r}").format(topic=name)
         deadline = time.monotonic() + timeout_s
         body = alter_request(TOPIC_RESOURCE, {name: configs})
 
@@ -200,7 +205,11 @@ class AdminClient:
         for address in self._addresses():
             while not self._has_applied(address, is_applied, max(0.1, deadline - time.monotonic())):
                 if time.monotonic() >= deadline or self._gone.is_set():
-                    raise HostError(f"{what} was accepted, but within {timeout_s:g} s not all brokers went by it.")
+                    raise HostError(
+                        translatable("{what} was accepted, but some brokers had not applied it after {seconds:g} s.").format(
+                            what=what, seconds=timeout_s
+                        )
+                    )
                 self._gone.wait(RETRY_WAIT_S)
 
     def _has_applied(self, address: Address, is_applied: Callable[[ClientConnection], bool], timeout_s: float) -> bool:
@@ -236,7 +245,7 @@ class AdminClient:
             failed = (result for result in results if result.error_code not in (0, Errors.ELECTION_NOT_NEEDED))
             return next(((result.error_code, result.error_message) for result in failed), _NO_ERROR)
 
-        self._retry("Electing leaders", ask, timeout_s, final=_NO_CANDIDATE)
+        self._retry(translatable("Electing leaders"), ask, timeout_s, final=_NO_CANDIDATE)
 
     def reassign(self, topic: str, partition: int, replicas: Sequence[int] | None, *, timeout_s: float) -> None:
         """Move a partition's replicas to these brokers, the preferred leader first; None cancels a move.
@@ -262,7 +271,13 @@ class AdminClient:
             result = answer.responses[0].partitions[0]
             return result.error_code, result.error_message
 
-        self._retry(f"Moving {topic}-{partition}", ask, timeout_s, final=_NO_SUCH_TOPIC, is_done=is_taken_back)
+        self._retry(
+            translatable("Moving {topic}-{partition}").format(topic=topic, partition=partition),
+            ask,
+            timeout_s,
+            final=_NO_SUCH_TOPIC,
+            is_done=is_taken_back,
+        )
 
     def produce(self, topic: str, batch: bytes, *, timeout_s: float) -> None:
         """Write one batch to partition 0 with acks=all, and wait until every replica in sync has it.
@@ -289,7 +304,7 @@ class AdminClient:
             result = answer.responses[0].partition_responses[0]
             return result.error_code, result.error_message
 
-        self._retry(f"Writing to topic {topic!r}", ask, timeout_s)
+        self._retry(translatable("Writing to topic {topic!r}").format(topic=topic), ask, timeout_s)
 
     def ask(
         self, what: str, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], take: Callable[[DecodedT], Any], *, timeout_s: float
@@ -326,12 +341,13 @@ class AdminClient:
         deadline = time.monotonic() + timeout_s
         throttles = Throttles(timeout_s)
         in_doubt = False
-        trouble = "no broker is running"
+        trouble = translatable("no broker is running")
         for turn in itertools.count():
             addresses = self._addresses()
             remaining_s = deadline - time.monotonic()
             if remaining_s <= 0 or self._gone.is_set():
-                raise HostError(f"{what} did not succeed within {timeout_s:g} s: {trouble.removesuffix('.')}.")
+                text = translatable("{what} did not succeed within {seconds:g} s: {reason}.")
+                raise HostError(text.format(what=what, seconds=timeout_s, reason=trouble.removesuffix(".")))
             if addresses:
                 host, port = addresses[turn % len(addresses)]
                 try:
@@ -341,7 +357,7 @@ class AdminClient:
                 except ConnectionFailed as e:
                     trouble = str(e)
                 except ClientError as e:
-                    raise HostError(f"{what}: {e}") from e
+                    raise HostError(joined((what, e), ": ")) from e
                 else:
                     if not code:
                         return

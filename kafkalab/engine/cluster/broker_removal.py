@@ -119,11 +119,11 @@ class BrokerRemoval:
             "allow_replication_factor_change": True,
             "topics": topics,
         }
-        what = f"Moving the replicas of broker {self._broker_id}"
+        what = translatable("Moving the replicas of broker {broker_id}").format(broker_id=self._broker_id)
         self._admin.ask(what, ApiKey.ALTER_PARTITION_REASSIGNMENTS, body, first_failure, timeout_s=self._request_s)
 
     def _unregister(self) -> None:
-        what = f"Unregistering broker {self._broker_id}"
+        what = translatable("Unregistering broker {broker_id}").format(broker_id=self._broker_id)
         try:
             self._admin.ask(
                 what, ApiKey.UNREGISTER_BROKER, {"broker_id": self._broker_id}, lambda response: response, timeout_s=self._request_s

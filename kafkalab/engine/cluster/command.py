@@ -9,13 +9,14 @@ cluster.
 from __future__ import annotations
 
 import inspect
-import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import cached_property
 from types import MappingProxyType, NoneType, UnionType
 from typing import Annotated, Any, Final, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
+
+from kafkalab.engine.common.texts import translatable
 
 NodeId = Annotated[int, "node"]
 """A node by its id."""
@@ -28,7 +29,7 @@ DiskKind = Annotated[str, ("broken", "read_only", "vanished")]
 Settings = Annotated[Mapping[str, object], "settings"]
 """Settings by Kafka's names."""
 
-BY_YOU: Final = "you"
+BY_YOU: Final = translatable("you")
 """The cause in events of commands."""
 STOP_TIMEOUT_S: Final = 30.0
 
@@ -128,12 +129,16 @@ class Spoken:
         kind = self._command.parameter(name).kind
         if value is None or kind not in (Kind.NODE, Kind.PARTY):
             return value
-        return CLIENTS_NAME if value == CLIENTS_NAME else self._name_of(value)
+        return translatable("clients") if value == CLIENTS_NAME else self._name_of(value)
 
     @property
     def link(self) -> str:
         """The link between ``a`` and ``b``, or its one direction."""
-        return f"from {self['a']} to {self['b']}" if self["one_way"] else f"between {self['a']} and {self['b']}"
+        return (
+            translatable("from {party} to {other_party}").format(party=self["a"], other_party=self["b"])
+            if self["one_way"]
+            else translatable("between {party} and {other_party}").format(party=self["a"], other_party=self["b"])
+        )
 
 
 Says = str | Callable[[Spoken], str]
@@ -144,6 +149,7 @@ class Marks:
     """The arguments of :func:`command`."""
 
     says: Says
+    title: str
     tip: str
     menu: str
 
@@ -173,8 +179,7 @@ class Command:
     @property
     def title(self) -> str:
         """Its name in the window before its arguments are known: "Change settings of topic"."""
-        says = self.marks.says
-        return re.sub(r"\s*(of|to)?\s*\{\w+\}", "", says) if isinstance(says, str) else self.name.replace("_", " ").capitalize()
+        return self.marks.title
 
     @property
     def verb(self) -> str:
@@ -261,27 +266,30 @@ class Call:
             shown.append(f"{one.name}={text}" if one.is_named or was_left_out else text)
         return f"lab.{self.name}({', '.join(shown)})"
 
-    def text(self, name_of: NameOf = lambda node_id: f"node {node_id}") -> str:
+    def text(self, name_of: NameOf = lambda node_id: translatable("node {id}").format(id=node_id)) -> str:
         """The call in words: "Isolate broker 2 from clients"."""
-        spoken = Spoken(self.values, self.command, name_of)
-        says = self.command.marks.says
-        return says.format_map(spoken) if isinstance(says, str) else says(spoken)
+        values, says = self.values, self.command.marks.says
+        spoken = Spoken(values, self.command, name_of)
+        if isinstance(says, str):
+            return translatable(says).format(**{name: spoken[name] for name in values if f"{{{name}}}" in says})
+        return says(spoken)
 
     def carry_out(self, cluster: object) -> Any:
         """Call the method of a cluster."""
         return getattr(cluster, self.name)(*self.args, **self.named)
 
 
-def command(says: Says, *, tip: str, menu: str = "Cluster") -> Callable[[F], F]:
+def command(says: Says, *, title: str = "", tip: str, menu: str = "Cluster") -> Callable[[F], F]:
     """Mark a method as a command.
 
     :param says: the command in words, with ``{argument}`` for an argument, or a function that returns them.
+    :param title: its name before the arguments are known; not needed if ``says`` has no arguments.
     :param tip: its effect, in a sentence.
     :param menu: the window's menu for it.
     """
 
     def mark(method: F) -> F:
-        method.__dict__["marks"] = Marks(says, tip, menu)
+        method.__dict__["marks"] = Marks(says, translatable(title or str(says)), tip, menu)
         return method
 
     return mark

@@ -46,57 +46,70 @@ COMMAND_TIMEOUT_S: Final = 30.0
 QUORUM_TIMEOUT_S: Final = 30.0
 REMOVAL_TIMEOUT_S: Final = 600.0
 """The removal of a broker copies all of its logs."""
-POWER_LOSS: Final = "a power cut"
+POWER_LOSS: Final = translatable("a power cut")
 FAULTS: Final = "Faults"
 """The menu of faults."""
 
 
 def _says_isolate(call: Spoken) -> str:
-    return f"Isolate {call['a']} from {call['b'] or 'all other nodes'}"
+    return translatable("Isolate {party} from {other_party}").format(
+        party=call["a"], other_party=call["b"] or translatable("all other nodes")
+    )
 
 
 def _says_cut(call: Spoken) -> str:
-    return f"Cut what {call['a']} {'send' if call['a'] == 'clients' else 'sends'} to {call['b']}"
+    return translatable("Cut the link from {party} to {other_party}").format(party=call["a"], other_party=call["b"])
 
 
 def _says_heal(call: Spoken) -> str:
     if call["a"] is None:
-        return "Heal all links"
+        return translatable("Heal all links")
     if call["b"] is None:
-        return f"Heal the links of {call['a']}"
-    return f"Heal the link between {call['a']} and {call['b']}"
+        return translatable("Heal the links of {party}").format(party=call["a"])
+    return translatable("Heal the link between {party} and {other_party}").format(party=call["a"], other_party=call["b"])
 
 
 def _says_jump_clock(call: Spoken) -> str:
     seconds = call["seconds"]
-    return f"Set the clock of {call['node_id']} {'forward' if seconds >= 0 else 'back'} by {abs(seconds):g} s"
+    forward = translatable("Set the clock of {node_id} forward by {seconds:g} s")
+    text = forward if seconds >= 0 else translatable("Set the clock of {node_id} back by {seconds:g} s")
+    return text.format(node_id=call["node_id"], seconds=abs(seconds))
 
 
 def _says_set_rack(call: Spoken) -> str:
-    return f"Take {call['node_id']} out of its rack" if call["rack"] is None else f"Put {call['node_id']} into rack {call['rack']}"
+    return (
+        translatable("Take {node_id} out of its rack").format(node_id=call["node_id"])
+        if call["rack"] is None
+        else translatable("Put {node_id} into rack {rack}").format(node_id=call["node_id"], rack=call["rack"])
+    )
 
 
-def _says_disk(verb: str) -> Callable[[Spoken], str]:
-    def says(call: Spoken) -> str:
-        where = "the disk" if call["directory"] is None else f"log directory {call['directory']}"
-        return f"{verb} {where} of {call['node_id']}"
+def _says_fill_disk(call: Spoken) -> str:
+    whole, one = translatable("Fill the disk of {node_id}"), translatable("Fill log directory {number} of {node_id}")
+    return (whole if call["directory"] is None else one).format(node_id=call["node_id"], number=call["directory"])
 
-    return says
+
+def _says_break_disk(call: Spoken) -> str:
+    whole, one = translatable("Break the disk of {node_id}"), translatable("Break log directory {number} of {node_id}")
+    return (whole if call["directory"] is None else one).format(node_id=call["node_id"], number=call["directory"])
 
 
 def _says_elect(call: Spoken) -> str:
-    topic, partition = call["topic"], call["partition"]
-    where = "" if topic is None else f" of {topic}" if partition is None else f" of {topic}-{partition}"
-    if partition is None:
-        return f"Elect {'any leaders' if call['unclean'] else 'preferred leaders'}{where}"
-    return f"Elect {'any' if call['unclean'] else 'the preferred'} leader{where}"
+    topic, partition, unclean = call["topic"], call["partition"], call["unclean"]
+    if topic is None:
+        text = translatable("Elect any leaders") if unclean else translatable("Elect preferred leaders")
+    elif partition is None:
+        text = translatable("Elect any leaders of {topic}") if unclean else translatable("Elect preferred leaders of {topic}")
+    else:
+        text = translatable("Elect any leader of {partition}") if unclean else translatable("Elect the preferred leader of {partition}")
+    return text.format(topic=topic, partition=f"{topic}-{partition}")
 
 
 def _says_reassign(call: Spoken) -> str:
     name = f"{call['topic']}-{call['partition']}"
     if call["replicas"] is None:
-        return f"Cancel the move of {name}"
-    return f"Move {name} to {', '.join(map(str, call['replicas']))}"
+        return translatable("Cancel the move of {partition}").format(partition=name)
+    return translatable("Move {partition} to {brokers}").format(partition=name, brokers=", ".join(map(str, call["replicas"])))
 
 
 class ClientCommands(WireCommands, AclCommands):
@@ -110,7 +123,7 @@ class ClientCommands(WireCommands, AclCommands):
         """Wait until the hub's levels meet a condition; False after the timeout."""
         raise NotImplementedError
 
-    @command("Create topic {name}", tip="Empty fields mean the broker's defaults.", menu=TOPIC)
+    @command("Create topic {name}", title="Create topic", tip="Empty fields mean the broker's defaults.", menu=TOPIC)
     def create_topic(
         self,
         name: str,
@@ -129,23 +142,31 @@ class ClientCommands(WireCommands, AclCommands):
             return isinstance(topic, TopicLevel) and all(_is_led(levels, name, number) for number in range(topic.partitions))
 
         if not self.wait_for_levels(led, timeout):
-            raise HostError(f"Topic {name!r} was created, but within {timeout:g} s not all of its partitions were led.")
+            raise HostError(
+                translatable("Topic {topic!r} was created, but some of its partitions had no leader after {seconds:g} s.").format(
+                    topic=name, seconds=timeout
+                )
+            )
         return self.describe().topics[name]
 
-    @command("Change settings of topic {name}", tip="Takes effect while the topic is in use.", menu=TOPIC)
+    @command("Change settings of topic {name}", title="Change settings of topic", tip="Takes effect while the topic is in use.", menu=TOPIC)
     def alter_topic(self, name: str, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Change settings of a topic, and wait until the brokers have applied them; None removes a setting."""
         settings = {key: None if value is None else setting_text(value) for key, value in config.items()}
         self._admin.alter_topic(name, settings, timeout_s=timeout)
 
-    @command("Delete topic {name}", tip="Also deletes its records and the offsets that groups committed.", menu=TOPIC)
+    @command("Delete topic {name}", title="Delete topic", tip="Also deletes its records and the offsets that groups committed.", menu=TOPIC)
     def delete_topic(self, name: str, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Delete a topic, and wait until the controller has deleted it."""
         self._admin.delete_topic(name, timeout_s=timeout)
         if not self.wait_for_levels(lambda levels: TopicKey(name) not in levels, timeout):
-            raise HostError(f"Deleting topic {name!r} was accepted, but it was still there after {timeout:g} s.")
+            raise HostError(
+                translatable("Deleting topic {topic!r} was accepted, but it was still there after {seconds:g} s.").format(
+                    topic=name, seconds=timeout
+                )
+            )
 
-    @command(_says_elect, tip="Makes the first replica the leader, if it is in sync; unclean: any live replica.")
+    @command(_says_elect, title="Elect leaders", tip="Makes the first replica the leader, if it is in sync; unclean: any live replica.")
     def elect_leaders(
         self, topic: str | None = None, partition: int | None = None, *, unclean: bool = False, timeout: float = COMMAND_TIMEOUT_S
     ) -> None:
@@ -157,12 +178,12 @@ class ClientCommands(WireCommands, AclCommands):
         if topic is not None:
             known = self.describe().topics.get(topic)
             if known is None:
-                raise HostError(f"There is no topic {topic!r}.")
+                raise HostError(translatable("There is no topic {topic!r}.").format(topic=topic))
             numbers = range(len(known.partitions)) if partition is None else (partition,)
             partitions = [(topic, number) for number in numbers]
         self._admin.elect_leaders(partitions, unclean=unclean, timeout_s=timeout)
 
-    @command(_says_reassign, tip="New replicas copy the log, then the old ones are removed.", menu=TOPIC)
+    @command(_says_reassign, title="Reassign", tip="New replicas copy the log, then the old ones are removed.", menu=TOPIC)
     def reassign(self, topic: str, partition: int, replicas: Brokers | None, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Move a partition's replicas to these brokers, the preferred leader first, and wait until the move is complete.
 
@@ -177,7 +198,11 @@ class ClientCommands(WireCommands, AclCommands):
             return replicas is None or level.replicas == tuple(replicas)
 
         if not self.wait_for_levels(settled, timeout):
-            raise HostError(f"Moving {topic}-{partition} was accepted, but it was not done after {timeout:g} s.")
+            raise HostError(
+                translatable("Moving {topic}-{partition} was accepted, but it was not done after {seconds:g} s.").format(
+                    topic=topic, partition=partition, seconds=timeout
+                )
+            )
 
 
 class ClusterCommands(ClientCommands):
@@ -213,18 +238,26 @@ class ClusterCommands(ClientCommands):
 
     # --- nodes ---------------------------------------------------------------------------------------
 
-    @command("Kill {node_id}", tip="Ends it like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.", menu=FAULTS)
+    @command(
+        "Kill {node_id}",
+        title="Kill",
+        tip="Ends it like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.",
+        menu=FAULTS,
+    )
     def kill(self, node_id: NodeId) -> None:
         """End a node as SIGKILL does: nothing is flushed, no other node is told, sockets are reset."""
         self._supervisor.end(node_id, lambda runner: runner.kill(), BY_YOU)
 
-    @command("Stop {node_id}", tip="Controlled shutdown: leadership moves to other brokers first.", menu=FAULTS)
+    @command("Stop {node_id}", title="Stop", tip="Controlled shutdown: leadership moves to other brokers first.", menu=FAULTS)
     def stop(self, node_id: NodeId, timeout: float = STOP_TIMEOUT_S) -> None:
         """Kafka's controlled shutdown: a broker first hands over its partitions. A paused node is resumed for that."""
         self._supervisor.stop(node_id, timeout)
 
     @command(
-        "Restart {node_id}", tip="Starts it with the same address and files, after a controlled shutdown if it is running.", menu=FAULTS
+        "Restart {node_id}",
+        title="Restart",
+        tip="Starts it with the same address and files, after a controlled shutdown if it is running.",
+        menu=FAULTS,
     )
     def restart(self, node_id: NodeId) -> None:
         """Start a node again on its old address and files. If it runs, it gets a controlled shutdown first."""
@@ -232,17 +265,19 @@ class ClusterCommands(ClientCommands):
             self.stop(node_id)
         self._supervisor.start(node_id)
 
-    @command("Pause {node_id}", tip="Stops it from answering. Its sockets stay open.", menu=FAULTS)
+    @command("Pause {node_id}", title="Pause", tip="Stops it from answering. Its sockets stay open.", menu=FAULTS)
     def pause(self, node_id: NodeId) -> None:
         """Stop a node from responding, with its sockets open."""
         self._supervisor.pause(node_id)
 
-    @command("Resume {node_id}", tip="Lets a paused node answer again.", menu=FAULTS)
+    @command("Resume {node_id}", title="Resume", tip="Lets a paused node answer again.", menu=FAULTS)
     def resume(self, node_id: NodeId) -> None:
         """Let a paused node continue."""
         self._supervisor.resume(node_id)
 
-    @command("Power loss of {node_id}", tip="Kills the node and discards all data that was not synced to disk.", menu=FAULTS)
+    @command(
+        "Power loss of {node_id}", title="Power loss", tip="Kills the node and discards all data that was not synced to disk.", menu=FAULTS
+    )
     def power_loss(self, node_id: NodeId, torn_tail: int = 0) -> None:
         """Kill a node and drop everything that it had not synced to its disks.
 
@@ -250,7 +285,7 @@ class ClusterCommands(ClientCommands):
         """
         self._supervisor.end(node_id, lambda runner: runner.power_loss(torn_tail), POWER_LOSS)
 
-    @command(_says_set_rack, tip="Kafka spreads the replicas of new topics over racks. A running broker is restarted.")
+    @command(_says_set_rack, title="Set rack", tip="Kafka spreads the replicas of new topics over racks. A running broker is restarted.")
     def set_rack(self, node_id: NodeId, rack: str | None = None) -> None:
         """Put a broker into a rack, or into none. If it runs, it is restarted, because brokers report their rack when they register."""
         self._set_rack(node_id, rack)
@@ -262,7 +297,9 @@ class ClusterCommands(ClientCommands):
         """Start one more broker, wait until it is in service, and return its id. The data folder remembers it."""
         return self._add_broker(rack, timeout)
 
-    @command("Remove {node_id}", tip="Moves its replicas to other brokers, then stops and unregisters it, and deletes its files.")
+    @command(
+        "Remove {node_id}", title="Remove", tip="Moves its replicas to other brokers, then stops and unregisters it, and deletes its files."
+    )
     def remove_broker(self, node_id: NodeId, *, timeout: float = REMOVAL_TIMEOUT_S) -> None:
         """Move a broker's replicas to other brokers, stop it, unregister it and delete its files. It may be down already.
 
@@ -272,29 +309,36 @@ class ClusterCommands(ClientCommands):
 
     # --- disks ---------------------------------------------------------------------------------------
 
-    @command(_says_disk("Fill"), tip="Makes writes fail.", menu=FAULTS)
+    @command(_says_fill_disk, title="Fill disk", tip="Makes writes fail.", menu=FAULTS)
     def fill_disk(self, node_id: NodeId, directory: int | None = None, *, free_bytes: int = 0) -> None:
         """Let the disk of one log directory (counted from 1), or of all, be full after ``free_bytes`` more."""
         self._disks.set_fault(node_id, directory, "full", free_bytes)
 
-    @command(_says_disk("Break"), tip="Makes it broken, read-only or missing.", menu=FAULTS)
+    @command(_says_break_disk, title="Break disk", tip="Makes it broken, read-only or missing.", menu=FAULTS)
     def break_disk(self, node_id: NodeId, directory: int | None = None, *, kind: DiskKind = "broken") -> None:
         """Break a node's disk: ``broken`` (nothing can be read or written), ``read_only`` or ``vanished``.
 
         Log directories are counted from 1. A broker continues without any of them but the first, if it has others.
         """
         if kind == "full":
-            raise HostError("A disk is filled with fill_disk.")
+            raise HostError(translatable("To fill a disk, use fill_disk."))
         self._disks.set_fault(node_id, directory, kind)
 
-    @command("Heal the disk of {node_id}", tip="Log directories that went offline are used again after a restart.", menu=FAULTS)
+    @command(
+        "Heal the disk of {node_id}",
+        title="Heal the disk",
+        tip="Log directories that went offline are used again after a restart.",
+        menu=FAULTS,
+    )
     def heal_disk(self, node_id: NodeId) -> None:
         """Remove all disk faults of a node. Log directories that have failed are used again after a restart."""
         self._disks.heal(node_id)
 
     # --- links and clocks ----------------------------------------------------------------------------
 
-    @command(_says_isolate, tip="Nothing gets through in either direction. Both ends notice only by timeouts.", menu=FAULTS)
+    @command(
+        _says_isolate, title="Isolate", tip="Nothing gets through in either direction. Both ends notice only by timeouts.", menu=FAULTS
+    )
     def isolate(self, a: Party, b: Party | None = None) -> None:
         """Cut the link between two parties in both directions. A party is the id of a node, or ``"clients"`` for all clients.
 
@@ -303,17 +347,27 @@ class ClusterCommands(ClientCommands):
         """
         self._links.isolate(a, b)
 
-    @command(_says_cut, tip="Nothing gets through in one direction.", menu=FAULTS)
+    @command(_says_cut, title="Cut", tip="Nothing gets through in one direction.", menu=FAULTS)
     def cut(self, a: Party, b: Party) -> None:
         """Cut one direction: nothing that ``a`` sends reaches ``b``. The other direction still works."""
         self._links.cut(a, b)
 
-    @command(lambda call: f"Delay {call.link} by {call['ms']:g} ms", tip="Data arrives later.", menu=FAULTS)
+    @command(
+        lambda call: translatable("Delay {link} by {ms:g} ms").format(link=call.link, ms=call["ms"]),
+        title="Delay",
+        tip="Data arrives later.",
+        menu=FAULTS,
+    )
     def delay(self, a: Party, b: Party, ms: float, jitter: float = 0.0, *, one_way: bool = False) -> None:
         """Delay what two parties send each other, or only what ``a`` sends, by ``ms`` ± ``jitter``; 0 removes the delay."""
         self._links.delay(a, b, ms, jitter, one_way=one_way)
 
-    @command(lambda call: f"Lose {call['probability'] * 100:g} % {call.link}", tip="Lost packets are sent again, as in TCP.", menu=FAULTS)
+    @command(
+        lambda call: translatable("Lose {percent:g} % {link}").format(link=call.link, percent=call["probability"] * 100),
+        title="Lose",
+        tip="Lost packets are sent again, as in TCP.",
+        menu=FAULTS,
+    )
     def lose(self, a: Party, b: Party, probability: float, *, one_way: bool = False) -> None:
         """Lose each piece that two parties send each other, or only what ``a`` sends, with this probability.
 
@@ -323,7 +377,8 @@ class ClusterCommands(ClientCommands):
         self._links.lose(a, b, probability, one_way=one_way)
 
     @command(
-        lambda call: f"Slow {call.link} down to {call['bytes_per_second']:.0f} bytes/s",
+        lambda call: translatable("Slow {link} down to {rate:.0f} bytes/s").format(link=call.link, rate=call["bytes_per_second"]),
+        title="Slow",
         tip="Limits the bytes per second of each connection.",
         menu=FAULTS,
     )
@@ -331,12 +386,12 @@ class ClusterCommands(ClientCommands):
         """Limit the bandwidth of each connection between two parties, or only of what ``a`` sends; 0 removes the limit."""
         self._links.slow(a, b, bytes_per_second, one_way=one_way)
 
-    @command(_says_heal, tip="Delivers the data that was held back.", menu=FAULTS)
+    @command(_says_heal, title="Heal", tip="Delivers the data that was held back.", menu=FAULTS)
     def heal(self, a: Party | None = None, b: Party | None = None) -> None:
         """Remove the faults of the link between two parties, of all links of one, or of all links. Delayed data is delivered."""
         self._links.heal(a, b)
 
-    @command(_says_jump_clock, tip="Only the wall clock jumps, not the timers.", menu=FAULTS)
+    @command(_says_jump_clock, title="Jump clock", tip="Only the wall clock jumps, not the timers.", menu=FAULTS)
     def jump_clock(self, node_id: NodeId, seconds: float) -> None:
         """Set a node's wall clock forward, or back with a negative number, relative to its present time.
 
@@ -355,7 +410,7 @@ class ClusterCommands(ClientCommands):
         """Start one more controller, make it a voter (KIP-853), and return its id."""
         return self._add_controller(timeout)
 
-    @command("Remove {node_id}", tip="Removes it from the voters and stops it for good.")
+    @command("Remove {node_id}", title="Remove", tip="Removes it from the voters and stops it for good.")
     def remove_controller(self, node_id: NodeId, timeout: float = QUORUM_TIMEOUT_S) -> None:
         """Remove a controller from the quorum, stop it if it runs, and forget it."""
         self._remove_controller(node_id, timeout)
@@ -405,7 +460,7 @@ def parse_order(line: str) -> Call:
     verb, *words = shlex.split(line)
     by_verb = {command.verb: command for command in COMMANDS.values()}
     if verb not in by_verb:
-        raise ValueError(f"There is no order {verb!r}; there are {', '.join(by_verb)}.")
+        raise ValueError(translatable("There is no order {verb!r}; there are {verbs}.").format(verb=verb, verbs=", ".join(by_verb)))
     try:
         return by_verb[verb].read(words)
     except ValueError as e:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import joined, translatable
 
 
 class HostError(Exception):
@@ -16,13 +17,19 @@ class PortInUse(HostError):
 
     def __init__(self, host: str, port: int, proposed_port: int | None, count: int, *, listener: str | None = None) -> None:
         """``listener`` is the name of a listener whose port is in the settings; None if the port comes from an option."""
-        way_out = "No run of free ports was found near it."
-        if proposed_port is not None:
-            last = proposed_port + count - 1
-            free = f"Port {proposed_port} is" if count == 1 else f"Ports {proposed_port} to {last} are"
-            way_out = f"{free} free: {'start with' if listener is None else 'give it'} port {proposed_port}."
-        meant_for = "" if listener is None else f", meant for listener {listener},"
-        super().__init__(f"Port {port} on {host}{meant_for} is in use by another program. {way_out}")
+        if proposed_port is None:
+            way_out = translatable("No run of free ports was found near it.")
+        elif listener is None:
+            one = translatable("Port {port} is free: start with port {port}.")
+            way_out = one if count == 1 else translatable("Ports {port} to {last} are free: start with port {port}.")
+        else:
+            one = translatable("Port {port} is free: give it port {port}.")
+            way_out = one if count == 1 else translatable("Ports {port} to {last} are free: give it port {port}.")
+        way_out = way_out.format(port=proposed_port, last=(proposed_port or 0) + count - 1)
+        text = translatable("Port {port} on {host} is in use by another program. {reason}")
+        if listener is not None:
+            text = translatable("Port {port} on {host}, meant for listener {listener}, is in use by another program. {reason}")
+        super().__init__(text.format(port=port, host=host, listener=listener, reason=way_out))
         self.port = port
         self.proposed_port = proposed_port if listener is None else None
         """A free port to start with instead; None if the port is in the settings."""
@@ -35,12 +42,14 @@ class DataDirInUse(HostError):
     """
 
     def __init__(self, path: str, pid: int | None, *, has_window: bool = False) -> None:
-        holder = f"process {pid}" if pid else "another process"
+        holder = translatable("process {pid}").format(pid=pid) if pid else translatable("another process")
+        text = translatable("The data folder {path} is in use by {holder}. Stop that process or choose another folder.")
         if has_window:
-            way_out = f"is open in a KafkaLab window ({holder}). Show it with: kafkalab app --data-dir {path}; or choose another folder."
-        else:
-            way_out = f"is in use by {holder}. Stop that process or choose another folder."
-        super().__init__(f"The data folder {path} {way_out}")
+            text = translatable(
+                "The data folder {path} is open in a KafkaLab window ({holder}). "
+                "Show it with: kafkalab app --data-dir {path}; or choose another folder."
+            )
+        super().__init__(text.format(path=path, holder=holder))
         self.pid = pid
 
 
@@ -48,7 +57,8 @@ class ClusterStartError(HostError):
     """Some nodes did not start. The others run."""
 
     def __init__(self, failures: Mapping[int, str]) -> None:
-        super().__init__("; ".join(f"node {node_id}: {message}" for node_id, message in sorted(failures.items())))
+        text = translatable("node {node_id}: {reason}")
+        super().__init__(joined((text.format(node_id=node_id, reason=reason) for node_id, reason in sorted(failures.items())), "; "))
         self.failures = dict(failures)
 
 
@@ -56,5 +66,5 @@ class RequestRefused(HostError):
     """The cluster responded with an error."""
 
     def __init__(self, what: str, error: Errors, message: str | None) -> None:
-        super().__init__(f"{what}: {error.name} ({error.value})" + (f": {message}" if message else ""))
+        super().__init__(joined((what, f"{error.name} ({error.value})", message), ": "))
         self.error = error

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from kafkalab.engine.cluster.snapshot import NodeFacts, active_controller
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey, PartitionKey, PartitionLevel, TopicKey, TopicLevel
 
 _NAMED_MAX = 3
@@ -18,12 +19,12 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
     """
     running = [node for node in nodes if node.state == "running"]
     if not only_running and len(running) < len(nodes):
-        return ", ".join(f"node {node.node_id} is {node.state}" for node in nodes if node.state != "running")
+        return joined(_state_of(translatable("node"), node) for node in nodes if node.state != "running")
     controller_id, epoch = active_controller(levels)
     if controller_id == -1:
-        return f"no controller leads the quorum (epoch {epoch})"
+        return translatable("no controller leads the quorum (epoch {epoch})").format(epoch=epoch)
     if not any("broker" in node.roles for node in running):
-        return "no broker runs"
+        return translatable("no broker is running")
     for node in running:
         if "broker" in node.roles and (missing := why_out_of_service(node, levels)):
             return missing
@@ -32,25 +33,30 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
 
 def why_never_ready(nodes: Sequence[NodeFacts]) -> str | None:
     """Why waiting is of no use; None if it may help. Without brokers or a majority of controllers a cluster never becomes ready."""
-    for role in ("broker", "controller"):
+    for role, nouns in ((translatable("broker"), translatable("brokers")), (translatable("controller"), translatable("controllers"))):
         mine = [node for node in nodes if role in node.roles]
         gone = [node for node in mine if node.state in ("stopped", "killed", "crashed")]
         needed = 1 if role == "broker" else len(mine) // 2 + 1
         if len(mine) - len(gone) < needed:
-            why = "; ".join(f"{role} {node.node_id} is {node.state}" + (f": {node.failure}" if node.failure else "") for node in gone)
-            return f"{len(mine) - len(gone)} of {len(mine)} {role}s are left ({why})"
+            why = joined((joined((_state_of(role, node), node.failure), ": ") for node in gone), "; ")
+            text = translatable("{left} of {count} {nodes} are left ({reason})")
+            return text.format(left=len(mine) - len(gone), count=len(mine), nodes=nouns, reason=why)
     return None
+
+
+def _state_of(role: str, node: NodeFacts) -> str:
+    return translatable("{role} {node_id} is {state}").format(role=role, node_id=node.node_id, state=translatable(str(node.state)))
 
 
 def why_out_of_service(node: NodeFacts, levels: Mapping[LevelKey, Level]) -> str | None:
     """Why a broker is not in service, as a clause; None if it is."""
     level = levels.get(BrokerKey(node.node_id))
     if not isinstance(level, BrokerLevel) or level.broker_epoch <= node.old_broker_epoch:
-        return f"broker {node.node_id} is not registered"
+        return translatable("broker {node_id} is not registered").format(node_id=node.node_id)
     if level.fenced:
-        return f"broker {node.node_id} is fenced"
+        return translatable("broker {node_id} is fenced").format(node_id=node.node_id)
     if level.in_controlled_shutdown:
-        return f"broker {node.node_id} is shutting down"
+        return translatable("broker {broker_id} is shutting down").format(broker_id=node.node_id)
     return None
 
 
@@ -62,10 +68,15 @@ def _unhealthy_partitions(levels: Mapping[LevelKey, Level]) -> str | None:
         if isinstance(key, PartitionKey) and isinstance(level, PartitionLevel):
             found += 1
             if level.leader == -1:
-                bad.append(f"{key.topic}-{key.partition} has no leader")
+                bad.append(translatable("{topic}-{partition} has no leader").format(topic=key.topic, partition=key.partition))
             elif set(level.isr) != set(level.replicas):
-                bad.append(f"{key.topic}-{key.partition} has {sorted(level.isr)} of {sorted(level.replicas)} in sync")
+                bad.append(
+                    translatable("{topic}-{partition} has {isr} of {replicas} in sync").format(
+                        topic=key.topic, partition=key.partition, isr=sorted(level.isr), replicas=sorted(level.replicas)
+                    )
+                )
+    if len(bad) > _NAMED_MAX:
+        return translatable("{names} and {count} more").format(names=joined(bad[:_NAMED_MAX]), count=len(bad) - _NAMED_MAX)
     if bad:
-        more = f" and {len(bad) - _NAMED_MAX} more" if len(bad) > _NAMED_MAX else ""
-        return ", ".join(bad[:_NAMED_MAX]) + more
-    return f"{found} of {expected} partitions are known" if found != expected else None
+        return joined(bad)
+    return translatable("{found} of {expected} partitions are known").format(found=found, expected=expected) if found != expected else None

@@ -155,7 +155,7 @@ class ClusterHost(ClusterCommands):
         """
         with self._supervisor.changed:
             if self._plan is not None or self._closed:
-                raise HostError("The cluster was started before.")
+                raise HostError(translatable("The cluster was started before."))
             if unheeded := settings_without_effect(self._settings):
                 _log.warning(warning_of(unheeded))
             cluster = self._prepare()
@@ -387,7 +387,7 @@ class ClusterHost(ClusterCommands):
 
     def _check_room(self) -> None:
         if self._planned().is_left_by_kafka:
-            raise HostError("The folder is one node's of Apache Kafka, and has no place for another node's files.")
+            raise HostError(translatable("The folder belongs to a single Apache Kafka node and has no place for another node's files."))
 
     def _start_added(self, extend: Callable[[ClusterPlan], ClusterPlan]) -> NodePlan:
         """Start the node that ``extend`` appends to the plan."""
@@ -417,7 +417,11 @@ class ClusterHost(ClusterCommands):
         with self._supervisor.changed:
             node = self._supervisor.node(node_id)
             if BROKER not in node.plan.roles:
-                raise HostError(f"Node {node_id} is a {node.plan.role}; only brokers stand in racks.")
+                raise HostError(
+                    translatable("Node {node_id} is a {role}; only brokers stand in racks.").format(
+                        node_id=node_id, role=translatable(node.plan.role)
+                    )
+                )
             cluster = self._plan = with_rack(self.data_dir, self._planned(), node_id, rack)
             node.plan = next(one for one in cluster.nodes if one.node_id == node_id)
             node.spec = self._spec_of(cluster, node.plan)
@@ -447,7 +451,11 @@ class ClusterHost(ClusterCommands):
         with self._supervisor.changed:
             node = self._supervisor.node(node_id)
             if node.plan.roles != {CONTROLLER}:
-                raise HostError(f"Node {node_id} is a {node.plan.role}; only a node that is nothing but a controller can leave the quorum.")
+                raise HostError(
+                    translatable("Node {node_id} is a {role}; only a dedicated controller can leave the quorum.").format(
+                        node_id=node_id, role=translatable(node.plan.role)
+                    )
+                )
         self._quorum.let_voters_change(timeout)
         self._quorum.remove(node_id, timeout)
         self._forget(node_id)
@@ -465,7 +473,7 @@ class ClusterHost(ClusterCommands):
 
     def _planned(self) -> ClusterPlan:
         if self._plan is None:
-            raise HostError("The cluster was not started.")
+            raise HostError(translatable("The cluster was not started."))
         return self._plan
 
     def _prepare(self) -> ClusterPlan:
@@ -489,7 +497,9 @@ class ClusterHost(ClusterCommands):
             if e.errno == errno.ENOSPC:
                 raise _disk_is_full(data_dir, 0) from e
             raise HostError(
-                f"The data folder {data_dir} cannot be used: {e.strerror or e}. Change its permissions or choose another folder."
+                translatable("The data folder {path} cannot be used: {error}. Change its permissions or choose another folder.").format(
+                    path=data_dir, error=e.strerror or e
+                )
             ) from e
         if (free_bytes := shutil.disk_usage(data_dir).free) < FREE_BYTES_MIN:
             raise _disk_is_full(data_dir, free_bytes)
@@ -532,7 +542,11 @@ class ClusterHost(ClusterCommands):
         except ModuleNotFoundError as e:
             raise HostError(explain_missing(e)) from e
         except OSError as e:
-            raise HostError(f"The keys in {folder} cannot be written: {e.strerror or e}. Change its owner or its permissions.") from e
+            raise HostError(
+                translatable("The keys in {folder} cannot be written: {error}. Change its owner or its permissions.").format(
+                    folder=folder, error=e.strerror or e
+                )
+            ) from e
         except ConfigError as e:
             raise HostError(str(e)) from e
         self._settings, self._admin.security, self._users_to_make = security.node_settings, security.own_client, security.scram_users
@@ -569,7 +583,7 @@ class ClusterHost(ClusterCommands):
 
     def _wait_until_healthy(self, deadline: float, *, partitions: bool, only_running: bool) -> None:
         timeout = max(0.0, seconds_left(deadline))
-        found = "nothing is known of it"
+        found = translatable("its state is unknown")
         with self._levels_until(deadline, kinds=None if partitions else (BrokerKey, QuorumKey)) as versions:
             for levels in versions:
                 nodes = self._supervisor.facts()
@@ -577,8 +591,8 @@ class ClusterHost(ClusterCommands):
                 if not found:
                     return
                 if only_running and (why := why_never_ready(nodes)):
-                    raise HostError(f"The cluster cannot become ready: {why}.")
-        raise HostError(f"After {timeout:.1f} s the cluster is not well: {found}.")
+                    raise HostError(translatable("The cluster cannot become ready: {reason}.").format(reason=why))
+        raise HostError(translatable("After {seconds:.1f} s the cluster is not healthy: {reason}.").format(seconds=timeout, reason=found))
 
     def _wait_until_listening(self, deadline: float, *, only: int | None = None) -> None:
         """Wait until clients can connect to all running brokers, or to one.
@@ -592,7 +606,11 @@ class ClusterHost(ClusterCommands):
                 if accepts_connections(*self._supervisor.node(node.node_id).plan.listeners[0].local_address):
                     break
                 if self._closing.wait(LISTENING_RETRY_S) or seconds_left(deadline) <= 0:
-                    raise HostError(f"Broker {node.node_id} does not accept connections on {node.address}.")
+                    raise HostError(
+                        translatable("Broker {node_id} does not accept connections on {address}.").format(
+                            node_id=node.node_id, address=node.address
+                        )
+                    )
 
     @contextmanager
     def _levels_until(
@@ -631,5 +649,7 @@ class ClusterHost(ClusterCommands):
 
 def _disk_is_full(data_dir: Path, free_bytes: int) -> HostError:
     return HostError(
-        f"The disk of the data folder {data_dir} is full ({free_bytes // 1000} kB free). Free some space or choose another folder."
+        translatable("The disk of the data folder {path} is full ({size} kB free). Free some space or choose another folder.").format(
+            path=data_dir, size=free_bytes // 1000
+        )
     )

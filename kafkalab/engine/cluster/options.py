@@ -13,6 +13,7 @@ from kafkalab.engine.cluster.plan.layout import check_cluster_id, check_options
 from kafkalab.engine.cluster.plan.listeners import ListenerPlans, plan_listeners
 from kafkalab.engine.cluster.secure.folder import is_marked_secure
 from kafkalab.engine.common.config.providers import fill_variables
+from kafkalab.engine.common.texts import translatable
 
 Isolation = Literal["thread", "process"]
 ISOLATIONS: Final[tuple[str, ...]] = ("thread", "process")
@@ -57,14 +58,20 @@ class ClusterOptions:
         :raises ConfigError: when the settings of the listeners are invalid.
         """
         if self.isolation not in ISOLATIONS:
-            raise HostError(f"The isolation was {self.isolation!r}; it can be 'thread' or 'process'.")
+            raise HostError(
+                translatable("The isolation was {isolation!r}; it can be 'thread' or 'process'.").format(isolation=self.isolation)
+            )
         if self.cluster_id is not None:
             check_cluster_id(self.cluster_id)
         secure = self.data_dir is not None and is_marked_secure(self.data_dir) if self.secure is None else self.secure
         config = fill_variables(self.config)
         for key, value in config.items():
             if secure and value and key.startswith(("ssl.keystore.", "ssl.truststore.")):
-                raise HostError(f"A secure cluster makes its own keys. Leave out {key}, or start with --no-secure to use yours.")
+                raise HostError(
+                    translatable("A secure cluster makes its own keys. Leave out {key}, or start with --no-secure to use yours.").format(
+                        key=key
+                    )
+                )
         listeners = plan_listeners(config, port=self.port, host=self.host, advertised_host=self.advertised_host, secure=secure)
         check_options(self.brokers, self.controllers, combined=self.combined, log_dirs=self.log_dirs, listeners=listeners)
         return listeners

@@ -13,6 +13,7 @@ from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE
 from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
 
@@ -52,7 +53,11 @@ class QuorumAdmin:
         """
         body: DescribeQuorumRequest.Body = {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
         partition = self._admin.ask(
-            "Describing the quorum", ApiKey.DESCRIBE_QUORUM, body, lambda response: response.topics[0].partitions[0], timeout_s=timeout_s
+            translatable("Describing the quorum"),
+            ApiKey.DESCRIBE_QUORUM,
+            body,
+            lambda response: response.topics[0].partitions[0],
+            timeout_s=timeout_s,
         )
         return QuorumMembers(
             partition.leader_id,
@@ -74,7 +79,7 @@ class QuorumAdmin:
         deadline = time.monotonic() + timeout_s
         while True:
             try:
-                self._change("Raising kraft.version", ApiKey.UPDATE_FEATURES, body, timeout_s)
+                self._change(translatable("Raising kraft.version"), ApiKey.UPDATE_FEATURES, body, timeout_s)
             except RequestRefused as refusal:
                 if refusal.error is not Errors.INVALID_UPDATE_VERSION or time.monotonic() > deadline:
                     raise
@@ -90,7 +95,11 @@ class QuorumAdmin:
         deadline = time.monotonic() + timeout_s
         while (directory_id := self.members(max(0.1, deadline - time.monotonic())).observers.get(node_id)) is None:
             if time.monotonic() > deadline:
-                raise HostError(f"Controller {node_id} did not catch up with the quorum within {timeout_s:g} s.")
+                raise HostError(
+                    translatable("Controller {node_id} did not catch up with the quorum within {seconds:g} s.").format(
+                        node_id=node_id, seconds=timeout_s
+                    )
+                )
             time.sleep(RETRY_WAIT_S)
         host, port = address
         body: AddRaftVoterRequest.Body = {
@@ -102,7 +111,13 @@ class QuorumAdmin:
             "ack_when_committed": True,
         }
         remaining_s = max(0.1, deadline - time.monotonic())
-        self._change(f"Adding controller {node_id}", ApiKey.ADD_RAFT_VOTER, body, remaining_s, Errors.DUPLICATE_VOTER)
+        self._change(
+            translatable("Adding controller {node_id}").format(node_id=node_id),
+            ApiKey.ADD_RAFT_VOTER,
+            body,
+            remaining_s,
+            Errors.DUPLICATE_VOTER,
+        )
 
     def remove(self, node_id: int, timeout_s: float) -> None:
         """Remove a voter from the quorum.
@@ -111,9 +126,19 @@ class QuorumAdmin:
         """
         members = self.members(timeout_s)
         if node_id not in members.voters:
-            raise HostError(f"Controller {node_id} is none of the voters {', '.join(map(str, sorted(members.voters)))}.")
+            raise HostError(
+                translatable("Controller {node_id} is not among the voters {ids}.").format(
+                    node_id=node_id, ids=", ".join(map(str, sorted(members.voters)))
+                )
+            )
         body: RemoveRaftVoterRequest.Body = {"cluster_id": None, "voter_id": node_id, "voter_directory_id": members.voters[node_id]}
-        self._change(f"Removing controller {node_id}", ApiKey.REMOVE_RAFT_VOTER, body, timeout_s, Errors.VOTER_NOT_FOUND)
+        self._change(
+            translatable("Removing controller {node_id}").format(node_id=node_id),
+            ApiKey.REMOVE_RAFT_VOTER,
+            body,
+            timeout_s,
+            Errors.VOTER_NOT_FOUND,
+        )
 
     def _change(self, what: str, api_key: Api[BodyT], body: BodyFor[BodyT], timeout_s: float, done: Errors | None = None) -> None:
         """Send a change. The error ``done`` means that an earlier attempt, whose response was lost, has made it."""

@@ -39,6 +39,7 @@ from kafkalab.engine.common.config import BrokerConfig, ConfigError, refuse_prom
 from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, Address, Endpoint
 from kafkalab.engine.common.ids import ZERO_UUID
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.server.node_spec import NodeSpec
@@ -193,10 +194,11 @@ def _cluster_id(directories: Sequence[Path], node_id: int) -> str:
     except StorageError as e:
         raise HostError(str(e)) from e
     except OSError as e:
-        raise HostError(f"{e.filename} cannot be read: {e.strerror}.") from e
+        raise HostError(translatable("{path} cannot be read: {error}.").format(path=e.filename, error=e.strerror)) from e
     if meta.node_id != node_id:
         raise HostError(
-            f"Stored node id {meta.node_id} doesn't match previous node id {node_id} in {directories[0] / META_PROPERTIES_FILE}. "
-            "Each node needs log.dirs of its own."
+            translatable(
+                "Stored node id {stored} doesn't match previous node id {node_id} in {path}. Each node needs log.dirs of its own."
+            ).format(stored=meta.node_id, node_id=node_id, path=directories[0] / META_PROPERTIES_FILE)
         )
     return meta.cluster_id

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Final, TypeVar
 from kafkalab.engine.cluster.command import Brokers, Settings, command
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.admin import AdminClient
@@ -31,12 +32,17 @@ class WireCommands:
 
     # --- partitions and records ----------------------------------------------------------------------
 
-    @command("Add partitions to {topic}", tip="Keys then map to other partitions. Partitions cannot be removed again.", menu=TOPIC)
+    @command(
+        "Add partitions to {topic}",
+        title="Add partitions",
+        tip="Keys then map to other partitions. Partitions cannot be removed again.",
+        menu=TOPIC,
+    )
     def add_partitions(self, topic: str, total: int, *, timeout: float = TIMEOUT_S) -> None:
         """Give a topic ``total`` partitions, and wait until the new ones have leaders."""
         from kafkalab.engine.client.topics import add_partitions
 
-        with self._admin.session(f"Adding partitions to {topic!r}", timeout) as client:
+        with self._admin.session(translatable("Adding partitions to {topic!r}").format(topic=topic), timeout) as client:
             add_partitions(client, topic, total)
 
     @command("Delete records", tip="Deletes the records before an offset for good.", menu=TOPIC)
@@ -44,16 +50,18 @@ class WireCommands:
         """Delete the records before these offsets: ``{"orders-0": 500}``."""
         from kafkalab.engine.client.topics import delete_records
 
-        with self._admin.session("Deleting records", timeout) as client:
+        with self._admin.session(translatable("Deleting records"), timeout) as client:
             delete_records(client, _by_partition(before, _natural, "500"))
 
-    @command("Empty topic {topic}", tip="Deletes all its records for good. Settings and committed offsets stay.", menu=TOPIC)
+    @command(
+        "Empty topic {topic}", title="Empty topic", tip="Deletes all its records for good. Settings and committed offsets stay.", menu=TOPIC
+    )
     def empty_topic(self, topic: str, *, timeout: float = TIMEOUT_S) -> None:
         """Delete all committed records of a topic; its offsets go on counting."""
         from kafkalab.engine.client.offsets import log_ranges, partitions_of
         from kafkalab.engine.client.topics import delete_records
 
-        with self._admin.session(f"Emptying {topic!r}", timeout) as client:
+        with self._admin.session(translatable("Emptying {topic!r}").format(topic=topic), timeout) as client:
             delete_records(client, {partition: log.stop for partition, log in log_ranges(client, partitions_of(client, topic)).items()})
 
     # --- replicas ------------------------------------------------------------------------------------
@@ -66,7 +74,7 @@ class WireCommands:
         :param background: return when the moves have started, not when they have ended.
         """
         moved = _by_partition(plan, _brokers, "3,1")
-        with self._admin.session("Moving replicas", timeout) as client:
+        with self._admin.session(translatable("Moving replicas"), timeout) as client:
             self._admin.moves.start(client, moved, throttle)
             if not background:
                 self._admin.moves.wait(client, moved)
@@ -78,7 +86,7 @@ class WireCommands:
         """A plan for :meth:`move_replicas` that spreads a topic, or all, over these brokers or all in service. Nothing is changed."""
         from kafkalab.engine.client.reassignments import propose_plan
 
-        with self._admin.session("Proposing a plan", timeout) as client:
+        with self._admin.session(translatable("Proposing a plan"), timeout) as client:
             return {
                 str(partition): list(replicas) for partition, replicas in propose_plan(client, topic, brokers, replication_factor).items()
             }
@@ -86,18 +94,20 @@ class WireCommands:
     @command("Throttle moves", tip="Changes the rate of the moves in progress, or removes all throttles.", menu=TOPIC)
     def throttle_moves(self, bytes_per_second: int | None, *, timeout: float = TIMEOUT_S) -> None:
         """Limit the moves in progress to a rate for each broker; None removes all replication throttles of the cluster."""
-        with self._admin.session("Throttling moves", timeout) as client:
+        with self._admin.session(translatable("Throttling moves"), timeout) as client:
             self._admin.moves.set_throttle(client, bytes_per_second)
 
     @command("Cancel moves", tip="The partitions keep the replicas that they had.", menu=TOPIC)
     def cancel_moves(self, topic: str | None = None, *, timeout: float = TIMEOUT_S) -> None:
         """Cancel the moves of a topic, or all, and remove their throttles."""
-        with self._admin.session("Cancelling moves", timeout) as client:
+        with self._admin.session(translatable("Cancelling moves"), timeout) as client:
             self._admin.moves.cancel(client, topic)
 
     # --- groups --------------------------------------------------------------------------------------
 
-    @command("Reset offsets of {group}", tip="Makes a group without members read records again, or skip them.", menu=GROUP)
+    @command(
+        "Reset offsets of {group}", title="Reset offsets", tip="Makes a group without members read records again, or skip them.", menu=GROUP
+    )
     def reset_offsets(
         self,
         group: str,
@@ -122,14 +132,14 @@ class WireCommands:
         numbers = (("offset", offset), ("shift", shift), ("time", timestamp_ms), ("time", ago_ms))
         targets = [Target(kind, number) for kind, number in numbers if number is not None] + ([Target(to)] if to else [])
         if len(targets) != 1 or to not in (None, "earliest", "latest"):
-            raise HostError("Give exactly one of: to (earliest or latest), offset, shift, timestamp_ms, seconds_ago.")
-        with self._admin.session(f"Resetting group {group!r}", timeout) as client:
+            raise HostError(translatable("Give exactly one of: to (earliest or latest), offset, shift, timestamp_ms, seconds_ago."))
+        with self._admin.session(translatable("Resetting group {group!r}").format(group=group), timeout) as client:
             changes = plan_reset(client, group, targets[0], topic)
             if not dry_run:
                 set_offsets(client, group, {change.partition: Committed(change.new) for change in changes})
         return {str(change.partition): change.new for change in changes}
 
-    @command("Set offsets of {group}", tip="Commits or deletes single offsets of a group without members.", menu=GROUP)
+    @command("Set offsets of {group}", title="Set offsets", tip="Commits or deletes single offsets of a group without members.", menu=GROUP)
     def set_offsets(self, group: str, offsets: Settings, *, timeout: float = TIMEOUT_S) -> None:
         """Commit exactly these offsets: ``{"orders-0": 500}``. None deletes one, and a pair is an offset with its metadata."""
         from kafkalab.engine.client.groups import Committed, set_offsets
@@ -138,23 +148,28 @@ class WireCommands:
             offset, metadata = value if isinstance(value, tuple | list) else (value, "")
             return None if offset is None else Committed(_natural(offset), str(metadata))
 
-        with self._admin.session(f"Setting offsets of group {group!r}", timeout) as client:
+        with self._admin.session(translatable("Setting offsets of group {group!r}").format(group=group), timeout) as client:
             set_offsets(client, group, _by_partition(offsets, read, "500"))
 
-    @command("Remove members of {group}", tip="Their partitions go to the others at once. A running consumer joins again.", menu=GROUP)
+    @command(
+        "Remove members of {group}",
+        title="Remove members",
+        tip="Their partitions go to the others at once. A running consumer joins again.",
+        menu=GROUP,
+    )
     def remove_members(self, group: str, member: str | None = None, *, timeout: float = TIMEOUT_S) -> list[str]:
         """Remove the members with this member id, instance id or client id, or all, and return their member ids."""
         from kafkalab.engine.client.groups import remove_members
 
-        with self._admin.session(f"Removing members of group {group!r}", timeout) as client:
+        with self._admin.session(translatable("Removing members of group {group!r}").format(group=group), timeout) as client:
             return remove_members(client, group, member)
 
-    @command("Delete group {group}", tip="Deletes a group without members, with its committed offsets.", menu=GROUP)
+    @command("Delete group {group}", title="Delete group", tip="Deletes a group without members, with its committed offsets.", menu=GROUP)
     def delete_group(self, group: str, *, timeout: float = TIMEOUT_S) -> None:
         """Delete a group without members, with its committed offsets."""
         from kafkalab.engine.client.groups import delete_group
 
-        with self._admin.session(f"Deleting group {group!r}", timeout) as client:
+        with self._admin.session(translatable("Deleting group {group!r}").format(group=group), timeout) as client:
             delete_group(client, group)
 
 
@@ -175,5 +190,9 @@ def _by_partition(given: Settings, read: Callable[[Any], T], example: str) -> di
             topic, number = str(name).rsplit("-", 1)
             values[TopicPartition(topic, int(number))] = read(value)
         except (TypeError, ValueError) as e:
-            raise HostError(f"{name}={value} cannot be read. Write it like orders-0={example}.") from e
+            raise HostError(
+                translatable("{name}={value} cannot be read. Write it like orders-0={example}.").format(
+                    name=name, value=value, example=example
+                )
+            ) from e
     return values

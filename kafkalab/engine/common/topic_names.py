@@ -9,6 +9,8 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
+from kafkalab.engine.common.texts import translatable
+
 LENGTH_MAX: Final = 249
 _LEGAL: Final = re.compile(r"[a-zA-Z0-9._-]+")
 _DEVICE: Final = re.compile(r"(con|prn|aux|nul|com[0-9]|lpt[0-9])\.", re.IGNORECASE)
@@ -32,12 +34,14 @@ class FileNames:
     def reserved(self, topic_name: str) -> str | None:
         """Why no topic can have this name here; None when one can."""
         if len(topic_name) > self.topic_length_max:
-            return (
-                f"Topic name is invalid: it has {len(topic_name)} characters, and the paths of Windows leave room for "
-                f"{self.topic_length_max} below this data folder. Enable long paths in Windows, or choose a folder with a shorter path"
-            )
+            return translatable(
+                "Topic name is invalid: it has {length} characters, and the paths of Windows leave room for {limit} below this "
+                "data folder. Enable long paths in Windows, or choose a folder with a shorter path"
+            ).format(length=len(topic_name), limit=self.topic_length_max)
         found = _DEVICE.match(topic_name) if self.reserves_devices else None
-        return found and f"Topic name is invalid: Windows keeps file names that begin with '{found[0]}' for a device"
+        return found and translatable("Topic name is invalid: Windows keeps file names that begin with '{name}' for a device").format(
+            name=found[0]
+        )
 
 
 ANY_FILE_NAME: Final = FileNames()
@@ -47,13 +51,17 @@ ANY_FILE_NAME: Final = FileNames()
 def invalid_topic_name(name: str) -> str | None:
     """Why a topic cannot have this name; None when it can."""
     if not name:
-        return "Topic name is invalid: the empty string is not allowed"
+        return translatable("Topic name is invalid: the empty string is not allowed")
     if name in (".", ".."):
-        return f"Topic name is invalid: '{name}' is not allowed"
+        return translatable("Topic name is invalid: '{name}' is not allowed").format(name=name)
     if len(name) > LENGTH_MAX:
-        return f"Topic name is invalid: the length of '{name}' is longer than the max allowed length {LENGTH_MAX}"
+        return translatable("Topic name is invalid: the length of '{name}' is longer than the max allowed length {limit}").format(
+            name=name, limit=LENGTH_MAX
+        )
     if not _LEGAL.fullmatch(name):
-        return f"Topic name is invalid: '{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'"
+        return translatable(
+            "Topic name is invalid: '{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'"
+        ).format(name=name)
     return None
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.elections import PartitionElections
 from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.metadata.image import BrokerRegistration, MetadataImage
@@ -36,7 +37,7 @@ def fence(elections: PartitionElections, broker: BrokerRegistration, cause: str,
     record = BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, fenced=_FENCE)
     return Plan(
         records=[*elections.without(broker.broker_id), record],
-        cause=f"broker {broker.broker_id} was fenced",
+        cause=translatable("broker {broker_id} was fenced").format(broker_id=broker.broker_id),
         fence_cause=cause,
         silent_ms=silent_ms,
     )

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from kafkalab.engine.common.config import BrokerConfig, warning_of
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.common.topic_names import ANY_FILE_NAME, FileNames
 from kafkalab.engine.controller import brokers
@@ -164,7 +165,7 @@ class QuorumController:
         if any(isinstance(record, ConfigRecord) and record.name == UNCLEAN_ELECTION for record in plan.records):
 
             def elect() -> Plan:
-                return Plan(records=self.elections.of_leaderless(), cause="an unclean election became allowed")
+                return Plan(records=self.elections.of_leaderless(), cause=translatable("an unclean election became allowed"))
 
             plan.on_committed = lambda _offset: self._submit_internal("unclean elections", elect)
         return plan
@@ -188,7 +189,9 @@ class QuorumController:
             self.sessions.remove(broker_id)
             return Plan()
         timeout = f"{self._session_timeout_ms:,}".replace(",", " ")
-        plan = brokers.fence(self.elections, broker, f"no heartbeat for {timeout} ms (broker.session.timeout.ms)", silent_ms)
+        plan = brokers.fence(
+            self.elections, broker, translatable("no heartbeat for {ms} ms (broker.session.timeout.ms)").format(ms=timeout), silent_ms
+        )
         plan.on_committed = lambda _last_offset: self.sessions.remove(broker_id)
         return plan
 

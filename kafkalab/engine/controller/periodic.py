@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.controller.elections import ELECTIONS_PER_PASS_MAX, PartitionElections
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, Plan
@@ -63,7 +64,9 @@ class PeriodicWork:
     def _elect_preferred(self) -> None:
         self._submit(
             "preferred leaders",
-            lambda: self._pass(self._elections.toward_preferred(), "leadership went back to the preferred replica", self._arm_preferred),
+            lambda: self._pass(
+                self._elections.toward_preferred(), translatable("leadership went back to the preferred replica"), self._arm_preferred
+            ),
         )
 
     def _arm_unclean(self, delay_ms: float | None = None) -> None:
@@ -73,7 +76,9 @@ class PeriodicWork:
     def _elect_unclean(self) -> None:
         self._submit(
             "unclean leaders",
-            lambda: self._pass(self._elections.of_leaderless(), "the topic allows unclean leader election", self._arm_unclean),
+            lambda: self._pass(
+                self._elections.of_leaderless(), translatable("the topic allows unclean leader election"), self._arm_unclean
+            ),
         )
 
     def _pass(self, records: list[PartitionChangeRecord], cause: str, arm: Callable[[float | None], None]) -> Plan:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.raft import messages
 from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.elections import Elections
@@ -111,7 +112,7 @@ class ElectionRequests:
         if candidate.id == quorum.node_id:
             return self._vote(Errors.INCONSISTENT_VOTER_SET)
         if epoch > quorum.state.epoch:
-            quorum.transition_to_unattached(epoch, f"controller {candidate.id} started an election")
+            quorum.transition_to_unattached(epoch, translatable("controller {node_id} started an election").format(node_id=candidate.id))
         if not self._is_local_key(request.voter_id, vote.voter_directory_id):
             return self._vote(Errors.INVALID_VOTER_KEY)
         is_granted = (is_pre_vote or not quorum.state.voted_for_other_disk(*candidate)) and quorum.state.grants_vote(
@@ -121,7 +122,9 @@ class ElectionRequests:
         )
         if is_granted and not is_pre_vote and quorum.state.voted_id is None:
             # The vote must be on disk before the response is sent.
-            quorum.transition_to_unattached(epoch, f"it votes for controller {candidate.id}", voted=candidate)
+            quorum.transition_to_unattached(
+                epoch, translatable("it votes for controller {node_id}").format(node_id=candidate.id), voted=candidate
+            )
         self._reporter.vote_answered(candidate.id, epoch, is_granted=is_granted, is_pre_vote=is_pre_vote)
         state = quorum.state
         if not is_granted and is_pre_vote and isinstance(state, ProspectiveState) and candidate.id in state.rejected:
@@ -142,7 +145,7 @@ class ElectionRequests:
             return Errors.INVALID_REQUEST
         if epoch == state.epoch and state.leader_id not in (UNKNOWN_LEADER, leader_id):
             return Errors.INVALID_REQUEST
-        self._quorum.maybe_transition(leader_id, epoch, f"controller {leader_id} {claim}", address)
+        self._quorum.maybe_transition(leader_id, epoch, claim.format(node_id=leader_id), address)
         return Errors.NONE
 
     def handle_begin_quorum_epoch(self, request: BeginQuorumEpochRequest) -> BeginQuorumEpochResponse.Body:
@@ -150,7 +153,7 @@ class ElectionRequests:
         if refusal := self._refusal(request):
             return {"error_code": refusal}
         partition = request.topics[0].partitions[0]
-        error = self._handle_leader_claim(request, "was elected")
+        error = self._handle_leader_claim(request, translatable("controller {node_id} was elected"))
         if error is Errors.NONE and not self._is_local_key(request.voter_id, partition.voter_directory_id):
             # The receiver is wrong, but the leader and its epoch are not.
             error = Errors.INVALID_VOTER_KEY
@@ -161,7 +164,7 @@ class ElectionRequests:
         if refusal := self._refusal(request):
             return {"error_code": refusal}
         partition = request.topics[0].partitions[0]
-        error = self._handle_leader_claim(request, "was the leader")
+        error = self._handle_leader_claim(request, translatable("controller {node_id} was the leader"))
         state = self._quorum.state
         if error is Errors.NONE and isinstance(state, FollowerState) and self._quorum.can_start_election:
             # A leader that resigned never leads the same epoch again, so this member may vote for others.
@@ -169,7 +172,11 @@ class ElectionRequests:
             candidates = [VoterKey.of(voter.candidate_id, voter.candidate_directory_id) for voter in partition.preferred_candidates]
             candidates = candidates or [VoterKey(voter_id) for voter_id in getattr(partition, "preferred_successors", ())]
             backoff_ms = self._succession_backoff_ms(candidates)
-            self._elections.start_election_after(backoff_ms, f"controller {partition.leader_id} resigned", is_successor=backoff_ms == 0.0)
+            self._elections.start_election_after(
+                backoff_ms,
+                translatable("controller {node_id} resigned").format(node_id=partition.leader_id),
+                is_successor=backoff_ms == 0.0,
+            )
         return self._response(error)
 
     def _succession_backoff_ms(self, candidates: Sequence[VoterKey]) -> float:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
@@ -61,11 +62,11 @@ class Elections:
             self._watch_leader(state)
         elif isinstance(state, UnattachedState):
             if self._quorum.can_start_election:
-                self._at(state.deadline_ms, lambda: self.start_election("no leader is known"))
+                self._at(state.deadline_ms, lambda: self.start_election(translatable("no leader is known")))
         elif isinstance(state, ResignedState):
             self._at(
                 state.deadline_ms,
-                lambda: self._quorum.transition_to_unattached(state.epoch + 1, "it resigned in the previous epoch"),
+                lambda: self._quorum.transition_to_unattached(state.epoch + 1, translatable("it resigned in the previous epoch")),
             )
 
     def stop(self) -> None:
@@ -89,8 +90,10 @@ class Elections:
         if state.deadline_ms > self._clock.now_ms():
             self._at(state.deadline_ms, lambda: self._watch_leader(state))
             return
-        no_answer = f"controller {state.leader_id} answered no fetch for {self._config.fetch_timeout_ms} ms"
-        self.start_election(no_answer if state.has_fetched else "its leader is silent")
+        no_answer = translatable("controller {node_id} answered no fetch for {ms} ms").format(
+            node_id=state.leader_id, ms=self._config.fetch_timeout_ms
+        )
+        self.start_election(no_answer if state.has_fetched else translatable("its leader is silent"))
 
     def handle_voters_changed(self) -> None:
         """The voters have changed. A follower may start elections from now on, or no longer."""
@@ -125,7 +128,9 @@ class Elections:
             self._request_votes(state)
 
     def _become_leader(self, candidate: CandidateState) -> None:
-        self._quorum.transition_to_leader(candidate, f"controllers {_names_of(candidate.granted)} voted for it")
+        self._quorum.transition_to_leader(
+            candidate, translatable("controllers {ids} voted for it").format(ids=_names_of(candidate.granted))
+        )
 
     def _request_votes(self, state: ProspectiveState | CandidateState) -> None:
         self._at(state.deadline_ms, lambda: self._handle_timeout(state))
@@ -137,12 +142,12 @@ class Elections:
         if self._quorum.state is not state:
             return
         if isinstance(state, CandidateState):
-            self.start_election("its candidacy got no majority", retries=state.retries + 1)
+            self.start_election(translatable("its candidacy got no majority"), retries=state.retries + 1)
         elif state.leader_id != UNKNOWN_LEADER and state.rejected:
             # The leader still answers another voter: try to follow it again.
-            self._quorum.transition_to_follower(state.epoch, state.leader_id, "its pre-vote got no majority")
+            self._quorum.transition_to_follower(state.epoch, state.leader_id, translatable("its pre-vote got no majority"))
         else:
-            self.start_election("its pre-vote got no majority in time", retries=state.retries)
+            self.start_election(translatable("its pre-vote got no majority in time"), retries=state.retries)
 
     def request_vote(self, state: ProspectiveState | CandidateState, voter_id: int, attempt: int = 0) -> None:
         """Request one voter's pre-vote or vote, with retries until it answers."""
@@ -183,7 +188,7 @@ class Elections:
         if response is not None and Errors.UNSUPPORTED_VERSION in (response.error_code, partition.error_code if partition else 0):
             if self._quorum.state is state and isinstance(state, ProspectiveState):
                 # The voter's version is too old for pre-votes, so start the election itself.
-                self._become_candidate(state, "a voter does not support pre-votes")
+                self._become_candidate(state, translatable("a voter does not support pre-votes"))
             return
         if partition is None or response is None or response.error_code != Errors.NONE:
             if self._quorum.state is state and isinstance(state, CandidateState) and voter_id not in state.granted | state.rejected:
@@ -192,7 +197,7 @@ class Elections:
             self._retry(state, voter_id, attempt)
             return
         address = messages.leader_address_in(response, partition.leader_id)
-        cause = f"learned from the vote response of controller {voter_id}"
+        cause = translatable("learned from the vote response of controller {node_id}").format(node_id=voter_id)
         self._quorum.maybe_transition(partition.leader_id, partition.leader_epoch, cause, address)
         # A late response to an earlier candidacy does not count.
         if self._quorum.state is not state:
@@ -208,12 +213,12 @@ class Elections:
             else:
                 self._maybe_back_off(state)
         elif state.is_won:
-            self._become_candidate(state, f"controllers {_names_of(state.granted)} would vote for it")
+            self._become_candidate(state, translatable("controllers {ids} would vote for it").format(ids=_names_of(state.granted)))
         elif state.leader_id == UNKNOWN_LEADER:
             if state.is_lost:
-                self._quorum.return_to_unattached(state, "its pre-vote was rejected")
+                self._quorum.return_to_unattached(state, translatable("its pre-vote was rejected"))
         elif state.is_lost or (voter_id == state.leader_id and not partition.vote_granted):
-            self._quorum.transition_to_follower(state.epoch, state.leader_id, "its leader is alive")
+            self._quorum.transition_to_follower(state.epoch, state.leader_id, translatable("its leader is alive"))
 
     def _maybe_back_off(self, state: CandidateState) -> None:
         """A candidate that can no longer win waits only long enough to make another collision unlikely."""

@@ -12,6 +12,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
@@ -193,7 +194,7 @@ class Fetcher:
         partition = response.responses[0].partitions[0]
         leader = partition.current_leader
         address = messages.leader_address_in(response, leader.leader_id)
-        self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, "learned from a fetch response", address)
+        self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, translatable("learned from a fetch response"), address)
         if generation != self._generation:
             # Another leader or epoch: the loop has restarted.
             return

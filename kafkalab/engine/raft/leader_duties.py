@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
@@ -129,7 +130,9 @@ class LeaderDuties:
             return False
         partition = response.topics[0].partitions[0]
         address = messages.leader_address_in(response, partition.leader_id)
-        self._quorum.maybe_transition(partition.leader_id, partition.leader_epoch, f"learned from controller {voter_id}", address)
+        self._quorum.maybe_transition(
+            partition.leader_id, partition.leader_epoch, translatable("learned from controller {node_id}").format(node_id=voter_id), address
+        )
         return partition.error_code == Errors.NONE
 
     def _check_quorum(self, state: LeaderState) -> None:
@@ -137,7 +140,7 @@ class LeaderDuties:
         limit_ms = self._config.fetch_timeout_ms * CHECK_QUORUM_FACTOR
         remaining_ms = state.majority_fetched_ms() + limit_ms - self._clock.now_ms()
         if remaining_ms <= 0:
-            self._quorum.resign(f"no majority of the controllers fetched for {limit_ms:.0f} ms")
+            self._quorum.resign(translatable("no majority of the controllers fetched for {ms:.0f} ms").format(ms=limit_ms))
             return
         self._checking = self._clock.call_later(remaining_ms, lambda: self._check_quorum(state))
 

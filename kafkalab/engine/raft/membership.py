@@ -13,6 +13,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
@@ -111,7 +112,7 @@ class Membership:
     def _updated(self, response: UpdateRaftVoterResponse) -> None:
         leader = response.current_leader
         address = (leader.host, leader.port) if leader.host else None
-        self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, "learned from the leader's response", address)
+        self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, translatable("learned from the leader's response"), address)
         # A leader that does not support the request gets no further one.
         self._has_updated_leader = response.error_code in (Errors.NONE, Errors.UNSUPPORTED_VERSION)
 

@@ -23,6 +23,7 @@ import uuid
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.network import Network
 from kafkalab.engine.raft.addresses import AddressBook
@@ -311,7 +312,7 @@ class RaftNode:
         if (state.leader_id, state.epoch) != (UNKNOWN_LEADER, 0):
             self._listener.handle_leader_change(state.leader_id, state.epoch)
         if self.is_voter and len(self._history.voters) == 1:
-            self._elections.start_election("it is the only voter")
+            self._elections.start_election(translatable("it is the only voter"))
         else:
             self._begin(state)
 
@@ -327,12 +328,12 @@ class RaftNode:
         if is_leader and self._addresses.other_voters:
             # If no voter answers, they will notice the missing leader by themselves.
             deadline = self._clock.call_later(SHUTDOWN_WAIT_MS, self._finish_shutdown)
-            self._quorum.resign("it shuts down")
+            self._quorum.resign(translatable("it is shutting down"))
             # If the disk fails here, the deadline still ends the shutdown.
             self._shutdown_deadline = deadline
             return
         if is_leader:
-            self._quorum.resign("it shuts down")
+            self._quorum.resign(translatable("it is shutting down"))
         self._finish_shutdown()
 
     def _handle_resignation_acknowledged(self) -> None:

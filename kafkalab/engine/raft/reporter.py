@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_to_text
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
@@ -84,7 +85,7 @@ class RaftReporter:
                 partition=0,
                 from_offset=from_offset,
                 to_offset=to_offset,
-                cause=f"it was not committed, and the log of leader {self._quorum.leader_id} differs",
+                cause=translatable("it was not committed, and the log of leader {node_id} differs").format(node_id=self._quorum.leader_id),
             )
         )
         self.level_changed()

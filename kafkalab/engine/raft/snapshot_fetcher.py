@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Final, NoReturn
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
@@ -168,7 +169,7 @@ class SnapshotFetcher:
         partition = response.topics[0].partitions[0]
         leader = partition.current_leader
         address = messages.leader_address_in(response, leader.leader_id)
-        self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, "learned from a snapshot response", address)
+        self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, translatable("learned from a snapshot response"), address)
         if file is not self._file:
             # Another leader or epoch: the fetch of the log has restarted.
             return

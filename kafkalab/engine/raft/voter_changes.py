@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
@@ -113,7 +114,7 @@ class VoterChanges:
         offset = self._history.voters_offset
         if offset is not None and offset < high_watermark and not self._history.voters.is_voter(self._local.key):
             # The requester gets its response first.
-            self._quorum.resign("it was removed from the voters")
+            self._quorum.resign(translatable("it was removed from the voters"))
 
     def controls_of_new_leader(self) -> list[tuple[ControlType, bytes]]:
         """The voters for a new leader's first batch, if the log does not contain them yet or has an outdated entry for

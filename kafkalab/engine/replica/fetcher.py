@@ -20,6 +20,7 @@ from typing import TYPE_CHECKING, Final, Protocol
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import ZERO_UUID
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.partition.validator import UnexpectedOffset
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.replica.fetch_session import INITIAL_EPOCH, NO_SESSION
@@ -429,7 +430,11 @@ class ReplicaFetcher:
             return False
         partition.truncate_to(target)
         self._host.truncated(
-            partition, log_end, f"broker {self.leader_id}, the leader, ended leader epoch {leader_epoch} at offset {leader_end_offset}"
+            partition,
+            log_end,
+            translatable("broker {node_id}, the leader, ended leader epoch {epoch} at offset {offset}").format(
+                node_id=self.leader_id, epoch=leader_epoch, offset=leader_end_offset
+            ),
         )
         copy.fetch_offset = replica_log.log_end_offset
         return True
@@ -487,7 +492,13 @@ class ReplicaFetcher:
                 except ApiError as e:
                     self._truncation_failed(key, copy, e)
                     return
-                self._host.truncated(partition, log_end, f"the log of broker {self.leader_id}, the leader, ends at {leader_end}")
+                self._host.truncated(
+                    partition,
+                    log_end,
+                    translatable("the log of broker {node_id}, the leader, ends at {offset}").format(
+                        node_id=self.leader_id, offset=leader_end
+                    ),
+                )
                 self._resume(key, copy)
             else:
                 self._request_offset(key, copy, EARLIEST_TIMESTAMP, start_known)
@@ -507,7 +518,13 @@ class ReplicaFetcher:
             except ApiError as e:
                 self._truncation_failed(key, copy, e)
                 return
-            self._host.truncated(partition, log_end, f"the log of broker {self.leader_id}, the leader, starts at {leader_start}")
+            self._host.truncated(
+                partition,
+                log_end,
+                translatable("the log of broker {node_id}, the leader, starts at {offset}").format(
+                    node_id=self.leader_id, offset=leader_start
+                ),
+            )
             self._resume(key, copy)
 
         self._request_offset(key, copy, LATEST_TIMESTAMP, end_known)

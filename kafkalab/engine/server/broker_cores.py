@@ -21,6 +21,7 @@ from kafkalab.engine.broker.topic_creation import TopicCreation
 from kafkalab.engine.broker.transaction_verifier import TransactionVerifier
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC, TopicPartition, own_incarnation_id
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group import GroupCoordinator
 from kafkalab.engine.coordinator.transaction import TransactionCoordinator
 from kafkalab.engine.log.compaction.cleaner import CleanerConfig
@@ -240,7 +241,11 @@ class BrokerCores:
             )
         )
         if directory == self._metadata_dir or not self._logs.directories.live:
-            context.fail(f"log directory {directory} failed and the node cannot do without it: {why}")
+            context.fail(
+                translatable("log directory {directory} failed and the node cannot do without it: {reason}").format(
+                    directory=directory, reason=why
+                )
+            )
             return
         self.replica_manager.directory_failed(directory, replicas, why)
         self.lifecycle.directories_changed()

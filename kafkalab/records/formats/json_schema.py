@@ -12,7 +12,7 @@ from urllib.parse import unquote, urlsplit
 from jsonschema.exceptions import UnknownType
 from referencing.exceptions import Unresolvable
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.json_checks import Check, explained
 from kafkalab.records.formats.json_documents import Documents, address_of, meta_schemas
@@ -45,7 +45,7 @@ class JsonSchema(Schema):
             with suppress(TimeoutError, RecursionError):
                 meta = meta_schemas()[0].resolver().lookup(address_of(documents.draft))
                 if mistake := Check(documents, SCHEMA_CHECK_S).violation(document, meta.contents, meta.resolver):
-                    raise FormatError(f"{mistake.json_path}: {explained(mistake)}")
+                    raise FormatError(joined((mistake.json_path, explained(mistake)), ": "))
             self._resolver = documents.registry.resolver(documents.address)
 
     def read(self, payload: bytes, message: str, *, is_framed: bool) -> Reading:

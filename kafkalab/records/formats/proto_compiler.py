@@ -19,7 +19,7 @@ from typing import Final
 from google.protobuf.descriptor_pb2 import DescriptorProto, FileDescriptorProto, FileDescriptorSet
 
 from kafkalab.engine.cluster.processes.child_process import python_environment
-from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.proto_source import MAP_ENTRY_STAND_IN, ProtoSource
 from kafkalab.records.formats.schema import brief
@@ -140,7 +140,7 @@ class _Files:
             return missing_type(undefined[1], self.missing)
         name, reason = named(first[1]), brief(named(first[3]))
         if first[2] is None:
-            return FormatError(f"{name}: {reason}")
+            return FormatError(joined((name, reason), ": "))
         return FormatError(translatable("{name}, line {line}: {reason}").format(name=name, line=first[2], reason=reason))
 
 

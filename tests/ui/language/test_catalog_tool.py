@@ -1,5 +1,7 @@
 """The tool that keeps the catalogs in step with the source."""
 
+import pytest
+
 from tests.support.translations import Catalogs, Text, scan
 
 SOURCE = """
@@ -16,17 +18,39 @@ def test_translations_are_filled_kept_and_dropped_with_their_texts(tmp_path):
     (root / "kafkalab").mkdir()
     module = root / "kafkalab" / "keys.py"
     module.write_text(SOURCE)
-    assert Catalogs("ko", root).unlisted() == ["kafkalab/keys.py is in no catalog"]
-    assert Catalogs("ko", root).update("keys", [module.parent]) == [str(OPEN), str(KEYS)]
+    catalogs = Catalogs("ko", root)
+    assert catalogs.missing() == [str(OPEN), str(KEYS)]
 
-    refused, missing = Catalogs("ko", root).update("keys", lines=[f"{OPEN.id} {{nmae}} 열기", f"{KEYS.id} 키 {{n}}개"])
+    (refused,) = catalogs.fill([f"{OPEN.id} {{nmae}} 열기", f"{KEYS.id} 키 {{n}}개"])
     assert "other placeholders" in refused
-    assert missing == str(OPEN)
-    assert Catalogs("ko", root).update("keys", lines=[f"{OPEN.id} {{name}} 열기"]) == []
+    assert catalogs.missing() == [str(OPEN)]
+    assert catalogs.fill([f"{OPEN.id} {{name}} 열기"]) == []
+    catalogs.update()
+    assert Catalogs("ko", root).missing() == []
 
-    module.write_text(SOURCE.replace('tr("<Open> {name}", "verb"), ', ""))
-    assert Catalogs("ko", root).update("keys") == []
-    assert Catalogs("ko", root).translations(["keys"]) == {KEYS: "키 {n}개"}
+    module.unlink()
+    module.with_name("moved.py").write_text(SOURCE.replace('tr("<Open> {name}", "verb"), ', ""))
+    Catalogs("ko", root).update()
+    assert [path.name for path in catalogs.folder.iterdir()] == ["moved_ko.ts"]
+    assert Catalogs("ko", root).known == {KEYS: "키 {n}개"}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        'f"Sorry: {FULL}"',
+        'FULL.format(node=1) + "."',
+        '", ".join(FULL.format(node=node) for node in nodes)',
+        'raise HostError("The disk is full.")',
+        'emit(Crashed(cause=f"signal {number}"))',
+        'parts.append(FULL); ", ".join(parts)',
+        'try: start()\n    except HostError as e: return f"{e}."',
+    ],
+)
+def test_a_text_that_cannot_reach_its_translation_is_reported(line):
+    start = 'FULL = translatable("The disk of {node} is full")\ndef run():\n    '
+    assert len(scan(start + line)[1]) == 1
+    assert scan(start + "raise HostError(joined([FULL.format(node=1), str(error)]))")[1] == []
 
 
 def test_calls_that_cannot_work_are_reported():

@@ -1,11 +1,17 @@
 """Choosing a language, and looking texts up."""
 
+import io
 import os
 
 import pytest
 from PySide6.QtGui import QTextLayout
 from PySide6.QtWidgets import QDialogButtonBox, QLabel
 
+from kafkalab.engine.cluster.commands import call
+from kafkalab.engine.cluster.errors import HostError, RequestRefused
+from kafkalab.engine.cluster.processes.frames import RemoteError, encode_frame, read_frame
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import edited, joined, translatable
 from kafkalab.ui import language
 from kafkalab.ui.language import SYSTEM, chosen_language, current_language, tr, tr_message, trn
 from kafkalab.ui.model.faults import CLIENTS, party_list
@@ -13,6 +19,10 @@ from kafkalab.ui.theme import fonts
 from kafkalab.ui.theme.translator import apply_language
 
 pytestmark = pytest.mark.usefixtures("korean")
+
+FENCED = translatable("broker {broker_id} was fenced").format(broker_id=2)
+CAUGHT_UP = translatable("{replicas} caught up").format(replicas=translatable("replica {last}").format(last=3))
+JOINED = translatable("member {member} joined")
 
 
 @pytest.mark.parametrize(
@@ -68,18 +78,25 @@ def test_nodes_of_one_kind_share_their_noun():
 @pytest.mark.parametrize(
     ("message", "expected"),
     [
-        ("broker 2 was fenced", "브로커 2 펜싱됨"),
-        ("replica 3 caught up, the reassignment is complete", "복제본 3이 따라잡음, 재할당 완료"),
-        ("Delay from clients to 브로커 1 by 5 ms", "클라이언트 → 브로커 1 5 ms 지연"),
-        ("Delete topic clients", "clients 토픽 삭제"),
-        ("member {0} joined", "멤버 {0} 참여"),
+        (FENCED, "브로커 2 펜싱됨"),
+        (joined([CAUGHT_UP, "", translatable("the reassignment is complete")]), "복제본 3이 따라잡음, 재할당 완료"),
+        (call("delay", "clients", 1, 5, one_way=True).text("브로커 {}".format), "클라이언트 → 브로커 1 5 ms 지연"),
+        (call("delete_topic", "clients").text(), "clients 토픽 삭제"),
+        (JOINED.format(member="{0}"), "멤버 {0} 참여"),
+        (edited(JOINED.format(member="member-7"), lambda value: value.replace("member", "app")), "멤버 app-7 참여"),
+        (str(RequestRefused(FENCED, Errors.INVALID_REQUEST, "Key")), "브로커 2 펜싱됨: INVALID_REQUEST (42): Key"),
     ],
+    ids=range(7),
 )
-def test_a_finished_message_is_recognised(message, expected):
-    assert tr_message(message) == expected
+def test_a_message_is_translated_by_its_template_in_any_process(message, expected):
+    _, arrived = read_frame(io.BytesIO(encode_frame("answer", RemoteError.of(HostError(message)))))
+    assert str(arrived.restore()) == message
+    assert tr_message(message) == tr_message(str(arrived.restore())) == expected
 
 
-@pytest.mark.parametrize("message", ["", "Restart your machine", "This server does not host this topic-partition.", "{"])
+@pytest.mark.parametrize(
+    "message", ["", "Restart your machine", "This server does not host this topic-partition.", "{", "Key", "broker 2 was fenced"]
+)
 def test_any_other_message_stays(message):
     assert tr_message(message) == message
 

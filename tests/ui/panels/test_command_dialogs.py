@@ -24,7 +24,7 @@ def name_of(node_id: int) -> str:
     [
         (call("isolate", 2), "Isolate broker 2 from all other nodes", "lab.isolate(2)", ("isolate", 2, None)),
         (call("isolate", 2, "clients"), "Isolate broker 2 from clients", "lab.isolate(2, 'clients')", ("isolate", 2, "clients")),
-        (call("cut", "clients", 1), "Cut what clients send to broker 1", "lab.cut('clients', 1)", ("cut", "clients", 1)),
+        (call("cut", "clients", 1), "Cut the link from clients to broker 1", "lab.cut('clients', 1)", ("cut", "clients", 1)),
         (
             call("delay", 1, 2, 100, 20, one_way=True),
             "Delay from broker 1 to broker 2 by 100 ms",

@@ -156,4 +156,4 @@ def test_the_number_of_log_directories_can_be_chosen(tmp_path: Path) -> None:
     with serve(*arguments) as process:
         _, err = process.communicate(timeout=60)
     assert process.returncode == 1
-    assert "holds nodes with 3 log directories each; asked for was 1." in err
+    assert "holds nodes with 3 log directories each, not 1." in err

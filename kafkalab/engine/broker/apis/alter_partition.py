@@ -19,6 +19,7 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicIdPartition
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Plan
@@ -143,18 +144,20 @@ def _check_members(controller: QuorumController, wanted: tuple[tuple[int, int], 
 @lru_cache(maxsize=CAUSES_KEPT)
 def _cause(before: tuple[int, ...], isr: tuple[int, ...], lag_ms: int, is_reassigned: bool) -> str:
     parts = []
-    if joined := [str(member) for member in isr if member not in before]:
-        parts.append(f"{_replicas(joined)} caught up")
-    if left := [str(member) for member in before if member not in isr]:
+    if added := [member for member in isr if member not in before]:
+        parts.append(translatable("{replicas} caught up").format(replicas=_replicas(added)))
+    if left := [member for member in before if member not in isr]:
         lag = f"{lag_ms:,}".replace(",", " ")
-        parts.append(f"{_replicas(left)} fell behind for {lag} ms")
+        parts.append(translatable("{replicas} fell behind for {ms} ms").format(replicas=_replicas(left), ms=lag))
     if is_reassigned:
-        parts.append("the reassignment is complete")
-    return ", ".join(parts) or "the leader has recovered"
+        parts.append(translatable("the reassignment is complete"))
+    return joined(parts) or translatable("the leader has recovered")
 
 
-def _replicas(members: list[str]) -> str:
-    return f"replica{'s' if len(members) > 1 else ''} {' and '.join(members)}"
+def _replicas(members: list[int]) -> str:
+    *others, last = members
+    text = translatable("replicas {others} and {last}") if others else translatable("replica {last}")
+    return text.format(others=joined(others), last=last)
 
 
 def error_response(request: AlterPartitionRequest, error: Errors, message: str | None, version: int) -> AlterPartitionResponse.Body:

@@ -17,6 +17,7 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.controller.partition_change import PartitionTarget
@@ -63,7 +64,7 @@ def _plan(controller: QuorumController, request: AlterPartitionReassignmentsRequ
             "responses": responses,
         },
         records=records,
-        cause="its replicas were reassigned",
+        cause=translatable("its replicas were reassigned"),
     )
 
 

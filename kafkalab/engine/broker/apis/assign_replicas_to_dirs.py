@@ -15,6 +15,7 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import metadata_version_of
@@ -52,7 +53,7 @@ def _plan(controller: QuorumController, request: AssignReplicasToDirsRequest) ->
     return Plan(
         response={"throttle_time": 0, "error_code": 0, "directories": directories},
         records=records,
-        cause=f"broker {broker.broker_id} reported the directories of its replicas",
+        cause=translatable("broker {broker_id} reported the directories of its replicas").format(broker_id=broker.broker_id),
     )
 
 

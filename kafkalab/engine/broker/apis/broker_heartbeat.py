@@ -15,6 +15,7 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller import brokers
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
@@ -28,7 +29,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import BrokerHeartbeatRequest, BrokerHeartbeatResponse
 
 _UNFENCE: Final = -1
-CONTROLLED_SHUTDOWN: Final = "controlled shutdown"
+CONTROLLED_SHUTDOWN: Final = translatable("controlled shutdown")
 
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
@@ -61,7 +62,9 @@ def _take_offline(controller: QuorumController, broker: BrokerRegistration, dire
     remaining = tuple(directory for directory in broker.log_dirs if directory not in lost)
     change = BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, log_dirs=remaining)
     plan.records = [*controller.elections.without_directories(broker.broker_id, lost), change, *plan.records]
-    plan.cause = plan.cause or f"broker {broker.broker_id} lost {'a log directory' if len(lost) == 1 else f'{len(lost)} log directories'}"
+    one = translatable("broker {broker_id} lost a log directory")
+    text = one if len(lost) == 1 else translatable("broker {broker_id} lost {count} log directories")
+    plan.cause = plan.cause or text.format(broker_id=broker.broker_id, count=len(lost))
 
 
 def _cordon(controller: QuorumController, broker: BrokerRegistration, directories: Iterable[uuid.UUID | None] | None, plan: Plan) -> None:
@@ -89,7 +92,9 @@ def _answer(
             return _allow_shutdown(controller, broker, is_caught_up)
         return _start_controlled_shutdown(controller, broker, session, is_caught_up)
     if request.want_fence:
-        plan = brokers.fence(controller.elections, broker, f"broker {broker.broker_id} requested it")
+        plan = brokers.fence(
+            controller.elections, broker, translatable("broker {broker_id} requested it").format(broker_id=broker.broker_id)
+        )
         plan.response = _reply(broker, is_caught_up, fenced=True).response
         return plan
     return _reply(broker, is_caught_up)
@@ -124,7 +129,7 @@ def _heartbeat_of_fenced(
         BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, fenced=_UNFENCE),
         *controller.elections.with_unfenced(broker.broker_id),
     ]
-    plan.cause = f"broker {broker.broker_id} was unfenced"
+    plan.cause = translatable("broker {broker_id} was unfenced").format(broker_id=broker.broker_id)
     return plan
 
 
@@ -134,7 +139,7 @@ def _start_controlled_shutdown(
     plan = _reply(broker, is_caught_up)
     change = BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, in_controlled_shutdown=1)
     plan.records = [change, *controller.elections.without(broker.broker_id)]
-    plan.cause = f"broker {broker.broker_id} is shutting down"
+    plan.cause = translatable("broker {broker_id} is shutting down").format(broker_id=broker.broker_id)
 
     def note_offset(last_offset: int) -> None:
         session.controlled_shutdown_offset = last_offset
@@ -155,7 +160,7 @@ def _all_know_new_leaders(controller: QuorumController, session: BrokerSession) 
 
 def _allow_shutdown(controller: QuorumController, broker: BrokerRegistration, is_caught_up: bool) -> Plan[BrokerHeartbeatResponse.Body]:
     plan = brokers.fence(controller.elections, broker, CONTROLLED_SHUTDOWN)
-    plan.cause = f"broker {broker.broker_id} shut down"
+    plan.cause = translatable("broker {broker_id} shut down").format(broker_id=broker.broker_id)
     plan.response = _reply(broker, is_caught_up, fenced=True, may_go=True).response
 
     def forget(_last_offset: int) -> None:

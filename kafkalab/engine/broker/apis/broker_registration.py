@@ -19,6 +19,7 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE, KRAFT_VERSION_FEATURE
 from kafkalab.engine.common.ids import uuid_to_text
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import metadata_version_of
 from kafkalab.engine.controller.operation import Plan
@@ -91,8 +92,8 @@ def _plan(controller: QuorumController, request: BrokerRegistrationRequest) -> P
     return Plan(
         response={"throttle_time": 0, "error_code": 0, "broker_epoch": broker_epoch},
         records=records,
-        cause=f"broker {broker_id} registered again",
-        fence_cause="it registered again",
+        cause=translatable("broker {broker_id} registered again").format(broker_id=broker_id),
+        fence_cause=translatable("it registered again"),
     )
 
 

@@ -16,6 +16,7 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import is_called_for
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
@@ -69,7 +70,9 @@ def _plan(controller: QuorumController, request: ElectLeadersRequest) -> Plan[El
     return Plan(
         response={"throttle_time": 0, "error_code": 0, "replica_election_results": topics},
         records=records,
-        cause="a preferred election was requested" if election is Election.PREFERRED else "an unclean election was requested",
+        cause=translatable("a preferred election was requested")
+        if election is Election.PREFERRED
+        else translatable("an unclean election was requested"),
     )
 
 

@@ -9,6 +9,7 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import UnregisterBrokerRecord
@@ -32,7 +33,7 @@ def _plan(controller: QuorumController, request: UnregisterBrokerRequest) -> Pla
     return Plan(
         response={"throttle_time": 0, "error_code": 0, "error_message": None},
         records=[*controller.elections.without(broker.broker_id), record],
-        cause=f"broker {broker.broker_id} was unregistered",
+        cause=translatable("broker {broker_id} was unregistered").format(broker_id=broker.broker_id),
     )
 
 

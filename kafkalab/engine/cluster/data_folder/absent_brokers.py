@@ -7,6 +7,7 @@ from pathlib import Path
 
 from kafkalab.engine.cluster.data_folder.stored_metadata import StoredMetadata, metadata_directory, read_stored_metadata
 from kafkalab.engine.cluster.plan.layout import ClusterPlan, remembered_plan
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.log.files.meta_properties import log_directories
 from kafkalab.engine.log.reader import PartitionReader
@@ -26,17 +27,13 @@ class AbsentBrokers:
     def cost(self) -> str:
         """Which partitions cannot be read; empty if all can."""
         found = []
-        if self.only_there:
-            found.append(f"{_partitions(self.only_there)} {'is' if self.only_there == 1 else 'are'} only there")
-        if self.without_leader:
-            found.append(
-                f"{_partitions(self.without_leader)} {'has' if self.without_leader == 1 else 'have'} no other replica that may lead"
-            )
-        return ", and ".join(found)
-
-
-def _partitions(count: int) -> str:
-    return "1 partition" if count == 1 else f"{count} partitions"
+        if count := self.only_there:
+            text = translatable("1 partition is only there") if count == 1 else translatable("{count} partitions are only there")
+            found.append(text.format(count=count))
+        if count := self.without_leader:
+            one = translatable("1 partition has no other replica that may lead")
+            found.append(one if count == 1 else translatable("{count} partitions have no other replica that may lead").format(count=count))
+        return translatable("{first}, and {second}").format(first=found[0], second=found[1]) if len(found) == 2 else joined(found)
 
 
 def find_absent_brokers(data_dir: Path, cluster: ClusterPlan) -> AbsentBrokers | None:

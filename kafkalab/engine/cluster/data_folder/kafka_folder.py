@@ -7,7 +7,7 @@ start. For any other folder the error says what it is and how to read it.
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
@@ -16,6 +16,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan, NodePlan, listed, remembered_plan
 from kafkalab.engine.common.config import ConfigError, read_properties
 from kafkalab.engine.common.ids import uuid_to_text
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 from kafkalab.engine.log.reader import LogDirReader
@@ -51,12 +52,12 @@ def find_kafka_node(data_dir: Path) -> ClusterPlan | None:
         return None  # KafkaLab has a cluster of its own there and continues with that.
     if not has_node:
         if _partitions(data_dir):
-            raise _refusal(data_dir, "holds logs of Apache Kafka, and nothing that says of which cluster")
+            raise _refusal(data_dir, translatable("holds logs of Apache Kafka, but no meta.properties that names their cluster"))
         return None
     identity = _identity(data_dir)
     if "node.id" not in identity:
-        whose = f"broker {identity.get('broker.id', 'unknown')}"
-        raise _refusal(data_dir, f"is {whose}'s of an Apache Kafka cluster with ZooKeeper, which has the topics and cannot be started here")
+        text = translatable("belongs to broker {node_id} of an Apache Kafka cluster with ZooKeeper, which cannot be started here")
+        raise _refusal(data_dir, text.format(node_id=identity.get("broker.id", "?")))
     node_id, cluster_id = int(identity["node.id"]), identity["cluster.id"]
     rack = _check_alone(data_dir, node_id, identity.get("directory.id"))
     if known is not None and (known.cluster_id, known.nodes[0].node_id) == (cluster_id, node_id):
@@ -78,9 +79,9 @@ def _identity(data_dir: Path) -> Mapping[str, str]:
     try:
         found = {one.key: one.value for one in read_properties(path)}
     except ConfigError as error:
-        raise HostError(f"{error}.") from error
+        raise HostError(joined((error, "."), "")) from error
     if "node.id" in found and not (found["node.id"].isdecimal() and found.get("cluster.id")):
-        raise HostError(f"{path} does not say which node of which cluster it belongs to. Mend it or choose another folder.")
+        raise HostError(translatable("{path} does not name a node and a cluster. Repair it or choose another folder.").format(path=path))
     return found
 
 
@@ -91,30 +92,31 @@ def _check_alone(data_dir: Path, node_id: int, directory_id: str | None) -> str 
     """
     if not metadata_directory(data_dir).is_dir():
         if _partitions(data_dir):
-            raise _refusal(data_dir, f"is one of several log directories of node {node_id} of Apache Kafka, and the metadata is in another")
+            text = translatable("is one of several log directories of node {node_id} of Apache Kafka, and the metadata is in another")
+            raise _refusal(data_dir, text.format(node_id=node_id))
         return None  # Formatted and never started.
     try:
         stored = read_stored_metadata(data_dir)
     except StorageError as error:
-        raise HostError(f"{error}. Mend it or choose another folder.") from error
+        raise HostError(translatable("{error}. Repair it or choose another folder.").format(error=error)) from error
     others = stored.voter_ids - {node_id}
     if others:
-        kind = "node" if node_id in stored.voter_ids else "broker"
-        raise _refusal(data_dir, f"is {kind} {node_id}'s of an Apache Kafka cluster, which does not start without {_controllers(others)}")
+        text = translatable("belongs to {role} {node_id} of an Apache Kafka cluster, which does not start without {others}")
+        role = translatable("node") if node_id in stored.voter_ids else translatable("broker")
+        noun = translatable("controller") if len(others) == 1 else translatable("controllers")
+        raise _refusal(data_dir, text.format(role=role, node_id=node_id, others=joined((noun, listed(others)), " ")))
     brokers = stored.image.brokers
     if not brokers:
         return None
     if node_id not in brokers:
-        names = f"{'broker' if len(brokers) == 1 else 'brokers'} {listed(brokers)}"
-        raise _refusal(data_dir, f"is controller {node_id}'s of an Apache Kafka cluster; the records are with {names}")
+        text = translatable("belongs to controller {node_id} of an Apache Kafka cluster; the records are on {brokers}")
+        noun = translatable("broker") if len(brokers) == 1 else translatable("brokers")
+        raise _refusal(data_dir, text.format(node_id=node_id, brokers=joined((noun, listed(brokers)), " ")))
     directories = {uuid_to_text(one) for one in brokers[node_id].log_dirs}
     if directories - {directory_id}:
-        raise _refusal(data_dir, f"is one of {len(directories)} log directories of node {node_id} of Apache Kafka, which needs all of them")
+        text = translatable("is one of {count} log directories of node {node_id} of Apache Kafka, which needs all of them")
+        raise _refusal(data_dir, text.format(count=len(directories), node_id=node_id))
     return brokers[node_id].rack
-
-
-def _controllers(ids: Collection[int]) -> str:
-    return f"{'controller' if len(ids) == 1 else 'controllers'} {listed(ids)}"
 
 
 def _partitions(data_dir: Path) -> list[Path]:
@@ -129,8 +131,9 @@ def _partitions(data_dir: Path) -> list[Path]:
 def _refusal(data_dir: Path, what: str) -> HostError:
     around = remembered_plan(data_dir.parent)
     if around is not None and data_dir.name in [node.directory_name for node in around.nodes]:
-        return HostError(f"The data folder {data_dir} {what}. Start the whole cluster, which is in {data_dir.parent}.")
+        text = translatable("The data folder {path} {reason}. Start the whole cluster, which is in {parent}.")
+        return HostError(text.format(path=data_dir, reason=what, parent=data_dir.parent))
     example = next(iter(_partitions(data_dir)), data_dir)
     quoted = f'"{example}"' if " " in str(example) else str(example)
-    look = f"Look into it with: kafkalab dump-log --files {quoted} --print-data-log; or choose another folder."
-    return HostError(f"The data folder {data_dir} {what}. {look}")
+    text = translatable("The data folder {path} {reason}. Look into it with: {command}; or choose another folder.")
+    return HostError(text.format(path=data_dir, reason=what, command=f"kafkalab dump-log --files {quoted} --print-data-log"))

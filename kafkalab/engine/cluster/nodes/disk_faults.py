@@ -6,6 +6,7 @@ import logging
 
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor, SupervisedNode
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 
 _log = logging.getLogger(__name__)
@@ -24,13 +25,17 @@ class DiskControl:
         """
         if kind not in tuple(DiskFaultKind):
             kinds = ", ".join(repr(str(one)) for one in DiskFaultKind if one is not DiskFaultKind.FULL)
-            raise HostError(f"A disk can be broken as {kinds}; {kind!r} was asked for.")
+            raise HostError(translatable("The kind of a disk fault must be one of {kinds}, not {kind!r}.").format(kinds=kinds, kind=kind))
         with self._supervisor.changed:
             node = self._supervisor.node(node_id)
             paths = node.spec.directories
             if directory is not None:
                 if not 1 <= directory <= len(paths):
-                    raise HostError(f"Node {node_id} has no log directory {directory}; it has 1 to {len(paths)}.")
+                    raise HostError(
+                        translatable("Node {node_id} has no log directory {directory}; it has 1 to {count}.").format(
+                            node_id=node_id, directory=directory, count=len(paths)
+                        )
+                    )
                 paths = (paths[directory - 1],)
             for path in paths:
                 node.faults[str(path)] = DiskFault(DiskFaultKind(kind), str(path), free_bytes)

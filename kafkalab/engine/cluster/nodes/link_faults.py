@@ -10,6 +10,7 @@ from typing import Any
 
 from kafkalab.engine.cluster.command import CLIENTS_NAME, Party
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
 from kafkalab.engine.telemetry.events import LinkCut, LinkHealed, LinkImpaired
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -54,19 +55,21 @@ class LinkControl:
     def delay(self, a: Party, b: Party, ms: float, jitter: float, *, one_way: bool) -> None:
         """Delay data."""
         if ms < 0 or jitter < 0:
-            raise HostError(f"A link can be late by 0 ms or more; {ms:g} ± {jitter:g} ms was asked for.")
+            raise HostError(translatable("A delay must be 0 ms or more, not {ms:g} ± {jitter:g} ms.").format(ms=ms, jitter=jitter))
         self._change([self._pair(self._party(a), self._party(b))], both_ways=not one_way, delay_ms=float(ms), jitter_ms=float(jitter))
 
     def lose(self, a: Party, b: Party, probability: float, *, one_way: bool) -> None:
         """Lose data, which is then sent again."""
         if not 0 <= probability <= 1:
-            raise HostError(f"A probability is from 0 to 1; {probability:g} was asked for.")
+            raise HostError(translatable("A probability must be from 0 to 1, not {probability:g}.").format(probability=probability))
         self._change([self._pair(self._party(a), self._party(b))], both_ways=not one_way, loss=float(probability))
 
     def slow(self, a: Party, b: Party, bytes_per_second: float, *, one_way: bool) -> None:
         """Limit the bandwidth."""
         if bytes_per_second < 0:
-            raise HostError(f"A link can pass on 1 byte per second or more, 0 is no limit; {bytes_per_second:g} was asked for.")
+            raise HostError(
+                translatable("A rate must be at least 1 byte per second, or 0 for no limit, not {rate:g}.").format(rate=bytes_per_second)
+            )
         self._change([self._pair(self._party(a), self._party(b))], both_ways=not one_way, bytes_per_second=float(bytes_per_second))
 
     def heal(self, a: Party | None, b: Party | None) -> None:
@@ -87,13 +90,21 @@ class LinkControl:
             return CLIENTS
         known = self._node_ids()
         if isinstance(party, bool) or not isinstance(party, int) or party not in known:
-            raise HostError(f"There is no node {party}; there are {', '.join(str(one) for one in known) or 'none'}, and 'clients'.")
+            raise HostError(
+                translatable("There is no node {node_id}; there are {ids}, and 'clients'.").format(
+                    node_id=party, ids=", ".join(str(one) for one in known) or "none"
+                )
+            )
         return party
 
     @staticmethod
     def _pair(a: int, b: int) -> tuple[int, int]:
         if a == b:
-            raise HostError(f"There is no link from {_name(a)} to {_name(b)}: a link has two ends.")
+            raise HostError(
+                translatable("There is no link from {party} to {other_party}: a link has two ends.").format(
+                    party=_name(a), other_party=_name(b)
+                )
+            )
         return a, b
 
     def _change(self, pairs: Iterable[tuple[int, int]], *, both_ways: bool, **what: Any) -> None:
@@ -142,16 +153,17 @@ class LinkControl:
 def describe_fault(fault: LinkFault) -> str:
     """A fault in words."""
     if fault.is_cut:
-        return "cut"
+        return translatable("cut")
     parts = []
     if fault.delay_ms or fault.jitter_ms:
-        parts.append(f"{fault.delay_ms:g} ms" + (f" ± {fault.jitter_ms:g} ms" if fault.jitter_ms else "") + " late")
+        delay = f"{fault.delay_ms:g}" + (f" ms ± {fault.jitter_ms:g}" if fault.jitter_ms else "")
+        parts.append(translatable("{delay} ms late").format(delay=delay))
     if fault.loss:
-        parts.append(f"{fault.loss * 100:g} % lost")
+        parts.append(translatable("{percent:g} % lost").format(percent=fault.loss * 100))
     if fault.bytes_per_second:
-        parts.append(f"{fault.bytes_per_second:g} bytes/s")
-    return ", ".join(parts) or "nothing is wrong"
+        parts.append(translatable("{rate:g} bytes/s").format(rate=fault.bytes_per_second))
+    return joined(parts) or translatable("nothing is wrong")
 
 
 def _name(party: int) -> str:
-    return CLIENTS_NAME if party == CLIENTS else f"node {party}"
+    return translatable("clients") if party == CLIENTS else translatable("node {id}").format(id=party)

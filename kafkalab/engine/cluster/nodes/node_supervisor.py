@@ -28,6 +28,7 @@ from kafkalab.engine.cluster.nodes.runner import Runner, RunnerFactory
 from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, NodePlan
 from kafkalab.engine.cluster.plan.ports import hold_ports
 from kafkalab.engine.cluster.snapshot import NodeFacts, active_controller, keys_of_node
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
@@ -46,14 +47,14 @@ _CAN_LISTEN_WHERE_HELD: Final = sys.platform == "linux"
 class RunState(StrEnum):
     """The state of a node, as far as its host knows."""
 
-    NEW = "new"
-    STARTING = "starting"
-    RUNNING = "running"
-    PAUSED = "paused"
-    STOPPING = "stopping"
-    STOPPED = "stopped"
-    KILLED = "killed"
-    CRASHED = "crashed"
+    NEW = translatable("new")
+    STARTING = translatable("starting")
+    RUNNING = translatable("running")
+    PAUSED = translatable("paused")
+    STOPPING = translatable("stopping")
+    STOPPED = translatable("stopped")
+    KILLED = translatable("killed")
+    CRASHED = translatable("crashed")
 
 
 DOWN: Final = frozenset({RunState.NEW, RunState.STOPPED, RunState.KILLED, RunState.CRASHED})
@@ -130,7 +131,11 @@ class NodeSupervisor:
         """
         node = self.nodes.get(node_id)
         if node is None:
-            raise HostError(f"There is no node {node_id}; there are {', '.join(str(known) for known in self.nodes) or 'none'}.")
+            raise HostError(
+                translatable("There is no node {node_id}; there are {ids}.").format(
+                    node_id=node_id, ids=", ".join(str(known) for known in self.nodes) or "none"
+                )
+            )
         return node
 
     def add(self, node_plan: NodePlan, spec: NodeSpec) -> None:
@@ -247,7 +252,7 @@ class NodeSupervisor:
         with self.changed:
             state = self.node(node_id).state
             if state not in DOWN:
-                raise HostError(f"Node {node_id} cannot be started: it is {state}.")
+                raise HostError(translatable("Node {node_id} cannot be started: it is {state}.").format(node_id=node_id, state=state.value))
         self.launch(node_id)
         failures = self.await_started([node_id])
         if failures:
@@ -263,7 +268,9 @@ class NodeSupervisor:
         with self.changed:
             node = self.node(node_id)
             if node.state in DOWN:
-                raise HostError(f"Node {node_id} cannot be killed: it is {node.state}.")
+                raise HostError(
+                    translatable("Node {node_id} cannot be killed: it is {state}.").format(node_id=node_id, state=node.state.value)
+                )
             self._move(node, RunState.KILLED)
             runner, at_ms = node.runner, wall_ms()
         assert runner is not None
@@ -279,7 +286,9 @@ class NodeSupervisor:
         with self.changed:
             node = self.node(node_id)
             if node.state in DOWN or node.state is RunState.STOPPING:
-                raise HostError(f"Node {node_id} cannot be stopped: it is {node.state}.")
+                raise HostError(
+                    translatable("Node {node_id} cannot be stopped: it is {state}.").format(node_id=node_id, state=node.state.value)
+                )
         self._stop(node, timeout)
 
     def _exited(self, node: SupervisedNode, runner: Runner, reason: str | None) -> None:
@@ -292,13 +301,13 @@ class NodeSupervisor:
             if node.runner is not runner or node.state not in (RunState.RUNNING, RunState.PAUSED):
                 return
             if reason is None and sent == signal.SIGTERM:
-                event = NodeStopped(at_ms=wall_ms(), node_id=node_id, cause=f"signal {sent}")
+                event = NodeStopped(at_ms=wall_ms(), node_id=node_id, cause=translatable("signal {number}").format(number=sent))
                 state = RunState.STOPPED
             elif reason is None and sent is not None:
-                event = NodeKilled(at_ms=wall_ms(), node_id=node_id, cause=f"signal {sent}")
+                event = NodeKilled(at_ms=wall_ms(), node_id=node_id, cause=translatable("signal {number}").format(number=sent))
                 state = RunState.KILLED
             else:
-                node.failure = reason or "it ended by itself"
+                node.failure = reason or translatable("it ended by itself")
                 event = NodeCrashed(at_ms=wall_ms(), node_id=node_id, cause=node.failure)
                 state = RunState.CRASHED
             self._move(node, state)
@@ -373,7 +382,9 @@ class NodeSupervisor:
 
         :raises HostError: when there is no such node, or it does not run.
         """
-        _, runner = self._switch(node_id, RunState.RUNNING, RunState.PAUSED, "paused")
+        _, runner = self._switch(
+            node_id, RunState.RUNNING, RunState.PAUSED, translatable("Node {node_id} cannot be paused: it is {state}.")
+        )
         at_ms = wall_ms()
         runner.pause()
         self._hub.emit(NodePaused(at_ms=at_ms, node_id=node_id, cause=BY_YOU))
@@ -383,13 +394,14 @@ class NodeSupervisor:
 
         :raises HostError: when there is no such node, or it is not paused.
         """
-        self._resume(*self._switch(node_id, RunState.PAUSED, RunState.RUNNING, "resumed"))
+        refusal = translatable("Node {node_id} cannot be resumed: it is {state}.")
+        self._resume(*self._switch(node_id, RunState.PAUSED, RunState.RUNNING, refusal))
 
-    def _switch(self, node_id: int, before: RunState, after: RunState, said: str) -> tuple[SupervisedNode, Runner]:
+    def _switch(self, node_id: int, before: RunState, after: RunState, refusal: str) -> tuple[SupervisedNode, Runner]:
         with self.changed:
             node = self.node(node_id)
             if node.state is not before or node.runner is None:
-                raise HostError(f"Node {node_id} cannot be {said}: it is {node.state}.")
+                raise HostError(refusal.format(node_id=node_id, state=node.state.value))
             self._move(node, after)
             return node, node.runner
 

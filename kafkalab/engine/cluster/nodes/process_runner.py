@@ -13,6 +13,7 @@ from contextlib import suppress
 from typing import Any, Final
 
 from kafkalab.engine.cluster.processes.child_process import ChildEnded, ChildProcess
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.server.node import KafkaNode
@@ -76,11 +77,13 @@ class ProcessRunner:
         try:
             self._started.result(timeout)
         except TimeoutError as e:
-            raise NodeFailed(f"node {self.spec.node_id} did not start within {timeout:g} s") from e
+            raise NodeFailed(
+                translatable("node {node_id} did not start within {seconds:g} s").format(node_id=self.spec.node_id, seconds=timeout)
+            ) from e
         except ChildEnded:
             pass
         if self._gone.is_set():
-            raise NodeFailed(self.failure or f"the process of node {self.spec.node_id} ended")
+            raise NodeFailed(self.failure or translatable("the process of node {node_id} ended").format(node_id=self.spec.node_id))
 
     def stop(self, timeout: float, *, hands_over: bool = True) -> None:
         """Controlled shutdown. The process is killed after the timeout, unless it is closing its logs by then."""
@@ -182,7 +185,7 @@ class ProcessRunner:
             if status < 0:
                 self.exit_signal = -status
             elif status > 0:
-                self.failure = self.failure or f"its process ended with exit status {status}"
+                self.failure = self.failure or translatable("its process ended with exit status {status}").format(status=status)
         self._gone.set()
         if self.on_exit is not None:
             self.on_exit(self.failure)

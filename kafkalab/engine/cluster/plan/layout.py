@@ -21,6 +21,7 @@ from kafkalab.engine.cluster.plan.listeners import OWN_LISTENER, OWN_TLS_LISTENE
 from kafkalab.engine.cluster.plan.ports import PORT_MAX, busy_address, free_ports, is_port_free, propose_port
 from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENER, LOOPBACK, Address, Endpoint, address_text
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, log_directories
 
 _log = logging.getLogger(__name__)
@@ -166,9 +167,10 @@ def roles_of_nodes(brokers: int, controllers: int, *, combined: bool) -> dict[in
 
     :raises HostError: when there would be no broker, no controller, or too many of either.
     """
-    for name, count in (("brokers", brokers), ("controllers", controllers)):
+    for name, count in ((translatable("brokers"), brokers), (translatable("controllers"), controllers)):
         if not 1 <= count <= NODES_MAX:
-            raise HostError(f"The number of {name} was {count}; it can be 1 to {NODES_MAX}.")
+            text = translatable("The number of {nodes} was {count}; it can be 1 to {limit}.")
+            raise HostError(text.format(nodes=name, count=count, limit=NODES_MAX))
     roles: dict[int, set[str]] = {node_id: {BROKER} for node_id in range(1, brokers + 1)}
     first = 1 if combined else FIRST_CONTROLLER_ID
     for node_id in range(first, first + controllers):
@@ -198,7 +200,9 @@ def check_cluster_id(cluster_id: str) -> None:
     """
     if not _CLUSTER_ID.fullmatch(cluster_id):
         raise HostError(
-            f"The cluster id was {cluster_id!r}; it can have 1 to 255 letters, digits and ._-+/=. kafkalab random-uuid makes one."
+            translatable(
+                "The cluster id was {cluster_id!r}; it can have 1 to 255 letters, digits and ._-+/=. kafkalab random-uuid makes one."
+            ).format(cluster_id=cluster_id)
         )
 
 
@@ -209,12 +213,20 @@ def check_options(brokers: int, controllers: int, *, combined: bool, log_dirs: i
     """
     roles_of_nodes(brokers, controllers, combined=combined)
     if not 1 <= log_dirs <= LOG_DIRS_MAX:
-        raise HostError(f"The number of log directories was {log_dirs}; it can be 1 to {LOG_DIRS_MAX}.")
+        raise HostError(
+            translatable("The number of log directories was {count}; it can be 1 to {limit}.").format(count=log_dirs, limit=LOG_DIRS_MAX)
+        )
     last = (brokers - 1) * listeners.step
     for asked in listeners.brokers:
         if not 0 <= asked.port <= PORT_MAX - last:
-            what = "The port" if asked is listeners.main else f"The port of listener {asked.name}"
-            raise HostError(f"{what} was {asked.port}; with {brokers} brokers it can be 0 (any free ports) to {PORT_MAX - last}.")
+            what = (
+                translatable("The port") if asked is listeners.main else translatable("The port of listener {name}").format(name=asked.name)
+            )
+            raise HostError(
+                translatable("{what} was {port}; with {brokers} brokers it can be 0 (any free ports) to {limit}.").format(
+                    what=what, port=asked.port, brokers=brokers, limit=PORT_MAX - last
+                )
+            )
 
 
 def plan(
@@ -251,15 +263,21 @@ def plan(
     if known is not None:
         if cluster_id not in (None, known.cluster_id):
             raise HostError(
-                f"The data folder {data_dir} holds cluster {known.cluster_id}; asked for was {cluster_id}. "
-                f"A cluster keeps its id: start it with --cluster-id {known.cluster_id}, or choose another folder."
+                translatable(
+                    "The data folder {path} holds cluster {found}, not {asked}. A cluster keeps its id: start it with --cluster-id "
+                    "{found}, or choose another folder."
+                ).format(path=data_dir, found=known.cluster_id, asked=cluster_id)
             )
         roles |= {node.node_id: node.roles for node in known.nodes if node.has_joined}
         gone = {node.node_id for node in known.nodes if node.has_left}
         _check_log_dirs(data_dir, known, log_dirs)
         _check_same_quorum(data_dir, known, {node_id for node_id, names in roles.items() if CONTROLLER in names}, roles)
     if not any(BROKER in names for node_id, names in roles.items() if node_id not in gone):
-        raise HostError(f"The brokers {listed(places)} were removed from the cluster in {data_dir}: start it with more brokers.")
+        raise HostError(
+            translatable("The brokers {ids} were removed from the cluster in {path}: start it with more brokers.").format(
+                ids=listed(places), path=data_dir
+            )
+        )
     remembered = {node.node_id: node for node in known.nodes} if known is not None else {}
 
     kept = {listener.port for node in remembered.values() for listener in node.listeners}
@@ -386,7 +404,7 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
     known = remembered_plan(data_dir) or cluster
     first = max(FIRST_CONTROLLER_ID, *(node.node_id + 1 for node in known.nodes))
     if first >= FIRST_CONTROLLER_ID + NODES_MAX:
-        raise HostError(f"There are no more than {NODES_MAX} controllers, those that have left among them.")
+        raise HostError(translatable("A cluster can have at most {count} controllers, including removed ones.").format(count=NODES_MAX))
     like = cluster.controllers[0].controller_listener
     assert like is not None, "controllers have a listener"
     port = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng).take(like.host, None)
@@ -404,7 +422,7 @@ def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, 
     known = remembered_plan(data_dir) or cluster
     place = max(node.node_id for node in known.nodes if node.node_id < FIRST_CONTROLLER_ID)
     if place >= NODES_MAX:
-        raise HostError(f"There are no more than {NODES_MAX} brokers, those that have left among them.")
+        raise HostError(translatable("A cluster can have at most {count} brokers, including removed ones.").format(count=NODES_MAX))
     ports = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng)
     own = _broker_listeners(listeners, place, None, ports, is_added=True)
     added = NodePlan(place + 1, frozenset({BROKER}), tuple(own), has_joined=True, rack=racks[place % len(racks)] or None if racks else None)
@@ -438,11 +456,12 @@ def _check_same_quorum(data_dir: Path, known: ClusterPlan, voters: Collection[in
     if old != set(voters) or changed:
         first = sum(not node.has_joined for node in known.controllers)
         combined = bool(old & {node.node_id for node in known.brokers})
-        raise HostError(
-            f"The data folder {data_dir} holds a cluster whose controllers are {listed(old)}; asked for were {listed(voters)}. "
-            f"Its quorum cannot be changed so: start it with {first} controllers{', combined' if combined else ', not combined'}, "
-            "or choose another folder."
+        text = translatable(
+            "The data folder {path} holds a cluster whose controllers are {found}, not {asked}. "
+            "A start cannot change its quorum: start it with {count} controllers, {mode}, or choose another folder."
         )
+        mode = translatable("combined") if combined else translatable("not combined")
+        raise HostError(text.format(path=data_dir, found=listed(old), asked=listed(voters), count=first, mode=mode))
 
 
 def _check_log_dirs(data_dir: Path, known: ClusterPlan, asked: int) -> None:
@@ -450,11 +469,15 @@ def _check_log_dirs(data_dir: Path, known: ClusterPlan, asked: int) -> None:
     for node in known.nodes:
         found = log_dirs_of(data_dir / node.directory_name)
         if found > asked or (found == 1 and asked > 1):
-            raise HostError(
-                f"The data folder {data_dir} holds nodes with {found} log {'directory' if found == 1 else 'directories'} each; "
-                f"asked for {'was' if asked == 1 else 'were'} {asked}. What is in them would not be found: start it with {found}"
-                f"{'' if found == 1 else ' or more'}, or choose another folder."
+            one = translatable(
+                "The data folder {path} holds nodes with 1 log directory each, not {asked}. "
+                "Their data would not be found: start it with 1, or choose another folder."
             )
+            several = translatable(
+                "The data folder {path} holds nodes with {found} log directories each, not {asked}. "
+                "Their data would not be found: start it with {found} or more, or choose another folder."
+            )
+            raise HostError((one if found == 1 else several).format(path=data_dir, found=found, asked=asked))
 
 
 def log_dirs_of(folder: Path) -> int:
@@ -482,28 +505,34 @@ def remembered_plan(data_dir: Path) -> ClusterPlan | None:
     except FileNotFoundError:
         return None
     except OSError as e:
-        raise HostError(f"{path} cannot be read: {e.strerror}.") from e
+        raise HostError(translatable("{path} cannot be read: {error}.").format(path=path, error=e.strerror)) from e
     except UnicodeDecodeError as e:
-        raise HostError(f"{path} cannot be read: it is not UTF-8.") from e
+        raise HostError(translatable("{path} cannot be read: it is not UTF-8.").format(path=path)) from e
     try:
         return _parse(json.loads(text))
     except (ValueError, TypeError, KeyError, AttributeError) as e:
-        raise HostError(f"{path} is not what KafkaLab wrote there: {_flaw(e)}. Mend it or choose another folder.") from e
+        raise HostError(
+            translatable("{path} is not what KafkaLab wrote there: {reason}. Repair it or choose another folder.").format(
+                path=path, reason=_flaw(e)
+            )
+        ) from e
 
 
 def _flaw(error: Exception) -> str:
     if isinstance(error, json.JSONDecodeError):
-        return f"it is no JSON from line {error.lineno}, column {error.colno} on"
+        return translatable("it is not valid JSON at line {line}, column {column}").format(line=error.lineno, column=error.colno)
     if isinstance(error, KeyError):
-        return f"the field {error.args[0]} is missing"
-    return str(error) if isinstance(error, ValueError) else "a part of it has the wrong type"
+        return translatable("the field {name} is missing").format(name=error.args[0])
+    return str(error) if isinstance(error, ValueError) else translatable("a part of it has the wrong type")
 
 
 def _parse(data: Any) -> ClusterPlan:
     if isinstance(data["version"], int) and data["version"] > FILE_VERSION:
         raise HostError(
-            f"The cluster in this folder is of a newer KafkaLab: its format is {data['version']}, and this version knows {FILE_VERSION}. "
-            "Update KafkaLab or choose another folder."
+            translatable(
+                "The cluster in this folder was made by a newer KafkaLab: its format is {found}, and this version knows "
+                "{known}. Update KafkaLab or choose another folder."
+            ).format(found=data["version"], known=FILE_VERSION)
         )
     if data["version"] != FILE_VERSION:
         raise ValueError(f"version is {data['version']!r}, known is {FILE_VERSION}")

@@ -32,6 +32,7 @@ from kafkalab.engine.common.endpoints import (
     address_text,
     is_wildcard,
 )
+from kafkalab.engine.common.texts import translatable
 
 LISTENERS: Final = "listeners"
 ADVERTISED: Final = "advertised.listeners"
@@ -155,7 +156,11 @@ def _with_port(plans: Sequence[Endpoint], port: int) -> list[Endpoint]:
     main, *others = sorted(plans, key=lambda plan: (_preference(plan), plan.port != port))
     for other in others:
         if other.port == port and _share_a_host(main.host, other.host):
-            raise HostError(f"The port was {port}, which is for listener {main.name}; listener {other.name} has it. Choose another one.")
+            raise HostError(
+                translatable("The port was {port}, which is for listener {listener}; listener {other} has it. Choose another one.").format(
+                    port=port, listener=main.name, other=other.name
+                )
+            )
     return [main.moved_to(port), *others]
 
 
@@ -169,14 +174,22 @@ def _with_options(
     """The only listener, changed by the options."""
     if len(brokers) > 1:
         names = " and ".join(one.name for one in brokers)
-        raise HostError(f"--host and --advertised-host are for one listener, and {LISTENERS} names {names}: say there what each has.")
+        raise HostError(
+            translatable("--host and --advertised-host are for one listener, and {setting} names {names}: say there what each has.").format(
+                setting=LISTENERS, names=names
+            )
+        )
     (only,) = brokers
     if host is not None:
-        only = replace(only, host=checked_host("host", host))
+        only = replace(only, host=checked_host(translatable("host"), host))
     if advertised_host is not None:
-        address = checked_host("advertised host", advertised_host)
+        address = checked_host(translatable("advertised host"), advertised_host)
         if is_wildcard(address):
-            raise HostError(f"The advertised host was {advertised_host!r}, to which no client can connect: name one that they reach.")
+            raise HostError(
+                translatable("The advertised host was {host!r}, to which no client can connect: name one that they reach.").format(
+                    host=advertised_host
+                )
+            )
         port = told[only.name][1] if told is not None and only.name in told else only.port
         told = {**(told or {}), only.name: (address, port)}
     return [only], told
@@ -342,5 +355,7 @@ def checked_host(what: str, host: str) -> str:
     """
     bare = host.strip().removeprefix("[").removesuffix("]")
     if not _HOST.fullmatch(bare) or re.fullmatch(r"[\w.-]+:\d+", bare):
-        raise HostError(f"The {what} was {host!r}; it can be a name or an address, without a port.")
+        raise HostError(
+            translatable("The {what} was {host!r}; it can be a name or an address, without a port.").format(what=what, host=host)
+        )
     return bare

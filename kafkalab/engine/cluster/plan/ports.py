@@ -11,12 +11,13 @@ from typing import Final
 
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.endpoints import Endpoint
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.server.bind_addresses import bind_addresses, family_of
 
 PORT_MAX: Final = 65_535
 FREE_PORTS: Final = range(20_000, 32_000)
 """Below the ranges for outgoing connections, which could take a port while its node is down."""
-_WAY_OUT: Final = "Brokers listen on addresses and names of this machine: set another with --host, or in listeners."
+_WAY_OUT: Final = translatable("Brokers listen on addresses and names of this machine: set another with --host, or in listeners.")
 PROPOSAL_STEP: Final = 10
 PROPOSALS_MAX: Final = 200
 
@@ -58,7 +59,9 @@ def busy_address(host: str, port: int, *, unused: bool = False) -> str | None:
     try:
         addresses = bind_addresses(host)
     except OSError as e:
-        raise HostError(f"No listener can be opened on {host}: {e.strerror or e}. {_WAY_OUT}") from e
+        raise HostError(
+            translatable("No listener can be opened on {host}: {error}. {advice}").format(host=host, error=e.strerror or e, advice=_WAY_OUT)
+        ) from e
     return next((address for address in addresses if not _is_free(address, port, unused=unused)), None)
 
 
@@ -73,7 +76,11 @@ def _is_free(address: str, port: int, *, unused: bool) -> bool:
         except OSError as e:
             if e.errno in (errno.EADDRINUSE, errno.EACCES, getattr(errno, "WSAEADDRINUSE", errno.EADDRINUSE)):
                 return False
-            raise HostError(f"No listener can be opened on {address}, port {port}: {e.strerror or e}. {_WAY_OUT}") from e
+            raise HostError(
+                translatable("No listener can be opened on {host}, port {port}: {error}. {advice}").format(
+                    host=address, port=port, error=e.strerror or e, advice=_WAY_OUT
+                )
+            ) from e
     # macOS lets a program bind a single address although another program listens on the wildcard.
     return sys.platform != "darwin" or not accepts_connections(address, port)
 
@@ -106,7 +113,11 @@ def free_ports(host: str, taken: Collection[int], kept: Collection[int], rng: Ra
         port = FREE_PORTS[(start + i) % len(FREE_PORTS)]
         if port not in taken and port not in kept and is_port_free(host, port, unused=True):
             yield port
-    raise HostError(f"No port from {FREE_PORTS.start} to {FREE_PORTS.stop - 1} on {host} is free.")
+    raise HostError(
+        translatable("No port from {first} to {last} on {host} is free.").format(
+            first=FREE_PORTS.start, last=FREE_PORTS.stop - 1, host=host
+        )
+    )
 
 
 def propose_port(host: str, port: int, span: range) -> int | None:

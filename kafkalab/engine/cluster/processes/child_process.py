@@ -20,6 +20,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from kafkalab.engine.cluster.processes.frames import RemoteAnswer, RemoteCall, encode_frame, read_frame
+from kafkalab.engine.common.texts import translatable
 
 _log = logging.getLogger(__name__)
 
@@ -144,7 +145,11 @@ class ChildProcess:
         self._close_input()
         self._close_output()
         with self._lock:
-            self._end = f"signal {-status}" if status < 0 else f"exit status {status}"
+            self._end = (
+                translatable("signal {number}").format(number=-status)
+                if status < 0
+                else translatable("exit status {status}").format(status=status)
+            )
         try:
             on_end(status)
         finally:

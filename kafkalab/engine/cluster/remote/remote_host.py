@@ -23,6 +23,7 @@ from kafkalab.engine.cluster.plan.layout import roles_of_nodes
 from kafkalab.engine.cluster.processes.child_process import ChildEnded, ChildProcess
 from kafkalab.engine.cluster.remote.host_facts import HostFacts
 from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import ClockKey, ConnectionKey, LinksKey, LogsKey, NodeKey, QuorumKey, ReplicaKey, SegmentsKey
@@ -139,7 +140,11 @@ class RemoteClusterHost(ForwardedCommands):
         """Why the child is gone; None while it runs."""
         if self._child.end is None:
             return None
-        return "The cluster was closed." if self._closing.is_set() else f"The process of the cluster ended ({self._child.end})."
+        return (
+            translatable("The cluster was closed.")
+            if self._closing.is_set()
+            else translatable("The process of the cluster ended ({reason}).").format(reason=self._child.end)
+        )
 
     @property
     def is_alive(self) -> bool:
@@ -215,7 +220,7 @@ class RemoteClusterHost(ForwardedCommands):
 
     def _known(self) -> HostFacts:
         if self._facts is None:
-            raise HostError("The cluster was not started.")
+            raise HostError(translatable("The cluster was not started."))
         return self._facts
 
     def _ask(self, method: str, *args: Any, answer_within_s: float | None = None, **named: Any) -> Any:

@@ -17,6 +17,7 @@ from kafkalab.engine.client.login import AUTHORITY_FILE, JKS_FILE, MECHANISM, PK
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.secure.folder import AUTHORITY_KEY_FILE, make_private_folder, write_file
 from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.security.jaas import LoginModule
 from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.certificates import KeyEntry, to_pem
@@ -58,7 +59,11 @@ class Keys:
                 stored, entry = entry, self._authority.issue(login.user, hosts)
                 _keep_foreign(login.key_file, stored)
         except UnicodeError as e:
-            raise HostError(f"No certificate can be made for {', '.join(sorted(hosts))}: one of them is not a host name.") from e
+            raise HostError(
+                translatable("No certificate can be made for {hosts}: one of them is not a host name.").format(
+                    hosts=", ".join(sorted(hosts))
+                )
+            ) from e
         write_file(login.key_file, entry.pem().encode())
 
 
@@ -67,7 +72,11 @@ def _stored(path: Path) -> KeyEntry | None:
         return read_key({"ssl.keystore.type": "PEM", "ssl.keystore.location": str(path)})
     except ConfigError as e:
         if isinstance(e.__cause__, OSError):
-            raise HostError(f"{path} cannot be read: {e.__cause__.strerror}. Change its owner or its permissions.") from e
+            raise HostError(
+                translatable("{path} cannot be read: {error}. Change its owner or its permissions.").format(
+                    path=path, error=e.__cause__.strerror
+                )
+            ) from e
         return None
 
 
@@ -85,7 +94,11 @@ def password_of(login: Login) -> str:
     password = read_file(path.name, str(path)).decode("utf-8-sig", "replace").strip() if path.exists() else ""
     password = password or secrets.token_hex(16)
     if not _PASSWORD.fullmatch(password):
-        raise HostError(f"The password in {path} can have up to 200 ASCII characters, without blanks, quotes and backslashes.")
+        raise HostError(
+            translatable("The password in {path} can have up to 200 ASCII characters, without blanks, quotes and backslashes.").format(
+                path=path
+            )
+        )
     write_file(path, password.encode())
     return password
 

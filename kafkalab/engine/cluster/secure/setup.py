@@ -28,6 +28,7 @@ from kafkalab.engine.cluster.secure.keys import Keys, java_settings, librdkafka_
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, LOOPBACK, is_wildcard
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.security.authorizer import authorizer_of
 from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of, parse_jaas
 from kafkalab.engine.security.principal import ANONYMOUS, USER
@@ -91,7 +92,9 @@ class SecuritySetup:
         if self.login is None and user == ADMIN:
             return librdkafka_settings(self._node, "SSL", "")
         if user not in self._passwords:
-            raise HostError(f"KafkaLab has made no user {user!r}. A secure cluster has {', '.join(USERS)}.")
+            raise HostError(
+                translatable("KafkaLab has made no user {user!r}. A secure cluster has {users}.").format(user=user, users=", ".join(USERS))
+            )
         return librdkafka_settings(Login(self._node.folder, user), self._listeners.first_protocol, self._passwords[user])
 
     def client_environment(self) -> dict[str, str]:
@@ -148,10 +151,18 @@ def check_rights_of_controllers(listeners: ListenerPlans, settings: Mapping[str,
     authorizer = authorizer_of(config, lambda: False)
     if authorizer is None or listeners.protocols[CONTROLLER_LISTENER] != PLAINTEXT or authorizer.is_super_user(str(ANONYMOUS)):
         return
-    cause = f"On the plaintext listener {listeners.controller_alias}, nodes are {ANONYMOUS}, which is not in super.users"
-    remedy = f"Remove it from listeners and advertised.listeners, so that KafkaLab secures it, or add {ANONYMOUS} to super.users."
+    cause = translatable("On the plaintext listener {listener}, nodes are {principal}, which is not in super.users").format(
+        listener=listeners.controller_alias, principal=ANONYMOUS
+    )
+    remedy = translatable(
+        "Remove it from listeners and advertised.listeners, so that KafkaLab secures it, or add {principal} to super.users."
+    ).format(principal=ANONYMOUS)
     if controllers > 1:
-        raise HostError(f"{cause}: {controllers} controllers could not elect a leader. {remedy}")
+        raise HostError(
+            translatable("{cause}: {count} controllers could not elect a leader. {advice}").format(
+                cause=cause, count=controllers, advice=remedy
+            )
+        )
     if not config.get_boolean("allow.everyone.if.no.acl.found"):
         _log.warning("%s: brokers cannot register unless an ACL allows it. %s", cause, remedy)
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.cluster.admin import AdminClient
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MIN, SCRAM_MECHANISMS
 from kafkalab.engine.protocol.apis import ApiKey
 
@@ -24,7 +25,7 @@ def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: f
 
     :raises HostError: when that was not possible in time.
     """
-    what = "Creating the users"
+    what = translatable("Creating the users")
     # A request may name each user only once.
     for scram in SCRAM_MECHANISMS.values():
         upsertions: list[AlterUserScramCredentialsRequest.Upsertion.Body] = []

@@ -22,6 +22,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import random_uuid
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import UNKNOWN_MEMBER_ID, ClassicGroup, ClassicMember, Protocols
@@ -55,6 +56,11 @@ SKIP_ASSIGNMENT_FROM: Final = 9
 def member_name(member: ClassicMember) -> str:
     """The name of a member in messages: its instance id if it has one, otherwise its member id."""
     return member.instance_id or member.member_id
+
+
+def _with_note(cause: str, note: str | None) -> str:
+    """A cause, with the reason that the client gave."""
+    return translatable("{cause} ({note})").format(cause=cause, note=note) if note else cause
 
 
 def milliseconds(ms: int) -> str:
@@ -108,7 +114,7 @@ class ClassicGroups:
             group.assign({member.member_id: member.assignment for member in value.members})
             assert group.leader_id is not None, "a group that waits for an assignment has a leader"
             leader = member_name(group.members[group.leader_id])
-            self._change_state(group, GroupState.STABLE, f"leader {leader} assigned the partitions")
+            self._change_state(group, GroupState.STABLE, translatable("leader {member} assigned the partitions").format(member=leader))
 
     # --- groups ------------------------------------------------------------------------------
 
@@ -154,7 +160,7 @@ class ClassicGroups:
             for member in group.members.values():
                 self._await_heartbeat(group, member, member.session_timeout_ms)
             if len(group.members) > self._config.get_int("group.max.size"):
-                result = self._prepare_rebalance(group, "the group is larger than group.max.size")
+                result = self._prepare_rebalance(group, translatable("the group is larger than group.max.size"))
                 assert result is None, "the members have not joined again yet"
 
     def abandon(self) -> None:
@@ -256,13 +262,13 @@ class ClassicGroups:
         is_same = member.protocols == protocols
         match group.state:
             case GroupState.PREPARING_REBALANCE:
-                cause = f"member {name} joined again"
+                cause = translatable("member {member} joined again").format(member=name)
             case GroupState.STABLE if group.leader_id == member.member_id:
                 # The leader joins again when something that the assignment depends on has changed, such as topic
                 # metadata.
-                cause = f"leader {name} requested a rebalance"
+                cause = translatable("leader {member} requested a rebalance").format(member=name)
             case GroupState.COMPLETING_REBALANCE | GroupState.STABLE if not is_same:
-                cause = f"member {name} changed its subscription"
+                cause = translatable("member {member} changed its subscription").format(member=name)
             case GroupState.COMPLETING_REBALANCE | GroupState.STABLE:
                 # It did not receive the response to its first JoinGroup, so repeat it.
                 respond(join_response(group, member))
@@ -298,7 +304,7 @@ class ClassicGroups:
         group.add(member)
         self.telemetry.member_joining(group, member)
         self._schedule_expiry(group, member_id, NEW_MEMBER_JOIN_TIMEOUT_MS)
-        return self._rebalance_or_complete(group, f"member {member_name(member)} joined")
+        return self._rebalance_or_complete(group, translatable("member {member} joined").format(member=member_name(member)))
 
     def _update_member(
         self,
@@ -344,7 +350,9 @@ class ClassicGroups:
         name = member_name(member)
         keeps_assignment = group.state is GroupState.STABLE and group.select_protocol() == group.protocol
         if not keeps_assignment:
-            self.telemetry.member_gone(group, old_id, f"another process joined with the instance id {name}")
+            self.telemetry.member_gone(
+                group, old_id, translatable("another process joined with the instance id {instance_id}").format(instance_id=name)
+            )
             self.telemetry.member_joining(group, member)
         match group.state:
             case GroupState.STABLE if keeps_assignment:
@@ -374,10 +382,12 @@ class ClassicGroups:
 
                 return Result([generation_record(group, assignments)], answer)
             case GroupState.STABLE:
-                return self._rebalance_or_complete(group, f"static member {name} came back with another protocol")
+                return self._rebalance_or_complete(
+                    group, translatable("static member {member} came back with another protocol").format(member=name)
+                )
             case GroupState.COMPLETING_REBALANCE:
                 # The leader may be computing an assignment that contains the old id.
-                return self._prepare_rebalance(group, f"static member {name} came back")
+                return self._prepare_rebalance(group, translatable("static member {member} came back").format(member=name))
             case _:
                 return self._maybe_complete_join(group)
 
@@ -429,7 +439,7 @@ class ClassicGroups:
         self._timers.cancel(("join", group.group_id))
         missing = [member for member in group.not_yet_rejoined() if not member.is_static]
         for member in missing:
-            self.telemetry.member_gone(group, member.member_id, "it did not join again before the rebalance timeout")
+            self.telemetry.member_gone(group, member.member_id, translatable("it did not join again before the rebalance timeout"))
             group.remove(member.member_id)
             self._timers.cancel(("session", group.group_id, member.member_id))
         if group.members and not group.elect_joined_leader():
@@ -439,10 +449,10 @@ class ClassicGroups:
         group.new_member_added = False
         group.begin_next_generation(now_ms=self._clock.wall_ms())
         if group.is_empty:
-            self.telemetry.state_changed(group, "the last member is gone")
+            self.telemetry.state_changed(group, translatable("the last member is gone"))
             return Result([generation_record(group, {})])
         names = ", ".join(member_name(member) for member in missing)
-        cause = f"{names} did not join in time" if missing else "every member joined"
+        cause = translatable("{members} did not join in time").format(members=names) if missing else translatable("every member joined")
         self.telemetry.state_changed(group, cause)
         for member in list(group.members.values()):
             group.pending_sync.add(member.member_id)
@@ -501,7 +511,9 @@ class ClassicGroups:
                 return None
             if error and group.state is GroupState.COMPLETING_REBALANCE:
                 self._drop_assignments(group, error)
-                return self._rebalance_or_complete(group, f"the assignment could not be stored ({error.name})")
+                return self._rebalance_or_complete(
+                    group, translatable("the assignment could not be stored ({error})").format(error=error.name)
+                )
             if not error and group.state is GroupState.STABLE:
                 for member in list(group.members.values()):
                     self._answer_sync(group, member, sync_response(group, member))
@@ -525,10 +537,15 @@ class ClassicGroups:
             return None
         names = ", ".join(sorted(member_name(group.members[member_id]) for member_id in late))
         for member_id in late:
-            self.telemetry.member_gone(group, member_id, f"no SyncGroup for {milliseconds(group.rebalance_timeout_ms)}")
+            self.telemetry.member_gone(
+                group, member_id, translatable("no SyncGroup for {span}").format(span=milliseconds(group.rebalance_timeout_ms))
+            )
             group.remove(member_id)
             self._timers.cancel(("session", group.group_id, member_id))
-        return self._prepare_rebalance(group, f"{names} sent no SyncGroup for {milliseconds(group.rebalance_timeout_ms)}")
+        return self._prepare_rebalance(
+            group,
+            translatable("{members} sent no SyncGroup for {span}").format(members=names, span=milliseconds(group.rebalance_timeout_ms)),
+        )
 
     # --- Heartbeat and LeaveGroup ----------------------------------------------------------------
 
@@ -570,7 +587,7 @@ class ClassicGroups:
                 group.remove(member_id)
                 self._timers.cancel(("session", group_id, member_id))
                 known_id = None
-                left.append(f"member {member_id} left")
+                left.append(translatable("member {member} left").format(member=member_id))
             else:
                 known_id = member_id
                 try:
@@ -579,12 +596,12 @@ class ClassicGroups:
                     error = refusal.error
             if known_id is not None and not error:
                 member = group.members[known_id]
-                left.append(f"member {member_name(member)} left" + (f" ({reason})" if reason else ""))
-                self._remove_member(group, member, "it left" + (f" ({reason})" if reason else ""))
+                left.append(_with_note(translatable("member {member} left").format(member=member_name(member)), reason))
+                self._remove_member(group, member, _with_note(translatable("it left"), reason))
             elif known_id is None and member_id == UNKNOWN_MEMBER_ID:
                 error = Errors.UNKNOWN_MEMBER_ID
             results.append({"member_id": member_id, "group_instance_id": instance_id, "error_code": error})
-        result = self._after_removal(group, ", ".join(left)) if left else None
+        result = self._after_removal(group, joined(left)) if left else None
         self.telemetry.touch_group(group_id)
         respond({"error_code": Errors.NONE, "members": results})
         return result
@@ -618,9 +635,11 @@ class ClassicGroups:
         if member is None or member.has_satisfied_heartbeat:
             return None
         timeout = NEW_MEMBER_JOIN_TIMEOUT_MS if member.is_new else member.session_timeout_ms
-        self._remove_member(group, member, f"no heartbeat for {milliseconds(timeout)}", silent_ms=timeout)
+        self._remove_member(group, member, translatable("no heartbeat for {span}").format(span=milliseconds(timeout)), silent_ms=timeout)
         self.telemetry.touch_group(group.group_id)
-        return self._after_removal(group, f"member {member_name(member)}: no heartbeat for {milliseconds(timeout)}")
+        return self._after_removal(
+            group, translatable("member {member}: no heartbeat for {span}").format(member=member_name(member), span=milliseconds(timeout))
+        )
 
 
 def generation_record(group: ClassicGroup, assignments: Mapping[str, bytes]) -> CoordinatorRecord:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.all_groups import AllGroups, Group
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
@@ -203,7 +204,12 @@ class GroupShard:
             expired, has_no_offsets = self.offsets.expired(group)
             records += expired
             if has_no_offsets and group.is_unused:
-                emptied.append((group, "its offsets expired" if expired else "it has neither members nor committed offsets"))
+                emptied.append(
+                    (
+                        group,
+                        translatable("its offsets expired") if expired else translatable("it has neither members nor committed offsets"),
+                    )
+                )
             checked += 1 + len(self.committed.of_group(group_id))
             if checked >= EXPIRY_CHECKS_PER_TURN_MAX:
                 self.context.timers.schedule(("expiry",), 0, lambda: self._expire(group_ids))

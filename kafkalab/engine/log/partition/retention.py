@@ -11,6 +11,7 @@ from collections.abc import Callable, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.segments.segment import Segment
 
@@ -18,7 +19,7 @@ from kafkalab.engine.log.segments.segment import Segment
 class Cause(StrEnum):
     """Why segments were deleted."""
 
-    LOG_START = "log start offset"
+    LOG_START = translatable("log start offset")
     SIZE = "retention.bytes"
     AGE = "retention.ms"
 

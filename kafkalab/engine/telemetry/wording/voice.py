@@ -29,7 +29,7 @@ class Voice:
         return (singular if n == 1 else plural).format(n=n, **values)
 
     def message(self, message: str) -> str:
-        """A finished English text of the engine, such as a cause."""
+        """A text of the engine, such as a cause."""
         return message
 
     def number(self, value: int) -> str:

@@ -6,8 +6,10 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import groupby
 from math import inf
+from operator import methodcaller
 from typing import Literal, NamedTuple, TypeVar
 
+from kafkalab.engine.common.texts import edited
 from kafkalab.engine.telemetry.rebalances import MemberStep
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.rebalances import Rebalance
@@ -54,7 +56,7 @@ def cause_of(rebalance: Rebalance) -> str:
     """The coordinator's reason, with members named as their lanes are."""
     cause = rebalance.cause
     for member_id, name in _names_in(rebalance).items():
-        cause = cause.replace(member_id, name)
+        cause = edited(cause, methodcaller("replace", member_id, name))
     return tr_message(cause)
 
 

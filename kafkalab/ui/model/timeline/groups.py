@@ -6,6 +6,7 @@ import re
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.engine.common.texts import edited
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.wording.groups import generation
 from kafkalab.engine.telemetry.wording.voice import Words
@@ -115,7 +116,7 @@ class GroupNarrator:
 
 def _short(event: ev.GroupStateChanged) -> ev.GroupStateChanged:
     """The event without the UUIDs at the end of member ids."""
-    return replace(event, cause=_UUID_TAIL.sub("", event.cause))
+    return replace(event, cause=edited(event.cause, lambda value: _UUID_TAIL.sub("", value)))
 
 
 def _cause(event: ev.GroupStateChanged) -> str:

@@ -13,7 +13,7 @@ from kafkalab.engine.cluster.remote.host_process import HOST_CALLS
 class Added:
     """What a developer writes for one more command."""
 
-    @command("Warm up {node_id}", tip="It reads its logs once.")
+    @command("Warm up {node_id}", title="Warm up", tip="It reads its logs once.")
     def warm_up(self, node_id: NodeId, passes: int = 1, *, deep: bool = False) -> None:
         """Read a node's logs."""
 

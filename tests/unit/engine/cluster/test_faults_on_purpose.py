@@ -128,7 +128,7 @@ def test_what_makes_no_sense_is_refused(host: ClusterHost) -> None:
         (lambda: host.cut("clients", "clients"), "a link has two ends"),
         (lambda: host.delay(1, 2, -1), "0 ms or more"),
         (lambda: host.lose(1, 2, 1.5), "from 0 to 1"),
-        (lambda: host.slow(1, 2, -5), "1 byte per second or more"),
+        (lambda: host.slow(1, 2, -5), "at least 1 byte per second"),
         (lambda: host.heal(77), "There is no node 77"),
         (lambda: host.jump_clock(9, 1), "no node 9"),
     ):

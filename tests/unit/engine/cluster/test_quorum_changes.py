@@ -32,7 +32,7 @@ def test_a_controller_joins_another_leaves_and_all_is_remembered(tmp_path: Path)
         lab.create_topic("by-two-of-three", 1, 1)
         lab.remove_controller(left)
         lab.create_topic("by-both-of-two", 1, 1)
-        with pytest.raises(HostError, match="only a node that is nothing but a controller"):
+        with pytest.raises(HostError, match="only a dedicated controller"):
             lab.remove_controller(1)
     with Lab(brokers=1, controllers=3, data_dir=tmp_path, config=QUICK) as lab:
         assert set(lab.controller_ids) == voters(lab) == {101, 102, 103, 104} - {leader, left}

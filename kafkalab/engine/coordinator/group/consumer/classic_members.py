@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import random_uuid
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import UNKNOWN_MEMBER_ID
 from kafkalab.engine.coordinator.group.consumer.change import Change
@@ -89,7 +90,9 @@ class ClassicMembers:
             after = self._groups.update_assignment(change, member_id, reported, has_subscription_changed=has_changed)
             generation = group.epoch
             # A static member that came back with the classic protocol may have been the last one without it.
-            is_downgraded = self._groups.downgrade_if_possible(change, f"member {after.name} came back with the classic protocol")
+            is_downgraded = self._groups.downgrade_if_possible(
+                change, translatable("member {member} came back with the classic protocol").format(member=after.name)
+            )
         except ApiError:
             change.undo()
             raise
@@ -102,7 +105,9 @@ class ClassicMembers:
                 self._groups.cancel_expiry("rejoin", group, member_id)
                 self._groups.await_heartbeat(group, after)
                 timeout_ms = after.rebalance_timeout_ms
-                self._groups.expire_later("resync", group, after, timeout_ms, f"sent no SyncGroup for {timeout_ms} ms")
+                self._groups.expire_later(
+                    "resync", group, after, timeout_ms, translatable("sent no SyncGroup for {ms} ms").format(ms=timeout_ms)
+                )
             respond(
                 {
                     "error_code": Errors.NONE,
@@ -116,7 +121,7 @@ class ClassicMembers:
                 }
             )
 
-        self._groups.append(change, answer, f"member {after.name} joined")
+        self._groups.append(change, answer, translatable("member {member} joined").format(member=after.name))
 
     def sync(self, group: ConsumerGroup, request: SyncGroupRequest, respond: Respond[SyncGroupResponse.Body]) -> None:
         """Handle a SyncGroup.
@@ -188,7 +193,7 @@ class ClassicMembers:
                 error = refusal.error
             results.append({"member_id": member_id, "group_instance_id": instance_id, "error_code": error})
         change = Change(group)
-        cause = f"member {', '.join(member.name for member in leaving.values())} left"
+        cause = translatable("member {member} left").format(member=", ".join(member.name for member in leaving.values()))
         if leaving:
             self._groups.remove_members(change, list(leaving.values()), cause)
         self._groups.append(change, lambda error: respond({"error_code": error, "members": () if error else results}), cause)
@@ -204,7 +209,7 @@ class ClassicMembers:
 
     def _await_rejoin(self, group: ConsumerGroup, member: ConsumerMember) -> None:
         timeout_ms = member.rebalance_timeout_ms
-        cause = f"did not join again within {timeout_ms} ms"
+        cause = translatable("did not join again within {ms} ms").format(ms=timeout_ms)
         if not self._groups.is_expiring("rejoin", group, member.member_id):
             self._groups.expire_later("rejoin", group, member, timeout_ms, cause, epoch=member.epoch)
 

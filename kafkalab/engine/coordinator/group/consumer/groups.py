@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
@@ -162,7 +163,7 @@ class ConsumerGroups:
         del self.by_id[group.group_id]
         change.on_undo.append(lambda: self.by_id.setdefault(group.group_id, group))
         errors: list[Errors] = []
-        self.append(change, errors.append, "replaced by a classic group")
+        self.append(change, errors.append, translatable("replaced by a classic group"))
         if group.group_id in self.by_id:
             raise ApiError(errors[0])
 
@@ -288,8 +289,10 @@ class ConsumerGroups:
                 ]
             }
         if is_joining:
-            return body, f"member {after.name} joined"
-        return body, f"member {after.name} changed its subscription" if has_subscription_changed else "the subscribed topics changed"
+            return body, translatable("member {member} joined").format(member=after.name)
+        return body, translatable("member {member} changed its subscription").format(
+            member=after.name
+        ) if has_subscription_changed else translatable("the subscribed topics changed")
 
     def refuse_if_full(self, group: ConsumerGroup, member_id: str) -> None:
         """Refuse a new member of a full group.
@@ -386,7 +389,7 @@ class ConsumerGroups:
                 has_changed |= topics != group.resolved_topics(regex)
                 change.put(ConsumerGroupRegularExpressionKey(group.group_id, regex), resolution.record_of(regex))
         self.update_epoch(change, needs_assignment=has_changed)
-        self.append(change, lambda error: None, "the topics that match a regular expression changed")
+        self.append(change, lambda error: None, translatable("the topics that match a regular expression changed"))
 
     # --- assignments ---------------------------------------------------------------------------
 
@@ -431,13 +434,13 @@ class ConsumerGroups:
             left = replace(member, epoch=STATIC_LEFT, assigned=assigned, revoking=NOTHING_OWNED)
             change.put(ConsumerGroupCurrentMemberAssignmentKey(group.group_id, member.member_id), left.assignment_record())
         else:
-            self.remove_members(change, [member], f"member {member.name} left")
+            self.remove_members(change, [member], translatable("member {member} left").format(member=member.name))
         body: ConsumerGroupHeartbeatResponse.Body = {
             "error_code": Errors.NONE,
             "member_id": member.member_id,
             "member_epoch": request.member_epoch,
         }
-        return body, f"member {member.name} left"
+        return body, translatable("member {member} left").format(member=member.name)
 
     def remove_members(self, change: Change, members: Sequence[ConsumerMember], cause: str) -> None:
         """Remove members; the others get their partitions with the next target assignment."""
@@ -485,12 +488,12 @@ class ConsumerGroups:
             timeout_ms = self._setting(group.group_id, GroupSetting.SESSION_TIMEOUT)
         else:
             timeout_ms = member.classic.session_timeout_ms
-        cause = f"no heartbeat for {milliseconds(timeout_ms)}"
+        cause = translatable("no heartbeat for {span}").format(span=milliseconds(timeout_ms))
         self.expire_later("member", group, member, timeout_ms, cause)
 
     def _await_revocation(self, group: ConsumerGroup, member: ConsumerMember) -> None:
         timeout_ms = member.rebalance_timeout_ms
-        cause = f"did not give up its partitions within {milliseconds(timeout_ms)}"
+        cause = translatable("did not give up its partitions within {span}").format(span=milliseconds(timeout_ms))
         self.expire_later("revocation", group, member, timeout_ms, cause, epoch=member.epoch)
 
     def expire_later(
@@ -505,7 +508,7 @@ class ConsumerGroups:
             if current is None or late is None or (epoch is not None and late.epoch != epoch):
                 return
             change = Change(current)
-            why = f"member {late.name}: {cause}"
+            why = translatable("member {member}: {reason}").format(member=late.name, reason=cause)
             self.remove_members(change, [late], why)
             self.append(change, retry, why, silent_ms=timeout_ms if timer == "member" else 0)
 

@@ -6,6 +6,7 @@ import uuid
 from collections.abc import Collection, Iterable, Mapping
 
 from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.consumer.assignors import configured_assignors
 from kafkalab.engine.coordinator.group.consumer.change import Change
 from kafkalab.engine.coordinator.group.consumer.group import GROUP_TYPE, ConsumerGroup
@@ -45,9 +46,9 @@ class ConsumerGroupTelemetry:
             return
         assert before in VALID_PREVIOUS[group.state], f"group {group.group_id} cannot go from {before} to {group.state}"
         if group.state is ConsumerGroupState.STABLE:
-            cause = "every member has its partitions"
+            cause = translatable("every member has its partitions")
         elif before is ConsumerGroupState.ASSIGNING:
-            cause = f"the target assignment of epoch {group.assignment_epoch} was computed"
+            cause = translatable("the target assignment of epoch {epoch} was computed").format(epoch=group.assignment_epoch)
         self._emit(group, before, group.state, cause)
 
     def stepped(self, change: Change, cause: str, silent_ms: int) -> None:

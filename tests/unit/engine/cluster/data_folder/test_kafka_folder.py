@@ -112,10 +112,10 @@ def write_partition(folder: Path) -> None:
     [
         (
             {"voters": [1, 2, 3], "brokers": [1]},
-            "is node 1's of an Apache Kafka cluster, which does not start without controllers 2, 3",
+            "belongs to node 1 of an Apache Kafka cluster, which does not start without controllers 2, 3",
         ),
-        ({"voters": [7], "brokers": [1]}, "is broker 1's of an Apache Kafka cluster, which does not start without controller 7"),
-        ({"voters": [1], "brokers": [2, 3]}, "is controller 1's of an Apache Kafka cluster; the records are with brokers 2, 3"),
+        ({"voters": [7], "brokers": [1]}, "belongs to broker 1 of an Apache Kafka cluster, which does not start without controller 7"),
+        ({"voters": [1], "brokers": [2, 3]}, "belongs to controller 1 of an Apache Kafka cluster; the records are on brokers 2, 3"),
         ({"voters": [1], "brokers": [1], "log_dirs": 2}, "is one of 2 log directories of node 1 of Apache Kafka, which needs all of them"),
     ],
 )
@@ -132,10 +132,10 @@ def test_a_part_of_a_cluster_is_refused_with_what_it_is(shape: dict[str, list[in
 def test_what_zookeeper_knows_cannot_be_started(tmp_path: Path) -> None:
     write_partition(tmp_path)
     write_identity(tmp_path, "version=0\nbroker.id=4\ncluster.id=x\n")
-    with pytest.raises(HostError, match=r"is broker 4's of an Apache Kafka cluster with ZooKeeper.* dump-log --files"):
+    with pytest.raises(HostError, match=r"belongs to broker 4 of an Apache Kafka cluster with ZooKeeper.* dump-log --files"):
         find_kafka_node(tmp_path)
     (tmp_path / "meta.properties").unlink()
-    with pytest.raises(HostError, match=r"holds logs of Apache Kafka, and nothing that says of which cluster"):
+    with pytest.raises(HostError, match=r"holds logs of Apache Kafka, but no meta\.properties that names their cluster"):
         find_kafka_node(tmp_path)
 
 

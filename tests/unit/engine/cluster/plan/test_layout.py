@@ -147,11 +147,11 @@ def test_nodes_are_not_looked_for_in_other_log_directories(tmp_path: Path) -> No
     for folder, log_dirs in ((one, 1), (three, 3), (three, 4)):
         planned(folder, log_dirs=log_dirs)
     remembered = (one / "cluster.json").read_text()
-    with pytest.raises(HostError, match=r"1 log directory each; asked for were 2\. .* start it with 1, or choose another folder"):
+    with pytest.raises(HostError, match=r"1 log directory each, not 2\. .* start it with 1, or choose another folder"):
         planned(one, log_dirs=2, brokers=4)
     assert (one / "cluster.json").read_text() == remembered
     for fewer in (1, 2):
-        with pytest.raises(HostError, match=rf"3 log directories each; asked for w\w+ {fewer}\. .* start it with 3 or more,"):
+        with pytest.raises(HostError, match=rf"3 log directories each, not {fewer}\. .* start it with 3 or more,"):
             planned(three, log_dirs=fewer)
 
 
@@ -215,7 +215,7 @@ def test_controllers_keep_their_ports_whatever_settings_say_later(tmp_path: Path
 
 def test_a_folder_of_a_newer_version_is_refused_with_a_way_out(tmp_path: Path) -> None:
     (tmp_path / "cluster.json").write_text('{"version": 2}')
-    with pytest.raises(HostError, match=r"of a newer KafkaLab: its format is 2, .* Update KafkaLab or choose another folder"):
+    with pytest.raises(HostError, match=r"by a newer KafkaLab: its format is 2, .* Update KafkaLab or choose another folder"):
         planned(tmp_path)
 
 

@@ -1,0 +1,68 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/app/hosts.py</name>
+    <message>
+      <source>The window is closing.</source>
+      <translation>창을 닫는 중입니다.</translation>
+    </message>
+    <message>
+      <source>The cluster runs already.</source>
+      <translation>클러스터가 이미 실행 중입니다.</translation>
+    </message>
+    <message>
+      <source>The cluster is not running.</source>
+      <translation>클러스터가 실행 중이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>The cluster is not attached.</source>
+      <translation>클러스터에 연결되어 있지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/app/own_session.py</name>
+    <message>
+      <source>Start the cluster</source>
+      <translation>클러스터 시작</translation>
+    </message>
+    <message>
+      <source>Start on port {port}</source>
+      <translation>포트 {port}에서 시작</translation>
+    </message>
+    <message>
+      <source>Try again</source>
+      <translation>다시 시도</translation>
+    </message>
+    <message>
+      <source>Start again</source>
+      <translation>다시 시작</translation>
+    </message>
+    <message>
+      <source>{reason} Its nodes are gone with it.</source>
+      <translation>{reason} 노드도 함께 종료되었습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/app/second_start.py</name>
+    <message>
+      <source>A folder for another cluster</source>
+      <translation>다른 클러스터에 사용할 폴더</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/app/session.py</name>
+    <message>
+      <source>unnamed client</source>
+      <translation>이름 없는 클라이언트</translation>
+    </message>
+    <message>
+      <source>Copying {name}…</source>
+      <translation>{name} 복사 중…</translation>
+    </message>
+    <message>
+      <source>The cluster was not copied: {reason}</source>
+      <translation>클러스터를 복사하지 못했습니다: {reason}</translation>
+    </message>
+  </context>
+</TS>

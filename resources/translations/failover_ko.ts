@@ -1,0 +1,237 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/failover/failover_view.py</name>
+    <message>
+      <source>Failover</source>
+      <translation>장애 조치</translation>
+    </message>
+    <message>
+      <source>Leaders and leaderless gaps appear here once there is a topic.</source>
+      <translation>토픽이 생기면 리더와 리더 공백이 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Partition leadership, last {span}</source>
+      <translation>파티션 리더십, 최근 {span}</translation>
+    </message>
+    <message>
+      <source>Partition leadership, {span} until {time}</source>
+      <translation>파티션 리더십, {time}까지 {span}</translation>
+    </message>
+    <message>
+      <source>Latest trouble</source>
+      <translation>최근 장애</translation>
+    </message>
+    <message>
+      <source>All partitions</source>
+      <translation>모든 파티션</translation>
+    </message>
+    <message>
+      <source>Affected first</source>
+      <translation>영향받은 순</translation>
+    </message>
+    <message>
+      <source>Now</source>
+      <translation>지금</translation>
+    </message>
+    <message>
+      <source>Earlier</source>
+      <translation>이전</translation>
+    </message>
+    <message>
+      <source>Zoom out</source>
+      <translation>축소</translation>
+    </message>
+    <message>
+      <source>Zoom in</source>
+      <translation>확대</translation>
+    </message>
+    <message>
+      <source>longest leaderless gap {span}</source>
+      <translation>최장 리더 공백 {span}</translation>
+    </message>
+    <message>
+      <source>no active controller for {span}</source>
+      <translation>{span} 동안 활성 컨트롤러 없음</translation>
+    </message>
+    <message>
+      <source>acks=all waited {span}</source>
+      <translation>acks=all {span} 대기</translation>
+    </message>
+    <message>
+      <source>no leaderless gap</source>
+      <translation>리더 공백 없음</translation>
+    </message>
+    <message>
+      <source>quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+    <message>
+      <source>{first} – {last} of {total}</source>
+      <translation>{first} – {last} / {total}</translation>
+    </message>
+    <message>
+      <source>Scroll, or press Page Down, for more.</source>
+      <translation>더 보려면 스크롤하거나 Page Down을 누르세요.</translation>
+    </message>
+    <message>
+      <source>{count} others</source>
+      <translation>그 외 {count}개</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>♛ {leader} · epoch {epoch}</source>
+      <translation>♛ {leader} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{tp}: acks=all waits</source>
+      <translation>{tp}: acks=all 대기</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions led by broker {id} throughout</source>
+      <translation>
+        <numerusform>브로커 {id}이(가) 계속 리더였던 파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all waited on {n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개에서 acks=all 대기</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Click to give each its own row.</source>
+      <translation>파티션별로 보려면 클릭하세요.</translation>
+    </message>
+    <message>
+      <source>★ broker {id}</source>
+      <translation>★ 브로커 {id}</translation>
+    </message>
+    <message>
+      <source>the quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+    <message>
+      <source>Controller {id}</source>
+      <translation>컨트롤러 {id}</translation>
+    </message>
+    <message>
+      <source>Broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>{what}: no leader</source>
+      <translation>{what}: 리더 없음</translation>
+    </message>
+    <message>
+      <source>{what}: {leader} leads</source>
+      <translation>{what}: 리더는 {leader}</translation>
+    </message>
+    <message>
+      <source>No leader for {what} from {start} until {end}</source>
+      <translation>{start}부터 {end}까지 {what}에 리더 없음</translation>
+    </message>
+    <message>
+      <source>{leader} led {what} from {start} until {end}</source>
+      <translation>{start}부터 {end}까지 {what}의 리더는 {leader}</translation>
+    </message>
+    <message>
+      <source>epoch {epoch}</source>
+      <translation>에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>acks=all waits for {ids}</source>
+      <translation>acks=all이 {ids} 대기</translation>
+    </message>
+    <message>
+      <source>row</source>
+      <translation>행</translation>
+    </message>
+    <message>
+      <source>leader</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>epoch</source>
+      <translation>에포크</translation>
+    </message>
+    <message>
+      <source>from</source>
+      <comment>time</comment>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>to</source>
+      <comment>time</comment>
+      <translation>끝</translation>
+    </message>
+    <message>
+      <source>length</source>
+      <translation>길이</translation>
+    </message>
+    <message>
+      <source>followers</source>
+      <translation>팔로워</translation>
+    </message>
+    <message>
+      <source>now</source>
+      <translation>지금</translation>
+    </message>
+    <message>
+      <source>acks=all waited on {name} from {time} until {end}</source>
+      <translation>{time}부터 {end}까지 {name}에서 acks=all 대기</translation>
+    </message>
+    <message>
+      <source>in the ISR but not fetching: broker {ids}</source>
+      <translation>ISR에 있지만 페치하지 않음: 브로커 {ids}</translation>
+    </message>
+    <message>
+      <source>its followers did not keep up</source>
+      <translation>팔로워가 따라가지 못함</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/failover/feature.py</name>
+    <message>
+      <source>Failover</source>
+      <translation>장애 조치</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/failover/leadership_bands.py</name>
+    <message>
+      <source>acks=all waited on {count} {seconds} s</source>
+      <translation>{count}개에서 acks=all {seconds}초 대기</translation>
+    </message>
+    <message>
+      <source>acks=all waits on {count} {seconds} s</source>
+      <translation>{count}개에서 acks=all {seconds}초째 대기</translation>
+    </message>
+    <message>
+      <source>acks=all waited {seconds} s</source>
+      <translation>acks=all {seconds}초 대기</translation>
+    </message>
+    <message>
+      <source>acks=all waits {seconds} s</source>
+      <translation>acks=all {seconds}초째 대기</translation>
+    </message>
+    <message>
+      <source>waited {seconds} s</source>
+      <translation>{seconds}초 대기</translation>
+    </message>
+    <message>
+      <source>waits {seconds} s</source>
+      <translation>{seconds}초째 대기</translation>
+    </message>
+  </context>
+</TS>

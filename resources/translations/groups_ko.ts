@@ -1,0 +1,659 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/groups/assignment_matrix.py</name>
+    <message>
+      <source>Members by partitions</source>
+      <translation>멤버별 파티션</translation>
+    </message>
+    <message>
+      <source>{state}, no partition assigned</source>
+      <translation>{state}, 할당된 파티션 없음</translation>
+    </message>
+    <message>
+      <source>gives up {partitions}</source>
+      <translation>{partitions} 반납</translation>
+    </message>
+    <message>
+      <source>waits for {partitions}</source>
+      <translation>{partitions} 대기</translation>
+    </message>
+    <message>
+      <source>assigned to {member}</source>
+      <translation>{member}에 할당됨</translation>
+    </message>
+    <message>
+      <source>not assigned</source>
+      <translation>할당되지 않음</translation>
+    </message>
+    <message>
+      <source>then to {member}</source>
+      <translation>이후 {member}에 할당</translation>
+    </message>
+    <message>
+      <source>lag {lag}</source>
+      <translation>랙 {lag}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/dialogs.py</name>
+    <message>
+      <source>The group rebalances without waiting for the session timeout. A consumer that still runs joins again.</source>
+      <translation>세션 시간 초과를 기다리지 않고 리밸런스합니다. 아직 실행 중인 컨슈머는 다시 참여합니다.</translation>
+    </message>
+    <message>
+      <source>Remove members of {group}</source>
+      <translation>{group} 멤버 제거</translation>
+    </message>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
+    </message>
+    <message>
+      <source>Member</source>
+      <translation>멤버</translation>
+    </message>
+    <message>
+      <source>All members</source>
+      <translation>모든 멤버</translation>
+    </message>
+    <message>
+      <source>This frees {partitions}.</source>
+      <translation>{partitions} 파티션의 할당이 해제됩니다.</translation>
+    </message>
+    <message>
+      <source>Its consumers then begin where auto.offset.reset says. No records are deleted, and Undo restores the offsets.</source>
+      <translation>이후 컨슈머는 auto.offset.reset에 따라 시작합니다. 레코드는 삭제되지 않으며, 실행 취소로 오프셋을 복원할 수 있습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes {group} with {n} committed offsets.</source>
+      <translation>
+        <numerusform>{group} 그룹과 커밋된 오프셋 {n}개를 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Delete group</source>
+      <translation>그룹 삭제</translation>
+    </message>
+    <message>
+      <source>Saved to {path}</source>
+      <translation>{path}에 저장했습니다</translation>
+    </message>
+    <message>
+      <source>{path} cannot be written: {reason}</source>
+      <translation>{path} 파일에 쓸 수 없습니다: {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/feature.py</name>
+    <message>
+      <source>Groups</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Members</source>
+      <translation>멤버</translation>
+    </message>
+    <message>
+      <source>Position</source>
+      <comment>of a group</comment>
+      <translation>위치</translation>
+    </message>
+    <message>
+      <source>Rebalances</source>
+      <translation>리밸런스</translation>
+    </message>
+    <message>
+      <source>Reset offsets…</source>
+      <translation>오프셋 재설정…</translation>
+    </message>
+    <message>
+      <source>Saves the committed offsets as a CSV file, to which the group can be reset later.</source>
+      <translation>커밋된 오프셋을 CSV 파일로 저장합니다. 나중에 이 파일로 그룹을 재설정할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Export offsets…</source>
+      <translation>오프셋 내보내기…</translation>
+    </message>
+    <message>
+      <source>Remove members…</source>
+      <translation>멤버 제거…</translation>
+    </message>
+    <message>
+      <source>Delete group…</source>
+      <translation>그룹 삭제…</translation>
+    </message>
+    <message>
+      <source>Select a group first.</source>
+      <translation>먼저 그룹을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The group has no members.</source>
+      <translation>그룹에 멤버가 없습니다.</translation>
+    </message>
+    <message>
+      <source>A group can be deleted once it has no members.</source>
+      <translation>멤버가 없는 그룹만 삭제할 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/heading.py</name>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+    <message>
+      <source>{group} has no coordinator: it cannot commit or rebalance.</source>
+      <translation>{group} 그룹에 코디네이터가 없어 커밋과 리밸런스를 할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>{group} has been rebalancing for {span}.</source>
+      <translation>{group} 그룹이 {span}째 리밸런스 중입니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{group} has no members, and {n} records wait.</source>
+      <translation>
+        <numerusform>{group} 그룹에 멤버가 없고, 레코드 {n}개가 대기 중입니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{group} cannot read {partitions}: there is no leader.</source>
+      <translation>{group} 그룹이 {partitions} 파티션을 읽을 수 없습니다. 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>{transaction} has held {partition} at offset {offset} since {time}; read_committed consumers stop there.</source>
+      <translation>{transaction} 때문에 {partition} 파티션이 {time}부터 오프셋 {offset}에 묶여 있습니다. read_committed 컨슈머는 여기서 멈춥니다.</translation>
+    </message>
+    <message>
+      <source>A transaction</source>
+      <translation>트랜잭션</translation>
+    </message>
+    <message>
+      <source>Show transaction</source>
+      <translation>트랜잭션 보기</translation>
+    </message>
+    <message>
+      <source>{group} waits for a transaction.</source>
+      <translation>{group} 그룹이 트랜잭션을 기다리고 있습니다.</translation>
+    </message>
+    <message>
+      <source>coordinator: broker {id}, down</source>
+      <translation>코디네이터: 브로커 {id}, 다운</translation>
+    </message>
+    <message>
+      <source>coordinator: broker {id}</source>
+      <translation>코디네이터: 브로커 {id}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>consumer protocol, {assignor}</source>
+      <translation>consumer 프로토콜, {assignor}</translation>
+    </message>
+    <message>
+      <source>rebalancing for {span}</source>
+      <translation>{span} 동안 리밸런스 중</translation>
+    </message>
+    <message>
+      <source>last rebalance took {span}</source>
+      <translation>마지막 리밸런스 {span} 소요</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/lag_plot.py</name>
+    <message>
+      <source>Lag over the last two minutes</source>
+      <translation>최근 2분의 랙</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/lanes.py</name>
+    <message>
+      <source>no partitions</source>
+      <translation>파티션 없음</translation>
+    </message>
+    <message>
+      <source>no heartbeat, but still a member</source>
+      <translation>하트비트 없음, 멤버 자격은 유지</translation>
+    </message>
+    <message>
+      <source>waits for the first assignment (group.initial.rebalance.delay.ms)</source>
+      <translation>첫 할당 대기(group.initial.rebalance.delay.ms)</translation>
+    </message>
+    <message>
+      <source>waits for the assignment</source>
+      <translation>할당 대기</translation>
+    </message>
+    <message>
+      <source>waits for its next heartbeat</source>
+      <translation>다음 하트비트 대기</translation>
+    </message>
+    <message>
+      <source>waits for {members}</source>
+      <translation>{members} 대기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/lanes_plot.py</name>
+    <message>
+      <source>no owner</source>
+      <translation>소유자 없음</translation>
+    </message>
+    <message>
+      <source>Lanes of the rebalance</source>
+      <translation>리밸런스의 멤버별 진행</translation>
+    </message>
+    <message>
+      <source>began at {time}</source>
+      <translation>{time} 시작</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/members_tab.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Change</source>
+      <translation>변경</translation>
+    </message>
+    <message>
+      <source>Why</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>Members by partitions</source>
+      <translation>멤버별 파티션</translation>
+    </message>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Seconds</source>
+      <translation>초</translation>
+    </message>
+    <message>
+      <source>Lag, last two minutes</source>
+      <translation>최근 2분의 랙</translation>
+    </message>
+    <message>
+      <source>Rebalances of this group</source>
+      <translation>이 그룹의 리밸런스</translation>
+    </message>
+    <message>
+      <source>State changes</source>
+      <translation>상태 변경</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Consumer groups appear here with their state, assignment and lag. There are none yet: connect a consumer, or start the sample traffic.</source>
+      <translation>컨슈머 그룹의 상태, 할당, 랙이 여기에 표시됩니다. 아직 그룹이 없습니다. 컨슈머를 연결하거나 샘플 트래픽을 시작하세요.</translation>
+    </message>
+    <message>
+      <source>Lag, last two minutes · now {lag} records · {span}</source>
+      <translation>최근 2분의 랙 · 현재 레코드 {lag}개 · {span}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/offset_files.py</name>
+    <message>
+      <source>The file has no offsets for group {group}.</source>
+      <translation>파일에 {group} 그룹의 오프셋이 없습니다.</translation>
+    </message>
+    <message>
+      <source>There is no file {path}.</source>
+      <translation>{path} 파일이 없습니다.</translation>
+    </message>
+    <message>
+      <source>The file is too large for a list of offsets.</source>
+      <translation>오프셋 목록으로 보기에는 파일이 너무 큽니다.</translation>
+    </message>
+    <message>
+      <source>The file is not text in UTF-8 or UTF-16. Save it as CSV in UTF-8.</source>
+      <translation>UTF-8 또는 UTF-16 텍스트 파일이 아닙니다. UTF-8 CSV로 저장하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/offsets_tab.py</name>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Committed</source>
+      <translation>커밋됨</translation>
+    </message>
+    <message>
+      <source>Reset to</source>
+      <translation>재설정 위치</translation>
+    </message>
+    <message>
+      <source>Shift</source>
+      <translation>이동량</translation>
+    </message>
+    <message>
+      <source>Lag</source>
+      <translation>랙</translation>
+    </message>
+    <message>
+      <source>In a preview: after the reset</source>
+      <translation>미리 보기에서는 재설정 후의 값</translation>
+    </message>
+    <message>
+      <source>Log start</source>
+      <translation>로그 시작</translation>
+    </message>
+    <message>
+      <source>High watermark</source>
+      <translation>하이 워터마크</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>Stop waiting</source>
+      <translation>대기 취소</translation>
+    </message>
+    <message>
+      <source>Reset once it is empty</source>
+      <translation>그룹이 비면 재설정</translation>
+    </message>
+    <message>
+      <source>Reset offsets</source>
+      <translation>오프셋 재설정</translation>
+    </message>
+    <message>
+      <source>Kafka resets only a group without members.</source>
+      <translation>Kafka는 멤버가 없는 그룹만 재설정합니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Waiting for {n} members to leave. Stop the consumers.</source>
+      <translation>
+        <numerusform>멤버 {n}개가 나가기를 기다립니다. 컨슈머를 중지하세요.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Asking the cluster…</source>
+      <translation>클러스터에 조회 중…</translation>
+    </message>
+    <message>
+      <source>Choose new offsets for {group}. A preview comes first.</source>
+      <translation>{group} 그룹의 새 오프셋을 선택하세요. 먼저 미리 보기가 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Select a group first.</source>
+      <translation>먼저 그룹을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Show records from here</source>
+      <translation>여기부터 레코드 보기</translation>
+    </message>
+    <message>
+      <source>Delete this offset</source>
+      <translation>이 오프셋 삭제</translation>
+    </message>
+    <message>
+      <source>{group} was reset</source>
+      <translation>{group} 재설정됨</translation>
+    </message>
+    <message>
+      <source>The offsets were not reset: {reason}</source>
+      <translation>오프셋을 재설정하지 못했습니다: {reason}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records are read again</source>
+      <translation>
+        <numerusform>레코드 {n}개 다시 읽음</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records are skipped</source>
+      <translation>
+        <numerusform>레코드 {n}개 건너뜀</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} offsets are limited to their logs</source>
+      <translation>
+        <numerusform>오프셋 {n}개를 로그 범위로 조정</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/overview.py</name>
+    <message>
+      <source>Groups</source>
+      <translation>그룹</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} groups</source>
+      <translation>
+        <numerusform>그룹 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records behind</source>
+      <translation>
+        <numerusform>레코드 {n}개 뒤처짐</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/position.py</name>
+    <message>
+      <source>high watermark {offset}</source>
+      <translation>하이 워터마크 {offset}</translation>
+    </message>
+    <message>
+      <source>reads next: {offset}</source>
+      <translation>다음에 읽을 위치: {offset}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/questions.py</name>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
+    </message>
+    <message>
+      <source>Delete group</source>
+      <translation>그룹 삭제</translation>
+    </message>
+    <message numerus="yes">
+      <source>Replaces {n} committed offsets. Undo restores them.</source>
+      <translation>
+        <numerusform>커밋된 오프셋 {n}개를 바꿉니다. 실행 취소로 복원할 수 있습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/rebalances_tab.py</name>
+    <message>
+      <source>Earlier</source>
+      <translation>이전</translation>
+    </message>
+    <message>
+      <source>Later</source>
+      <translation>다음</translation>
+    </message>
+    <message>
+      <source>Rebalances</source>
+      <translation>리밸런스</translation>
+    </message>
+    <message>
+      <source>Rebalances appear here when a consumer joins or leaves while the window is open.</source>
+      <translation>창이 열려 있는 동안 컨슈머가 참여하거나 나가면 여기에 리밸런스가 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>An attached cluster does not tell clients the steps of a rebalance.</source>
+      <translation>외부 클러스터는 리밸런스 단계를 클라이언트에 알리지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Cause: {cause}</source>
+      <translation>원인: {cause}</translation>
+    </message>
+    <message>
+      <source>Member</source>
+      <translation>멤버</translation>
+    </message>
+    <message>
+      <source>Since</source>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>Until</source>
+      <translation>끝</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>epoch {old} → {new}</source>
+      <translation>에포크 {old} → {new}</translation>
+    </message>
+    <message>
+      <source>generation {old} → {new}</source>
+      <translation>세대 {old} → {new}</translation>
+    </message>
+    <message>
+      <source>under way</source>
+      <translation>진행 중</translation>
+    </message>
+    <message>
+      <source>its end was not seen</source>
+      <translation>종료가 관찰되지 않음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/reset_form.py</name>
+    <message>
+      <source>Earliest</source>
+      <translation>처음</translation>
+    </message>
+    <message>
+      <source>Latest</source>
+      <translation>최신</translation>
+    </message>
+    <message>
+      <source>At a time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>2 h ago, or 13:50</source>
+      <translation>2시간 전 또는 13:50</translation>
+    </message>
+    <message>
+      <source>Offset</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>Shift</source>
+      <translation>이동량</translation>
+    </message>
+    <message>
+      <source>From file</source>
+      <translation>파일에서</translation>
+    </message>
+    <message>
+      <source>Reset to</source>
+      <translation>재설정 위치</translation>
+    </message>
+    <message>
+      <source>Partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Choose…</source>
+      <translation>선택…</translation>
+    </message>
+    <message>
+      <source>All its topics</source>
+      <translation>그룹의 모든 토픽</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/rows.py</name>
+    <message>
+      <source>steady</source>
+      <translation>일정함</translation>
+    </message>
+    <message>
+      <source>{records}/min</source>
+      <translation>{records}/분</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Members</source>
+      <translation>멤버</translation>
+    </message>
+    <message>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Protocol</source>
+      <translation>프로토콜</translation>
+    </message>
+    <message>
+      <source>Lag</source>
+      <translation>랙</translation>
+    </message>
+    <message>
+      <source>Records from the committed offsets to the high watermarks</source>
+      <translation>커밋된 오프셋부터 하이 워터마크까지의 레코드</translation>
+    </message>
+    <message>
+      <source>Behind</source>
+      <translation>뒤처진 시간</translation>
+    </message>
+    <message>
+      <source>How long the oldest record after a committed offset has waited</source>
+      <translation>커밋된 오프셋 이후 가장 오래된 레코드가 기다린 시간</translation>
+    </message>
+    <message>
+      <source>Last 2 min</source>
+      <translation>최근 2분</translation>
+    </message>
+    <message>
+      <source>Trend</source>
+      <translation>추세</translation>
+    </message>
+  </context>
+</TS>

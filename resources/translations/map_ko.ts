@@ -1,0 +1,384 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/map/broker_cards.py</name>
+    <message numerus="yes">
+      <source>and {n} more topics</source>
+      <translation>
+        <numerusform>외 토픽 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>clock {offset}</source>
+      <translation>시계 {offset}</translation>
+    </message>
+    <message>
+      <source>fenced {time}</source>
+      <translation>{time} 펜싱됨</translation>
+    </message>
+    <message>
+      <source>not fenced yet</source>
+      <translation>아직 펜싱 전</translation>
+    </message>
+    <message>
+      <source>no replicas yet</source>
+      <translation>아직 복제본 없음</translation>
+    </message>
+    <message>
+      <source>leads {count} of {total}</source>
+      <translation>리더 {count}/{total}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/client_cards.py</name>
+    <message>
+      <source>connected</source>
+      <translation>연결됨</translation>
+    </message>
+    <message>
+      <source>✕ not connected</source>
+      <translation>✕ 연결 안 됨</translation>
+    </message>
+    <message>
+      <source>▲ throttled</source>
+      <translation>▲ 속도 제한 중</translation>
+    </message>
+    <message numerus="yes">
+      <source>and {n} more clients</source>
+      <translation>
+        <numerusform>외 클라이언트 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Click to see all connections.</source>
+      <translation>모든 연결을 보려면 클릭하세요.</translation>
+    </message>
+    <message>
+      <source>Clients appear here when they connect.</source>
+      <translation>클라이언트가 연결되면 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Start sample traffic</source>
+      <translation>샘플 트래픽 시작</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/cluster_facts.py</name>
+    <message numerus="yes">
+      <source>{n} brokers</source>
+      <translation>
+        <numerusform>브로커 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} controllers</source>
+      <translation>
+        <numerusform>컨트롤러 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} topics</source>
+      <translation>
+        <numerusform>토픽 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>cut</source>
+      <translation>차단됨</translation>
+    </message>
+    <message>
+      <source>impaired</source>
+      <translation>불안정</translation>
+    </message>
+    <message>
+      <source>thing</source>
+      <translation>항목</translation>
+    </message>
+    <message>
+      <source>state</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>where</source>
+      <translation>위치</translation>
+    </message>
+    <message>
+      <source>more</source>
+      <translation>기타</translation>
+    </message>
+    <message>
+      <source>leads {leads} of {hosts}</source>
+      <translation>{hosts}개 중 리더 {leads}개</translation>
+    </message>
+    <message>
+      <source>{state}, epoch {epoch}, high watermark {high_watermark}</source>
+      <translation>{state}, 에포크 {epoch}, 하이 워터마크 {high_watermark}</translation>
+    </message>
+    <message>
+      <source>{topic}-{partition} on broker {id}</source>
+      <translation>브로커 {id}의 {topic}-{partition}</translation>
+    </message>
+    <message>
+      <source>log end {log_end_offset}</source>
+      <translation>로그 끝 {log_end_offset}</translation>
+    </message>
+    <message>
+      <source>behind by {count}</source>
+      <translation>{count} 뒤처짐</translation>
+    </message>
+    <message>
+      <source>broker {id} (broken)</source>
+      <translation>브로커 {id}(끊김)</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/cluster_regions.py</name>
+    <message>
+      <source>{node}, {state}, leads {leads} of {hosts}</source>
+      <translation>{node}, {state}, {hosts}개 중 리더 {leads}개</translation>
+    </message>
+    <message>
+      <source>topic {topic}</source>
+      <translation>토픽 {topic}</translation>
+    </message>
+    <message>
+      <source>{topic}-{partition} on {node}, {role}</source>
+      <translation>{node}의 {topic}-{partition}, {role}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/cluster_view.py</name>
+    <message>
+      <source>Cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>Controllers, brokers and clients appear here when they start.</source>
+      <translation>컨트롤러, 브로커, 클라이언트가 시작되면 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Brokers do not tell a client about other clients.</source>
+      <translation>브로커는 다른 클라이언트의 정보를 알려 주지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/controller_hexagons.py</name>
+    <message>
+      <source>leader ♛ epoch {epoch}</source>
+      <translation>리더 ♛ 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{words} · ▲ clock</source>
+      <translation>{words} · ▲ 시계</translation>
+    </message>
+    <message>
+      <source>▲ {state} in epoch {epoch}</source>
+      <translation>▲ 에포크 {epoch}의 {state}</translation>
+    </message>
+    <message>
+      <source>{state}, epoch {epoch}</source>
+      <translation>{state}, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{state}, {count} behind</source>
+      <translation>{state}, {count} 뒤처짐</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/fault_lines.py</name>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>differs</source>
+      <translation>서로 다름</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/feature.py</name>
+    <message>
+      <source>1 client</source>
+      <translation>클라이언트 1개</translation>
+    </message>
+    <message>
+      <source>{count} clients</source>
+      <translation>클라이언트 {count}개</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} brokers</source>
+      <translation>
+        <numerusform>브로커 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>active controller {id}</source>
+      <translation>활성 컨트롤러 {id}</translation>
+    </message>
+    <message>
+      <source>Cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>Map</source>
+      <translation>지도</translation>
+    </message>
+    <message>
+      <source>Metadata</source>
+      <translation>메타데이터</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/rates.py</name>
+    <message>
+      <source>in</source>
+      <comment>traffic</comment>
+      <translation>수신</translation>
+    </message>
+    <message>
+      <source>Record bytes from producers</source>
+      <translation>프로듀서에게서 받은 레코드 바이트</translation>
+    </message>
+    <message>
+      <source>out</source>
+      <comment>traffic</comment>
+      <translation>송신</translation>
+    </message>
+    <message>
+      <source>Record bytes to consumers</source>
+      <translation>컨슈머에게 보낸 레코드 바이트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/tips.py</name>
+    <message>
+      <source>controller {id} · {state}</source>
+      <translation>컨트롤러 {id} · {state}</translation>
+    </message>
+    <message>
+      <source>{state} in epoch {epoch}</source>
+      <translation>에포크 {epoch}의 {state}</translation>
+    </message>
+    <message>
+      <source>{count} behind</source>
+      <translation>{count} 뒤처짐</translation>
+    </message>
+    <message>
+      <source>log end {log_end_offset}{behind} · high watermark {high_watermark}</source>
+      <translation>로그 끝 {log_end_offset}{behind} · 하이 워터마크 {high_watermark}</translation>
+    </message>
+    <message>
+      <source>newest snapshot ends at {snapshot_end_offset}, epoch {snapshot_epoch}</source>
+      <translation>최신 스냅샷 끝 {snapshot_end_offset}, 에포크 {snapshot_epoch}</translation>
+    </message>
+    <message>
+      <source>because {cause}</source>
+      <translation>원인: {cause}</translation>
+    </message>
+    <message numerus="yes">
+      <source>leads {count}, in the ISR of {total} of {n} replicas</source>
+      <translation>
+        <numerusform>복제본 {n}개 중 리더 {count}개, ISR {total}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>in {produced} · out {fetched}</source>
+      <translation>수신 {produced} · 송신 {fetched}</translation>
+    </message>
+    <message>
+      <source>link to {node}: {fault}</source>
+      <translation>{node} 링크: {fault}</translation>
+    </message>
+    <message>
+      <source>its clock is {offset}</source>
+      <translation>시계가 {offset}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>leader {serving_leader}</source>
+      <translation>리더 {serving_leader}</translation>
+    </message>
+    <message>
+      <source>no leader</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>{topic}-{partition} · {leader} · epoch {leader_epoch}</source>
+      <translation>{topic}-{partition} · {leader} · 에포크 {leader_epoch}</translation>
+    </message>
+    <message numerus="yes">
+      <source>T {n} records above the last stable offset wait for an open transaction</source>
+      <translation>
+        <numerusform>T 마지막 안정 오프셋 이후 레코드 {n}개가 진행 중인 트랜잭션을 기다림</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>eligible to lead (ELR)</source>
+      <translation>리더 자격(ELR)</translation>
+    </message>
+    <message>
+      <source>adding</source>
+      <translation>추가 중</translation>
+    </message>
+    <message>
+      <source>removing</source>
+      <translation>제거 중</translation>
+    </message>
+    <message>
+      <source>{state}, but in the ISR</source>
+      <translation>{state}, ISR에는 포함</translation>
+    </message>
+    <message>
+      <source>{glyph} broker {id} {role}</source>
+      <translation>{glyph} 브로커 {id} {role}</translation>
+    </message>
+    <message>
+      <source>high watermark {high_watermark}</source>
+      <translation>하이 워터마크 {high_watermark}</translation>
+    </message>
+    <message>
+      <source>lag {count}</source>
+      <translation>랙 {count}</translation>
+    </message>
+    <message>
+      <source>throttling</source>
+      <translation>속도 제한</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} connections · client id {ids}</source>
+      <translation>
+        <numerusform>연결 {n}개 · 클라이언트 ID {ids}</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>produces {produce_rate} · fetches {fetch_rate}</source>
+      <translation>전송 {produce_rate} · 페치 {fetch_rate}</translation>
+    </message>
+    <message>
+      <source>last error: {last_error}</source>
+      <translation>마지막 오류: {last_error}</translation>
+    </message>
+  </context>
+</TS>

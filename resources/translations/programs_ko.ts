@@ -1,0 +1,347 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/programs/dialog.py</name>
+    <message>
+      <source>Brokers see the name as client.id.</source>
+      <translation>브로커에는 이 이름이 client.id로 보입니다.</translation>
+    </message>
+    <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>The topic to write or read.</source>
+      <translation>쓰거나 읽을 토픽입니다.</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Producer</source>
+      <translation>프로듀서</translation>
+    </message>
+    <message>
+      <source>Consumer</source>
+      <translation>컨슈머</translation>
+    </message>
+    <message>
+      <source>Restart</source>
+      <translation>재시작</translation>
+    </message>
+    <message>
+      <source>Start</source>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
+      <source>Another program has this name.</source>
+      <translation>같은 이름의 프로그램이 있습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster has no topic of this name.</source>
+      <translation>클러스터에 이 이름의 토픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>The topic's last partition is {partition}.</source>
+      <translation>이 토픽의 마지막 파티션은 {partition}입니다.</translation>
+    </message>
+    <message>
+      <source>The topic will be created with {count} partitions.</source>
+      <translation>파티션 {count}개로 토픽을 생성합니다.</translation>
+    </message>
+    <message>
+      <source>This group exists: the program will take partitions from its members and move its offsets.</source>
+      <translation>이미 있는 그룹입니다. 이 프로그램이 기존 멤버의 파티션을 가져가고 오프셋을 옮깁니다.</translation>
+    </message>
+    <message>
+      <source>The program writes generated records to the cluster at {address}.</source>
+      <translation>이 프로그램은 생성한 레코드를 {address} 클러스터에 씁니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/programs/feature.py</name>
+    <message>
+      <source>Own programs</source>
+      <translation>내장 프로그램</translation>
+    </message>
+    <message>
+      <source>Add producer…</source>
+      <translation>프로듀서 추가…</translation>
+    </message>
+    <message>
+      <source>Add consumer…</source>
+      <translation>컨슈머 추가…</translation>
+    </message>
+    <message>
+      <source>Example: {title}</source>
+      <translation>예제: {title}</translation>
+    </message>
+    <message>
+      <source>A producer sends what it has buffered; a consumer commits and leaves its group</source>
+      <translation>프로듀서는 버퍼의 레코드를 전송하고, 컨슈머는 커밋한 뒤 그룹을 떠납니다</translation>
+    </message>
+    <message>
+      <source>Kills the process: buffered records are lost, and the group is not told</source>
+      <translation>프로세스를 강제 종료합니다. 버퍼의 레코드는 유실되고 그룹에는 알리지 않습니다</translation>
+    </message>
+    <message>
+      <source>Start program</source>
+      <translation>프로그램 시작</translation>
+    </message>
+    <message>
+      <source>Stop program</source>
+      <translation>프로그램 중지</translation>
+    </message>
+    <message>
+      <source>Crash program</source>
+      <translation>프로그램 강제 종료</translation>
+    </message>
+    <message>
+      <source>Program settings…</source>
+      <translation>프로그램 설정…</translation>
+    </message>
+    <message>
+      <source>Duplicate program</source>
+      <translation>프로그램 사본 만들기</translation>
+    </message>
+    <message>
+      <source>Remove program</source>
+      <translation>프로그램 제거</translation>
+    </message>
+    <message>
+      <source>Show the program's requests</source>
+      <translation>프로그램의 요청 보기</translation>
+    </message>
+    <message>
+      <source>Stop all programs</source>
+      <translation>모든 프로그램 중지</translation>
+    </message>
+    <message>
+      <source>No program is running.</source>
+      <translation>실행 중인 프로그램이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Select a program under Clients ▸ Own programs.</source>
+      <translation>클라이언트 ▸ 내장 프로그램에서 프로그램을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The program is running.</source>
+      <translation>프로그램이 실행 중입니다.</translation>
+    </message>
+    <message>
+      <source>The program is not running.</source>
+      <translation>프로그램이 실행 중이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>This needs a cluster that runs in KafkaLab.</source>
+      <translation>KafkaLab에서 실행되는 클러스터가 필요합니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/programs/gauges.py</name>
+    <message>
+      <source>{used} of {limit}</source>
+      <translation>{limit} 중 {used}</translation>
+    </message>
+    <message>
+      <source>Records in the buffer</source>
+      <translation>버퍼의 레코드</translation>
+    </message>
+    <message>
+      <source>Records per batch</source>
+      <translation>배치당 레코드</translation>
+    </message>
+    <message>
+      <source>{count} more are not read yet</source>
+      <translation>아직 읽지 않은 레코드 {count}개</translation>
+    </message>
+    <message>
+      <source>Read, not committed</source>
+      <translation>읽었으나 커밋 전</translation>
+    </message>
+    <message>
+      <source>throttled by up to {time}</source>
+      <translation>최대 {time} 속도 제한</translation>
+    </message>
+    <message>
+      <source>round trip {time}</source>
+      <translation>왕복 {time}</translation>
+    </message>
+    <message>
+      <source>Requests in flight</source>
+      <translation>응답 대기 요청</translation>
+    </message>
+    <message>
+      <source>The last 15 seconds, from librdkafka's statistics</source>
+      <translation>librdkafka 통계로 본 최근 15초</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/programs/lanes.py</name>
+    <message>
+      <source>The last records by partition</source>
+      <translation>파티션별 최근 레코드</translation>
+    </message>
+    <message>
+      <source>The group has assigned no partition to this member.</source>
+      <translation>그룹이 이 멤버에 파티션을 할당하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>Delivered records in the order of sending, the newest at the right</source>
+      <translation>전달된 레코드(보낸 순서, 오른쪽이 최신)</translation>
+    </message>
+    <message>
+      <source>Records in the order of reading, the newest at the right</source>
+      <translation>레코드(읽은 순서, 오른쪽이 최신)</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/programs/view.py</name>
+    <message>
+      <source>writes {topics}</source>
+      <translation>{topics} 쓰기</translation>
+    </message>
+    <message>
+      <source>reads {topics} for {group}</source>
+      <translation>{topics} 읽기({group} 그룹)</translation>
+    </message>
+    <message>
+      <source>Start</source>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>Stop</source>
+      <translation>중지</translation>
+    </message>
+    <message>
+      <source>Crash</source>
+      <translation>강제 종료</translation>
+    </message>
+    <message>
+      <source>Settings…</source>
+      <translation>설정…</translation>
+    </message>
+    <message>
+      <source>Requests</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>Duplicate</source>
+      <translation>사본 만들기</translation>
+    </message>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
+    </message>
+    <message>
+      <source>Program</source>
+      <translation>프로그램</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Activity</source>
+      <translation>활동</translation>
+    </message>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Failed</source>
+      <translation>실패</translation>
+    </message>
+    <message>
+      <source>Buffer</source>
+      <translation>버퍼</translation>
+    </message>
+    <message>
+      <source>Average batch</source>
+      <translation>평균 배치</translation>
+    </message>
+    <message>
+      <source>Records per batch</source>
+      <translation>배치당 레코드</translation>
+    </message>
+    <message>
+      <source>Add real producers and consumers, watch their buffers and batches, and crash them. Or begin with an example.</source>
+      <translation>실제 프로듀서와 컨슈머를 추가해 버퍼와 배치를 관찰하고 강제 종료해 보세요. 예제로 시작할 수도 있습니다.</translation>
+    </message>
+    <message>
+      <source>Programs</source>
+      <translation>프로그램</translation>
+    </message>
+    <message>
+      <source>Examples</source>
+      <comment>sets of programs</comment>
+      <translation>예제</translation>
+    </message>
+    <message>
+      <source>The selected program</source>
+      <translation>선택한 프로그램</translation>
+    </message>
+    <message>
+      <source>{running} of {total} running</source>
+      <translation>{total}개 중 {running}개 실행 중</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/programs/words.py</name>
+    <message>
+      <source>stopped</source>
+      <translation>중지됨</translation>
+    </message>
+    <message>
+      <source>starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>running</source>
+      <translation>실행 중</translation>
+    </message>
+    <message>
+      <source>stopping</source>
+      <translation>중지 중</translation>
+    </message>
+    <message>
+      <source>crashed</source>
+      <translation>비정상 종료됨</translation>
+    </message>
+    <message>
+      <source>failed</source>
+      <translation>실패</translation>
+    </message>
+    <message>
+      <source>buffer full</source>
+      <translation>버퍼 가득 참</translation>
+    </message>
+    <message>
+      <source>idle</source>
+      <translation>유휴</translation>
+    </message>
+    <message>
+      <source>joining</source>
+      <translation>참여 중</translation>
+    </message>
+    <message numerus="yes">
+      <source>At its last report {n} records were in the buffer. What had not reached a broker is lost.</source>
+      <translation>
+        <numerusform>마지막 보고 때 버퍼에 레코드 {n}개가 있었습니다. 브로커에 도달하지 못한 레코드는 유실됩니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>The group notices only when the session times out. {n} records were not committed at the last report, and are read again.</source>
+      <translation>
+        <numerusform>그룹은 세션 시간이 초과되어야 알아챕니다. 마지막 보고 때 커밋되지 않은 레코드 {n}개는 다시 읽힙니다.</numerusform>
+      </translation>
+    </message>
+  </context>
+</TS>

@@ -1,0 +1,1013 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/topics/feature.py</name>
+    <message>
+      <source>Settings</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Log</source>
+      <comment>of a topic</comment>
+      <translation>로그</translation>
+    </message>
+    <message>
+      <source>Replicas</source>
+      <translation>복제본</translation>
+    </message>
+    <message>
+      <source>Create topic…</source>
+      <translation>토픽 생성…</translation>
+    </message>
+    <message>
+      <source>No broker is running.</source>
+      <translation>실행 중인 브로커가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Delete topic…</source>
+      <translation>토픽 삭제…</translation>
+    </message>
+    <message>
+      <source>Delete topic {topic}…</source>
+      <translation>{topic} 토픽 삭제…</translation>
+    </message>
+    <message>
+      <source>Topic settings</source>
+      <translation>토픽 설정</translation>
+    </message>
+    <message>
+      <source>Shows and changes settings, with the segments that retention deletes next.</source>
+      <translation>설정을 보고 변경하며, 보존 정책으로 다음에 삭제될 세그먼트를 표시합니다.</translation>
+    </message>
+    <message>
+      <source>Elect the topic's preferred leaders</source>
+      <translation>토픽의 선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Makes the first replica of each partition of the topic its leader.</source>
+      <translation>토픽의 각 파티션에서 첫 복제본을 리더로 만듭니다.</translation>
+    </message>
+    <message>
+      <source>Add partitions…</source>
+      <translation>파티션 추가…</translation>
+    </message>
+    <message>
+      <source>Balance replicas…</source>
+      <translation>복제본 균형 조정…</translation>
+    </message>
+    <message>
+      <source>Throttle moves…</source>
+      <translation>이동 속도 제한…</translation>
+    </message>
+    <message>
+      <source>Cancel moves</source>
+      <translation>이동 취소</translation>
+    </message>
+    <message>
+      <source>Delete records…</source>
+      <translation>레코드 삭제…</translation>
+    </message>
+    <message>
+      <source>Empty topic…</source>
+      <translation>토픽 비우기…</translation>
+    </message>
+    <message>
+      <source>Select a topic first.</source>
+      <translation>먼저 토픽을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Coordinators depend on the partitions and records of an internal topic.</source>
+      <translation>코디네이터가 내부 토픽의 파티션과 레코드에 의존합니다.</translation>
+    </message>
+    <message>
+      <source>{topic} is an internal topic.</source>
+      <translation>{topic} 토픽은 내부 토픽입니다.</translation>
+    </message>
+    <message>
+      <source>Each partition is led by its preferred leader.</source>
+      <translation>모든 파티션의 리더가 선호 리더입니다.</translation>
+    </message>
+    <message>
+      <source>No replicas of this topic are moving.</source>
+      <translation>이 토픽에는 이동 중인 복제본이 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/forecast.py</name>
+    <message numerus="yes">
+      <source>{n} records ({size}) expire within five minutes.</source>
+      <translation>
+        <numerusform>레코드 {n}개({size})가 5분 안에 만료됩니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes {n} records ({size}) at the next check.</source>
+      <translation>
+        <numerusform>다음 검사 때 레코드 {n}개({size})를 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Compaction deletes all but the latest record of each key.</source>
+      <translation>컴팩션은 키마다 최신 레코드만 남기고 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>Records beyond the new limit are deleted at the next check.</source>
+      <translation>새 한도를 넘는 레코드는 다음 검사 때 삭제됩니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes at most {n} records.</source>
+      <translation>
+        <numerusform>레코드를 최대 {n}개 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes {n} records.</source>
+      <translation>
+        <numerusform>레코드 {n}개를 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Not yet read by {groups}.</source>
+      <translation>{groups} 그룹이 아직 읽지 않았습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/heading.py</name>
+    <message>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>the metadata log of the controllers</source>
+      <translation>컨트롤러의 메타데이터 로그</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} replicas</source>
+      <translation>
+        <numerusform>복제본 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records</source>
+      <translation>
+        <numerusform>레코드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have no leader: writes to them wait.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 리더가 없어 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.</source>
+      <translation>
+        <numerusform>파티션 {n}개의 동기화된 복제본이 min.insync.replicas보다 적어 acks=all 쓰기가 실패합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all writes to {n} partitions wait.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 대한 acks=all 쓰기가 대기 중입니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions are under-replicated: reads and writes continue.</source>
+      <translation>
+        <numerusform>파티션 {n}개가 복제 부족 상태이지만 읽기와 쓰기는 계속됩니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Affected: {partitions}.</source>
+      <translation>영향받는 파티션: {partitions}.</translation>
+    </message>
+    <message>
+      <source>Show it</source>
+      <translation>보기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/log_tab.py</name>
+    <message>
+      <source>Tail</source>
+      <translation>끝부분</translation>
+    </message>
+    <message>
+      <source>Records behind the leader's log end</source>
+      <translation>리더의 로그 끝보다 뒤처진 레코드</translation>
+    </message>
+    <message>
+      <source>Whole log</source>
+      <translation>전체 로그</translation>
+    </message>
+    <message>
+      <source>Offsets from the beginning of the log</source>
+      <translation>로그 처음부터의 오프셋</translation>
+    </message>
+    <message>
+      <source>Segments</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>filled: leader · outlined: follower · dashed: offline · line across: high watermark · E: eligible to lead · + −: being added or removed</source>
+      <translation>채움: 리더 · 윤곽선: 팔로워 · 점선: 오프라인 · 세로선: 하이 워터마크 · E: 리더 자격 있음 · + −: 추가 또는 제거 중</translation>
+    </message>
+    <message>
+      <source>T: held back by a transaction</source>
+      <translation>T: 트랜잭션으로 보류됨</translation>
+    </message>
+    <message>
+      <source>Partitions appear here with their leader, in-sync replicas and offsets.</source>
+      <translation>파티션의 리더, 동기화된 복제본, 오프셋이 여기에 표시됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/move_dialogs.py</name>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Brokers</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>To copy</source>
+      <translation>복사할 양</translation>
+    </message>
+    <message>
+      <source>Throttle</source>
+      <translation>속도 제한</translation>
+    </message>
+    <message>
+      <source>none, or such as 10 MB/s</source>
+      <translation>없음 (예: 10 MB/s)</translation>
+    </message>
+    <message>
+      <source>A throttle must be at least 1 byte per second.</source>
+      <translation>속도 제한은 초당 1바이트 이상이어야 합니다.</translation>
+    </message>
+    <message>
+      <source>New replicas copy the log, then the old ones are removed. The throttle holds for each broker, and is removed at the end.</source>
+      <translation>새 복제본이 로그를 복사한 뒤 이전 복제본이 제거됩니다. 속도 제한은 브로커별로 적용되며 끝나면 해제됩니다.</translation>
+    </message>
+    <message>
+      <source>Move replicas</source>
+      <translation>복제본 이동</translation>
+    </message>
+    <message>
+      <source>Move</source>
+      <translation>이동</translation>
+    </message>
+    <message>
+      <source>Preview</source>
+      <translation>미리 보기</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions change; {size} to copy.</source>
+      <translation>
+        <numerusform>파티션 {n}개가 바뀌며, 복사할 양은 {size}입니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Producers write {rate}: with this throttle the move never ends.</source>
+      <translation>프로듀서의 쓰기 속도가 {rate}이므로 이 제한으로는 이동이 끝나지 않습니다.</translation>
+    </message>
+    <message>
+      <source>That takes about {span}.</source>
+      <translation>약 {span} 걸립니다.</translation>
+    </message>
+    <message>
+      <source>Fewer replicas remain than min.insync.replicas.</source>
+      <translation>남는 복제본이 min.insync.replicas보다 적습니다.</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>All topics</source>
+      <translation>모든 토픽</translation>
+    </message>
+    <message>
+      <source>all in service, or such as 1, 3</source>
+      <translation>서비스 중인 전체 (예: 1, 3)</translation>
+    </message>
+    <message>
+      <source>Replication factor</source>
+      <translation>복제 계수</translation>
+    </message>
+    <message>
+      <source>unchanged</source>
+      <translation>변경 없음</translation>
+    </message>
+    <message>
+      <source>The replicas are spread evenly. Nothing has to move.</source>
+      <translation>복제본이 고르게 분산되어 있어 이동할 필요가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The rate holds for each broker, and for all moves in progress. An empty field removes all replication throttles.</source>
+      <translation>속도는 브로커별로, 진행 중인 모든 이동에 적용됩니다. 비워 두면 모든 복제 속도 제한을 해제합니다.</translation>
+    </message>
+    <message>
+      <source>Throttle moves</source>
+      <translation>이동 속도 제한</translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/overview.py</name>
+    <message>
+      <source>Topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Internal topics</source>
+      <translation>내부 토픽</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} topics</source>
+      <translation>
+        <numerusform>토픽 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/partition_dialogs.py</name>
+    <message>
+      <source>Records stay where they are, so the order of a key that changes partition is lost. Partitions cannot be removed.</source>
+      <translation>기존 레코드는 옮겨지지 않으므로 파티션이 바뀌는 키는 순서가 보장되지 않습니다. 파티션은 제거할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Add partitions to {topic}</source>
+      <translation>{topic}에 파티션 추가</translation>
+    </message>
+    <message>
+      <source>Add partitions</source>
+      <translation>파티션 추가</translation>
+    </message>
+    <message>
+      <source>Partitions in all</source>
+      <translation>전체 파티션 수</translation>
+    </message>
+    <message>
+      <source>{topic} has {count} partitions, and Kafka can only add more.</source>
+      <translation>{topic} 토픽의 파티션은 {count}개이며, Kafka에서는 늘릴 수만 있습니다.</translation>
+    </message>
+    <message>
+      <source>{old} → {new} partitions. About {percent} % of the keys go to another partition from now on.</source>
+      <translation>파티션 {old} → {new}개. 앞으로 키의 약 {percent}%가 다른 파티션으로 갑니다.</translation>
+    </message>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Log start</source>
+      <translation>로그 시작</translation>
+    </message>
+    <message>
+      <source>To delete</source>
+      <translation>삭제 대상</translation>
+    </message>
+    <message>
+      <source>Remaining</source>
+      <translation>남음</translation>
+    </message>
+    <message>
+      <source>Empty topic {topic}</source>
+      <translation>{topic} 토픽 비우기</translation>
+    </message>
+    <message>
+      <source>Delete records of {topic}</source>
+      <translation>{topic} 레코드 삭제</translation>
+    </message>
+    <message>
+      <source>This cannot be undone. Settings and committed offsets stay, and offsets go on counting.</source>
+      <translation>실행 취소할 수 없습니다. 설정과 커밋된 오프셋은 유지되며 오프셋 번호는 이어집니다.</translation>
+    </message>
+    <message>
+      <source>Delete records</source>
+      <translation>레코드 삭제</translation>
+    </message>
+    <message>
+      <source>Delete before</source>
+      <translation>이 위치 이전 삭제</translation>
+    </message>
+    <message>
+      <source>an offset, or a time such as 2 h ago</source>
+      <translation>오프셋 또는 시각 (예: 2시간 전)</translation>
+    </message>
+    <message>
+      <source>All partitions</source>
+      <translation>모든 파티션</translation>
+    </message>
+    <message>
+      <source>Preview</source>
+      <translation>미리 보기</translation>
+    </message>
+    <message>
+      <source>The offset must be from 0 to {end}.</source>
+      <translation>오프셋은 0부터 {end}까지여야 합니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/questions.py</name>
+    <message>
+      <source>This may delete records. The present settings are unknown: {reason}</source>
+      <translation>레코드가 삭제될 수 있습니다. 현재 설정을 알 수 없습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>Undo restores the setting, but not the records.</source>
+      <translation>실행 취소는 설정만 복원하며 레코드는 복원하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
+    </message>
+    <message>
+      <source>Delete records</source>
+      <translation>레코드 삭제</translation>
+    </message>
+    <message>
+      <source>Elect unclean</source>
+      <translation>언클린 선출</translation>
+    </message>
+    <message>
+      <source>Makes any live replica the leader. Records that it lacks are lost.</source>
+      <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/replica_bars.py</name>
+    <message>
+      <source>Log ends and high watermark of each replica</source>
+      <translation>복제본별 로그 끝과 하이 워터마크</translation>
+    </message>
+    <message>
+      <source>log end</source>
+      <translation>로그 끝</translation>
+    </message>
+    <message>
+      <source>no leader</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>★ broker {id} · epoch {epoch}</source>
+      <translation>★ 브로커 {id} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>{count} seg · {size}</source>
+      <translation>세그먼트 {count} · {size}</translation>
+    </message>
+    <message>
+      <source>✕ in ISR, no answer: {ids}</source>
+      <translation>✕ ISR 내 응답 없음: {ids}</translation>
+    </message>
+    <message>
+      <source>E eligible: {ids}</source>
+      <translation>E 리더 자격: {ids}</translation>
+    </message>
+    <message>
+      <source>L last leader: {ids}</source>
+      <translation>L 마지막 리더: {ids}</translation>
+    </message>
+    <message>
+      <source>moving: {ids}</source>
+      <translation>이동 중: {ids}</translation>
+    </message>
+    <message>
+      <source>broker {id} {role} at {offset}</source>
+      <translation>브로커 {id} {role}, 위치 {offset}</translation>
+    </message>
+    <message>
+      <source>led by broker {id}</source>
+      <translation>리더는 브로커 {id}</translation>
+    </message>
+    <message>
+      <source>high watermark</source>
+      <translation>하이 워터마크</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/replica_grid.py</name>
+    <message>
+      <source>leaving</source>
+      <translation>제거 예정</translation>
+    </message>
+    <message>
+      <source>{broker}, not leading</source>
+      <translation>{broker}, 현재 리더 아님</translation>
+    </message>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Preferred leader</source>
+      <translation>선호 리더</translation>
+    </message>
+    <message>
+      <source>Replicas</source>
+      <translation>복제본</translation>
+    </message>
+    <message>
+      <source>Add a replica here…</source>
+      <translation>여기에 복제본 추가…</translation>
+    </message>
+    <message>
+      <source>Move to broker {broker}…</source>
+      <translation>브로커 {broker}(으)로 이동…</translation>
+    </message>
+    <message>
+      <source>Make it the preferred leader…</source>
+      <translation>선호 리더로 지정…</translation>
+    </message>
+    <message>
+      <source>Remove this replica…</source>
+      <translation>이 복제본 제거…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/replicas_tab.py</name>
+    <message>
+      <source>Elect preferred</source>
+      <translation>선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>throttled</source>
+      <translation>속도 제한됨</translation>
+    </message>
+    <message>
+      <source>Nothing is moving, but replicas of this topic are still throttled.</source>
+      <translation>이동 중인 복제본은 없지만 이 토픽에 속도 제한이 남아 있습니다.</translation>
+    </message>
+    <message>
+      <source>Drag a replica to another broker, or open its context menu.</source>
+      <translation>복제본을 다른 브로커로 끌거나 컨텍스트 메뉴를 여세요.</translation>
+    </message>
+    <message>
+      <source>Select a topic first.</source>
+      <translation>먼저 토픽을 선택하세요.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions are moving: {done} of {total} copied</source>
+      <translation>
+        <numerusform>파티션 {n}개 이동 중: {total} 중 {done} 복사됨</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/rows.py</name>
+    <message>
+      <source>compacted</source>
+      <translation>컴팩션됨</translation>
+    </message>
+    <message>
+      <source>no limit</source>
+      <translation>제한 없음</translation>
+    </message>
+    <message>
+      <source>{span} ago</source>
+      <translation>{span} 전</translation>
+    </message>
+    <message>
+      <source>now</source>
+      <translation>지금</translation>
+    </message>
+    <message>
+      <source>{count} leaderless</source>
+      <translation>리더 없음 {count}개</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Replicas</source>
+      <translation>복제본</translation>
+    </message>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Committed records, including markers of transactions. ≤: compaction may have removed some of them.</source>
+      <translation>커밋된 레코드 수이며 트랜잭션 마커를 포함합니다. ≤: 컴팩션이 일부를 제거했을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Size</source>
+      <translation>크기</translation>
+    </message>
+    <message>
+      <source>Of one replica of each partition</source>
+      <translation>파티션별 복제본 하나 기준</translation>
+    </message>
+    <message>
+      <source>Rate</source>
+      <translation>속도</translation>
+    </message>
+    <message>
+      <source>Retention</source>
+      <translation>보존</translation>
+    </message>
+    <message>
+      <source>Under-replicated</source>
+      <translation>복제 부족</translation>
+    </message>
+    <message>
+      <source>Last write</source>
+      <translation>마지막 쓰기</translation>
+    </message>
+    <message>
+      <source>By the timestamp of the newest record</source>
+      <translation>최신 레코드의 타임스탬프 기준</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/segment_lane.py</name>
+    <message>
+      <source>Segments of each replica</source>
+      <translation>복제본별 세그먼트</translation>
+    </message>
+    <message>
+      <source>broker {id}: offsets {first} to {end}, {size}</source>
+      <translation>브로커 {id}: 오프셋 {first}~{end}, {size}</translation>
+    </message>
+    <message>
+      <source>broker {id}: the active segment, offsets {first} to {end}, {size}</source>
+      <translation>브로커 {id}: 활성 세그먼트, 오프셋 {first}~{end}, {size}</translation>
+    </message>
+    <message numerus="yes">
+      <source>broker {id}: {n} segments, {size}</source>
+      <translation>
+        <numerusform>브로커 {id}: 세그먼트 {n}개, {size}</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/segment_rows.py</name>
+    <message>
+      <source>active</source>
+      <translation>활성</translation>
+    </message>
+    <message>
+      <source>compacted</source>
+      <translation>컴팩션됨</translation>
+    </message>
+    <message>
+      <source>partly compacted</source>
+      <translation>일부 컴팩션됨</translation>
+    </message>
+    <message>
+      <source>to be compacted</source>
+      <translation>컴팩션 예정</translation>
+    </message>
+    <message>
+      <source>closed</source>
+      <translation>닫힘</translation>
+    </message>
+    <message>
+      <source>Base offset</source>
+      <translation>기준 오프셋</translation>
+    </message>
+    <message>
+      <source>Size</source>
+      <translation>크기</translation>
+    </message>
+    <message>
+      <source>Age</source>
+      <translation>경과 시간</translation>
+    </message>
+    <message>
+      <source>Of its newest record</source>
+      <translation>최신 레코드 기준</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Deleted</source>
+      <translation>삭제 시점</translation>
+    </message>
+    <message>
+      <source>When retention deletes the segment and by which setting, or why it is kept</source>
+      <translation>세그먼트가 언제 어떤 설정으로 삭제되는지, 또는 보존되는 이유</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>How many offsets the segment covers; after compaction it holds fewer records</source>
+      <translation>세그먼트가 포함하는 오프셋 수. 컴팩션 후에는 레코드가 더 적음</translation>
+    </message>
+    <message>
+      <source>Newest record</source>
+      <translation>최신 레코드</translation>
+    </message>
+    <message>
+      <source>Retention by time counts from here</source>
+      <translation>보존 기간 계산의 기준 시각</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/segments.py</name>
+    <message>
+      <source>Segments of the leader</source>
+      <translation>리더의 세그먼트</translation>
+    </message>
+    <message>
+      <source>width: offsets · height: bytes per offset · outlined: active · pale: compacted · hatched: before the log start</source>
+      <translation>너비: 오프셋 · 높이: 오프셋당 바이트 · 윤곽선: 활성 · 옅은 색: 컴팩션됨 · 빗금: 로그 시작 이전</translation>
+    </message>
+    <message>
+      <source>Segments</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Segments of {partition}</source>
+      <translation>{partition}의 세그먼트</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} segments</source>
+      <translation>
+        <numerusform>세그먼트 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>the newest {count} shown</source>
+      <translation>최신 {count}개 표시</translation>
+    </message>
+    <message>
+      <source>the oldest will be deleted {when}</source>
+      <translation>가장 오래된 세그먼트는 {when} 삭제</translation>
+    </message>
+    <message>
+      <source>compacted up to {offset}</source>
+      <translation>{offset}까지 컴팩션됨</translation>
+    </message>
+    <message>
+      <source>log start {offset}</source>
+      <translation>로그 시작 {offset}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/setting_values.py</name>
+    <message>
+      <source>no limit</source>
+      <translation>제한 없음</translation>
+    </message>
+    <message>
+      <source>Allowed: {values}</source>
+      <translation>허용되는 값: {values}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/settings_tab.py</name>
+    <message>
+      <source>this topic</source>
+      <translation>이 토픽</translation>
+    </message>
+    <message>
+      <source>one broker</source>
+      <translation>개별 브로커</translation>
+    </message>
+    <message>
+      <source>all brokers</source>
+      <translation>모든 브로커</translation>
+    </message>
+    <message>
+      <source>broker's file</source>
+      <translation>브로커 파일</translation>
+    </message>
+    <message>
+      <source>Kafka's default</source>
+      <translation>Kafka 기본값</translation>
+    </message>
+    <message>
+      <source>Setting</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>Value</source>
+      <translation>값</translation>
+    </message>
+    <message>
+      <source>Default</source>
+      <translation>기본값</translation>
+    </message>
+    <message>
+      <source>Comes from</source>
+      <translation>출처</translation>
+    </message>
+    <message>
+      <source>What it does</source>
+      <translation>설명</translation>
+    </message>
+    <message>
+      <source>Segment</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Its partition and base offset</source>
+      <translation>파티션과 기준 오프셋</translation>
+    </message>
+    <message>
+      <source>Deleted</source>
+      <translation>삭제 시점</translation>
+    </message>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Size</source>
+      <translation>크기</translation>
+    </message>
+    <message>
+      <source>Newest record</source>
+      <translation>최신 레코드</translation>
+    </message>
+    <message>
+      <source>Without the change</source>
+      <translation>변경하지 않을 때</translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
+    </message>
+    <message>
+      <source>Use default</source>
+      <translation>기본값 사용</translation>
+    </message>
+    <message>
+      <source>Settings</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>Segments, the next to be deleted first</source>
+      <translation>세그먼트(삭제될 순서)</translation>
+    </message>
+    <message>
+      <source>Asking the cluster…</source>
+      <translation>클러스터에 조회 중…</translation>
+    </message>
+    <message>
+      <source>Select a topic first.</source>
+      <translation>먼저 토픽을 선택하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/topics/topic_dialogs.py</name>
+    <message>
+      <source>Topic {name} already exists.</source>
+      <translation>{name} 토픽이 이미 있습니다.</translation>
+    </message>
+    <message>
+      <source>Collides with {collision}: Kafka’s metrics do not distinguish “.” from “_”, so it refuses the second name.</source>
+      <translation>{collision} 토픽과 충돌합니다. Kafka의 메트릭은 “.”과 “_”을 구분하지 않으므로 이 이름은 거부됩니다.</translation>
+    </message>
+    <message>
+      <source>Line {number} is not key=value: {line}</source>
+      <translation>{number}번째 줄이 key=value 형식이 아닙니다: {line}</translation>
+    </message>
+    <message>
+      <source>Create topic</source>
+      <translation>토픽 생성</translation>
+    </message>
+    <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>Partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Replication factor</source>
+      <translation>복제 계수</translation>
+    </message>
+    <message>
+      <source>Configs, one key=value per line</source>
+      <translation>설정(한 줄에 key=value 하나)</translation>
+    </message>
+    <message>
+      <source>&amp;Name</source>
+      <translation>이름(&amp;N)</translation>
+    </message>
+    <message>
+      <source>&amp;Partitions</source>
+      <translation>파티션(&amp;P)</translation>
+    </message>
+    <message>
+      <source>&amp;Replication factor</source>
+      <translation>복제 계수(&amp;R)</translation>
+    </message>
+    <message>
+      <source>&amp;Configs</source>
+      <translation>설정(&amp;C)</translation>
+    </message>
+    <message>
+      <source>Survives the loss of {survives}.</source>
+      <translation>{survives}개를 잃어도 유지됩니다.</translation>
+    </message>
+    <message>
+      <source>With a single replica, losing its broker loses the data.</source>
+      <translation>복제본이 하나이면 그 브로커를 잃을 때 데이터도 잃습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} brokers available.</source>
+      <translation>
+        <numerusform>브로커 {n}개를 사용할 수 있습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>There is no topic {topic}.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} replicas</source>
+      <translation>
+        <numerusform>복제본 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions with {replicas} each</source>
+      <translation>
+        <numerusform>파티션 {n}개, 각각 {replicas}</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records, {size} on disk</source>
+      <translation>
+        <numerusform>레코드 {n}개, 디스크 {size}</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>committed offsets of the groups that read it: {groups}</source>
+      <translation>이 토픽을 읽는 그룹의 커밋된 오프셋: {groups}</translation>
+    </message>
+    <message>
+      <source>This deletes:</source>
+      <translation>삭제되는 항목:</translation>
+    </message>
+    <message>
+      <source>Delete topic</source>
+      <translation>토픽 삭제</translation>
+    </message>
+    <message>
+      <source>This cannot be undone.</source>
+      <translation>이 작업은 되돌릴 수 없습니다.</translation>
+    </message>
+  </context>
+</TS>

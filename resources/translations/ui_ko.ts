@@ -1,0 +1,5044 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/bridge/command_gateway.py</name>
+    <message>
+      <source>Choose another name, or delete the topic first.</source>
+      <translation>다른 이름을 선택하거나 토픽을 먼저 삭제하세요.</translation>
+    </message>
+    <message>
+      <source>Choose no more replicas than there are brokers in service, or restart the brokers that are down.</source>
+      <translation>복제본 수를 서비스 중인 브로커 수 이하로 정하거나 다운된 브로커를 재시작하세요.</translation>
+    </message>
+    <message>
+      <source>Choose at least one partition.</source>
+      <translation>파티션을 하나 이상 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Use at most 249 letters, digits, dots, hyphens and underscores.</source>
+      <translation>영문자, 숫자, 점, 하이픈, 밑줄을 249자까지 사용하세요.</translation>
+    </message>
+    <message>
+      <source>Correct the config that the message names.</source>
+      <translation>메시지에 나온 설정을 수정하세요.</translation>
+    </message>
+    <message>
+      <source>It has already been deleted.</source>
+      <translation>이미 삭제되었습니다.</translation>
+    </message>
+    <message>
+      <source>Restart the broker of the first replica, or heal its links.</source>
+      <translation>첫 번째 복제본의 브로커를 재시작하거나 링크를 복구하세요.</translation>
+    </message>
+    <message>
+      <source>Restart a broker of the ISR or ELR, or run an unclean election, which takes any live replica.</source>
+      <translation>ISR 또는 ELR의 브로커를 재시작하거나, 살아 있는 아무 복제본이나 뽑는 언클린 선출을 실행하세요.</translation>
+    </message>
+    <message>
+      <source>Enter registered brokers only, each of them once.</source>
+      <translation>등록된 브로커만 한 번씩 입력하세요.</translation>
+    </message>
+    <message>
+      <source>The move is already complete.</source>
+      <translation>이동이 이미 완료되었습니다.</translation>
+    </message>
+    <message>
+      <source>The quorum has no leader. Restart controllers until a majority is running.</source>
+      <translation>쿼럼에 리더가 없습니다. 과반수가 실행될 때까지 컨트롤러를 재시작하세요.</translation>
+    </message>
+    <message>
+      <source>Find the node that does not answer in the timeline, restart it, and try again.</source>
+      <translation>타임라인에서 응답하지 않는 노드를 찾아 재시작한 뒤 다시 시도하세요.</translation>
+    </message>
+    <message>
+      <source>Could not {action}.</source>
+      <translation>실패했습니다: {action}</translation>
+    </message>
+    <message>
+      <source>Start the cluster</source>
+      <translation>클러스터 시작</translation>
+    </message>
+    <message>
+      <source>Start the sample traffic</source>
+      <translation>샘플 트래픽 시작</translation>
+    </message>
+    <message>
+      <source>Stop the sample traffic</source>
+      <translation>샘플 트래픽 중지</translation>
+    </message>
+    <message>
+      <source>Change the rate of the sample traffic</source>
+      <translation>샘플 트래픽 속도 변경</translation>
+    </message>
+    <message>
+      <source>Change acks of the sample traffic</source>
+      <translation>샘플 트래픽 acks 변경</translation>
+    </message>
+    <message>
+      <source>This window has no sample traffic.</source>
+      <translation>이 창에는 샘플 트래픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>The window is closing.</source>
+      <translation>창을 닫는 중입니다.</translation>
+    </message>
+    <message>
+      <source>This is a bug in KafkaLab. The log has the details.</source>
+      <translation>KafkaLab의 버그입니다. 자세한 내용은 로그에 있습니다.</translation>
+    </message>
+    <message>
+      <source>Start with port {port}, or stop the other program.</source>
+      <translation>{port} 포트로 시작하거나 다른 프로그램을 중지하세요.</translation>
+    </message>
+    <message>
+      <source>The rest of the cluster keeps running.</source>
+      <translation>클러스터의 나머지는 계속 실행됩니다.</translation>
+    </message>
+    <message>
+      <source>Check that the folder is writable and that the disk has free space.</source>
+      <translation>폴더에 쓸 수 있는지, 디스크에 여유 공간이 있는지 확인하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/fault_undo.py</name>
+    <message>
+      <source>Undo: {change}</source>
+      <translation>실행 취소: {change}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/programs.py</name>
+    <message>
+      <source>At most {count} programs are possible. Remove some first.</source>
+      <translation>프로그램은 최대 {count}개까지 가능합니다. 먼저 일부를 제거하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster is not running.</source>
+      <translation>클러스터가 실행 중이 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/record_reader.py</name>
+    <message>
+      <source>The process that reads records has ended ({how}).</source>
+      <translation>레코드를 읽는 프로세스가 종료되었습니다({how}).</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/saved_clusters.py</name>
+    <message>
+      <source>That is the cluster of this window, which would stop. Enter the address of another one.</source>
+      <translation>이 창의 클러스터이므로 연결하면 중지됩니다. 다른 클러스터의 주소를 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/saved_items.py</name>
+    <message>
+      <source>it is damaged in line {line}; correct it or move it away</source>
+      <translation>{line}번째 줄이 손상되었습니다. 고치거나 다른 곳으로 옮기세요</translation>
+    </message>
+    <message>
+      <source>a newer KafkaLab wrote it, in format {version}</source>
+      <translation>더 새로운 KafkaLab이 형식 {version}(으)로 쓴 파일입니다</translation>
+    </message>
+    <message>
+      <source>it is damaged; correct it or move it away</source>
+      <translation>파일이 손상되었습니다. 고치거나 다른 곳으로 옮기세요</translation>
+    </message>
+    <message>
+      <source>another window is writing it</source>
+      <translation>다른 창이 파일을 쓰고 있습니다</translation>
+    </message>
+    <message>
+      <source>its folder cannot be written</source>
+      <translation>폴더에 쓸 수 없습니다</translation>
+    </message>
+    <message>
+      <source>{path} cannot be used: {reason}. The file is left as it is; what you save now lasts only while this window is open.</source>
+      <translation>{path} 파일을 사용할 수 없습니다: {reason}. 파일은 그대로 두며, 지금 저장하는 내용은 이 창이 열려 있는 동안만 유지됩니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/bridge/undo.py</name>
+    <message>
+      <source>Redone: {change}</source>
+      <translation>다시 실행함: {change}</translation>
+    </message>
+    <message>
+      <source>Undone: {change}</source>
+      <translation>실행 취소함: {change}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/facts.py</name>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Broker</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>Role</source>
+      <translation>역할</translation>
+    </message>
+    <message>
+      <source>Leader</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>Leader epoch</source>
+      <translation>리더 에포크</translation>
+    </message>
+    <message>
+      <source>Elected</source>
+      <translation>선출 방식</translation>
+    </message>
+    <message>
+      <source>Log start offset</source>
+      <translation>로그 시작 오프셋</translation>
+    </message>
+    <message>
+      <source>Log end offset</source>
+      <translation>로그 끝 오프셋</translation>
+    </message>
+    <message>
+      <source>High watermark</source>
+      <translation>하이 워터마크</translation>
+    </message>
+    <message>
+      <source>Lag</source>
+      <translation>랙</translation>
+    </message>
+    <message>
+      <source>Size bytes</source>
+      <translation>크기(바이트)</translation>
+    </message>
+    <message>
+      <source>Segments</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Member</source>
+      <translation>멤버</translation>
+    </message>
+    <message>
+      <source>Committed offset</source>
+      <translation>커밋된 오프셋</translation>
+    </message>
+    <message>
+      <source>Committed at</source>
+      <translation>커밋 시각</translation>
+    </message>
+    <message>
+      <source>Lag records</source>
+      <translation>랙(레코드)</translation>
+    </message>
+    <message>
+      <source>Lag ms</source>
+      <translation>랙(ms)</translation>
+    </message>
+    <message>
+      <source>Row</source>
+      <translation>행</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>Epoch</source>
+      <translation>에포크</translation>
+    </message>
+    <message>
+      <source>From</source>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>To</source>
+      <translation>끝</translation>
+    </message>
+    <message>
+      <source>Length ms</source>
+      <translation>길이(ms)</translation>
+    </message>
+    <message>
+      <source>quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/inspected_clients.py</name>
+    <message>
+      <source>since</source>
+      <translation>시작 시각</translation>
+    </message>
+    <message>
+      <source>cause</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>broker {id}, away</source>
+      <translation>브로커 {id}, 응답 없음</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>members</source>
+      <translation>멤버</translation>
+    </message>
+    <message>
+      <source>coordinator</source>
+      <translation>코디네이터</translation>
+    </message>
+    <message>
+      <source>lag</source>
+      <translation>랙</translation>
+    </message>
+    <message>
+      <source>rebalancing for</source>
+      <translation>리밸런스 경과</translation>
+    </message>
+    <message>
+      <source>last rebalance</source>
+      <translation>마지막 리밸런스</translation>
+    </message>
+    <message>
+      <source>Members</source>
+      <translation>멤버</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Open</source>
+      <translation>열기</translation>
+    </message>
+    <message>
+      <source>type</source>
+      <translation>유형</translation>
+    </message>
+    <message>
+      <source>consumer protocol (KIP-848)</source>
+      <translation>consumer 프로토콜(KIP-848)</translation>
+    </message>
+    <message>
+      <source>epoch</source>
+      <translation>에포크</translation>
+    </message>
+    <message>
+      <source>assignment epoch</source>
+      <translation>할당 에포크</translation>
+    </message>
+    <message>
+      <source>assignor</source>
+      <translation>할당 전략</translation>
+    </message>
+    <message>
+      <source>classic protocol</source>
+      <translation>classic 프로토콜</translation>
+    </message>
+    <message>
+      <source>generation</source>
+      <translation>세대</translation>
+    </message>
+    <message>
+      <source>protocol</source>
+      <translation>프로토콜</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} connections</source>
+      <translation>
+        <numerusform>연결 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>kind</source>
+      <translation>종류</translation>
+    </message>
+    <message>
+      <source>software</source>
+      <translation>소프트웨어</translation>
+    </message>
+    <message>
+      <source>group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>programs</source>
+      <translation>프로그램</translation>
+    </message>
+    <message>
+      <source>several share this client id: set a client.id for each to tell them apart</source>
+      <translation>여러 프로그램이 이 클라이언트 ID를 씁니다. 구분하려면 각각 client.id를 설정하세요</translation>
+    </message>
+    <message>
+      <source>producer id</source>
+      <translation>프로듀서 ID</translation>
+    </message>
+    <message>
+      <source>produces</source>
+      <translation>전송</translation>
+    </message>
+    <message>
+      <source>fetches</source>
+      <translation>페치</translation>
+    </message>
+    <message>
+      <source>Connections</source>
+      <translation>연결</translation>
+    </message>
+    <message>
+      <source>{address} · {count} in flight</source>
+      <translation>{address} · 응답 대기 {count}개</translation>
+    </message>
+    <message>
+      <source>last error</source>
+      <translation>마지막 오류</translation>
+    </message>
+    <message>
+      <source>connection {id}</source>
+      <translation>연결 {id}</translation>
+    </message>
+    <message>
+      <source>address</source>
+      <translation>주소</translation>
+    </message>
+    <message>
+      <source>listener</source>
+      <translation>리스너</translation>
+    </message>
+    <message>
+      <source>requests</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>in flight</source>
+      <translation>응답 대기</translation>
+    </message>
+    <message>
+      <source>received</source>
+      <translation>수신</translation>
+    </message>
+    <message>
+      <source>sent</source>
+      <translation>송신</translation>
+    </message>
+    <message>
+      <source>APIs used</source>
+      <translation>사용한 API</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/inspected_faults.py</name>
+    <message>
+      <source>link to {node}</source>
+      <translation>{node} 링크</translation>
+    </message>
+    <message>
+      <source>Heal</source>
+      <translation>복구</translation>
+    </message>
+    <message>
+      <source>clock</source>
+      <translation>시계</translation>
+    </message>
+    <message>
+      <source>● no fault</source>
+      <translation>● 장애 없음</translation>
+    </message>
+    <message>
+      <source>✕ cut</source>
+      <translation>✕ 차단됨</translation>
+    </message>
+    <message>
+      <source>▲ impaired</source>
+      <translation>▲ 불안정</translation>
+    </message>
+    <message>
+      <source>normal</source>
+      <translation>정상</translation>
+    </message>
+    <message>
+      <source>ends</source>
+      <translation>양 끝</translation>
+    </message>
+    <message>
+      <source>Cut one way…</source>
+      <translation>한 방향 차단…</translation>
+    </message>
+    <message>
+      <source>Delay…</source>
+      <translation>지연…</translation>
+    </message>
+    <message>
+      <source>Slow…</source>
+      <translation>속도 제한…</translation>
+    </message>
+    <message>
+      <source>Lose…</source>
+      <translation>유실…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/inspected_nodes.py</name>
+    <message>
+      <source>since</source>
+      <translation>시작 시각</translation>
+    </message>
+    <message>
+      <source>seen so since</source>
+      <translation>관찰 시점</translation>
+    </message>
+    <message>
+      <source>cause</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>A broker serves clients only after it has registered with the active controller.</source>
+      <translation>브로커는 활성 컨트롤러에 등록한 뒤에만 클라이언트 요청을 처리합니다.</translation>
+    </message>
+    <message>
+      <source>start</source>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>the broker did not close its logs cleanly: each is read from its recovery point on</source>
+      <translation>브로커가 로그를 정상적으로 닫지 않아 각 로그를 복구 지점부터 읽습니다</translation>
+    </message>
+    <message>
+      <source>logs</source>
+      <translation>로그</translation>
+    </message>
+    <message>
+      <source>address</source>
+      <translation>주소</translation>
+    </message>
+    <message>
+      <source>process id</source>
+      <translation>프로세스 ID</translation>
+    </message>
+    <message>
+      <source>broker epoch</source>
+      <translation>브로커 에포크</translation>
+    </message>
+    <message>
+      <source>registration</source>
+      <translation>등록</translation>
+    </message>
+    <message>
+      <source>fenced</source>
+      <translation>펜싱됨</translation>
+    </message>
+    <message>
+      <source>unfenced</source>
+      <translation>펜싱 해제됨</translation>
+    </message>
+    <message>
+      <source>leads</source>
+      <translation>리더 담당</translation>
+    </message>
+    <message>
+      <source>in the ISR of</source>
+      <translation>ISR 참여</translation>
+    </message>
+    <message>
+      <source>it is cut off and does not know that it lost them: clients with old metadata still read from it and write to it</source>
+      <translation>차단되어 리더 자격을 잃은 것을 모릅니다. 이전 메타데이터를 가진 클라이언트는 여전히 여기에서 읽고 씁니다</translation>
+    </message>
+    <message>
+      <source>acts as leader of</source>
+      <translation>리더로 동작 중</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>rack</source>
+      <translation>랙(rack)</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} segments</source>
+      <translation>
+        <numerusform>세그먼트 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>data</source>
+      <translation>데이터</translation>
+    </message>
+    <message>
+      <source>traffic</source>
+      <translation>트래픽</translation>
+    </message>
+    <message>
+      <source>Nodes do not tell a client about their traffic.</source>
+      <translation>노드는 클라이언트에게 트래픽 정보를 알려 주지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Traffic</source>
+      <translation>트래픽</translation>
+    </message>
+    <message>
+      <source>produced</source>
+      <translation>쓰기</translation>
+    </message>
+    <message>
+      <source>fetched</source>
+      <translation>페치</translation>
+    </message>
+    <message>
+      <source>peers in</source>
+      <translation>노드 간 수신</translation>
+    </message>
+    <message>
+      <source>from other nodes: replication and the metadata log</source>
+      <translation>다른 노드에서 수신: 복제와 메타데이터 로그</translation>
+    </message>
+    <message>
+      <source>peers out</source>
+      <translation>노드 간 송신</translation>
+    </message>
+    <message>
+      <source>to other nodes: replication and the metadata log</source>
+      <translation>다른 노드로 송신: 복제와 메타데이터 로그</translation>
+    </message>
+    <message>
+      <source>requests</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>connections</source>
+      <translation>연결</translation>
+    </message>
+    <message>
+      <source>Kill</source>
+      <translation>강제 종료</translation>
+    </message>
+    <message>
+      <source>Stop</source>
+      <translation>중지</translation>
+    </message>
+    <message>
+      <source>Restart</source>
+      <translation>재시작</translation>
+    </message>
+    <message>
+      <source>Isolate…</source>
+      <translation>격리…</translation>
+    </message>
+    <message>
+      <source>Heal</source>
+      <translation>복구</translation>
+    </message>
+    <message>
+      <source>{count} of {total}</source>
+      <translation>{total}개 중 {count}개</translation>
+    </message>
+    <message>
+      <source>epoch {epoch}</source>
+      <translation>에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>quorum role</source>
+      <translation>쿼럼 역할</translation>
+    </message>
+    <message>
+      <source>voter</source>
+      <translation>투표자</translation>
+    </message>
+    <message>
+      <source>observer</source>
+      <translation>옵저버</translation>
+    </message>
+    <message>
+      <source>epoch</source>
+      <translation>에포크</translation>
+    </message>
+    <message>
+      <source>{epoch} (the quorum: {newest})</source>
+      <translation>{epoch} (쿼럼: {newest})</translation>
+    </message>
+    <message>
+      <source>in this role since</source>
+      <translation>역할 시작</translation>
+    </message>
+    <message>
+      <source>because</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>high watermark</source>
+      <translation>하이 워터마크</translation>
+    </message>
+    <message>
+      <source>log end</source>
+      <translation>로그 끝</translation>
+    </message>
+    <message>
+      <source>to {offset} · epoch {epoch}</source>
+      <translation>{offset}까지 · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>newest snapshot</source>
+      <translation>최신 스냅샷</translation>
+    </message>
+    <message>
+      <source>directory id</source>
+      <translation>디렉터리 ID</translation>
+    </message>
+    <message>
+      <source>last won</source>
+      <translation>최근 당선</translation>
+    </message>
+    <message>
+      <source>stood because</source>
+      <translation>입후보 이유</translation>
+    </message>
+    <message>
+      <source>quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+    <message>
+      <source>not described by the cluster</source>
+      <translation>클러스터가 알려 주지 않음</translation>
+    </message>
+    <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
+    </message>
+    <message>
+      <source>no leader</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>voters</source>
+      <translation>투표자</translation>
+    </message>
+    <message>
+      <source>{state} · end {end} · hw {watermark}</source>
+      <translation>{state} · 끝 {end} · HW {watermark}</translation>
+    </message>
+    <message>
+      <source>controller {id}</source>
+      <translation>컨트롤러 {id}</translation>
+    </message>
+    <message>
+      <source>last election</source>
+      <translation>최근 선출</translation>
+    </message>
+    <message>
+      <source>votes from</source>
+      <translation>찬성한 노드</translation>
+    </message>
+    <message>
+      <source>no leader for</source>
+      <translation>리더 부재 시간</translation>
+    </message>
+    <message>
+      <source>Latest votes</source>
+      <translation>최근 투표</translation>
+    </message>
+    <message>
+      <source>pre-vote</source>
+      <translation>사전 투표</translation>
+    </message>
+    <message>
+      <source>✓ granted</source>
+      <translation>✓ 찬성</translation>
+    </message>
+    <message>
+      <source>✕ refused</source>
+      <translation>✕ 거부</translation>
+    </message>
+    <message>
+      <source>Resume</source>
+      <translation>재개</translation>
+    </message>
+    <message>
+      <source>Pause</source>
+      <translation>일시 정지</translation>
+    </message>
+    <message>
+      <source>{count} behind</source>
+      <translation>{count} 뒤처짐</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/inspected_partitions.py</name>
+    <message>
+      <source>{count} leaderless</source>
+      <translation>리더 없음 {count}개</translation>
+    </message>
+    <message>
+      <source>{count} under-replicated</source>
+      <translation>복제 부족 {count}개</translation>
+    </message>
+    <message>
+      <source>acks=all waits</source>
+      <translation>acks=all 대기</translation>
+    </message>
+    <message>
+      <source>in sync</source>
+      <translation>동기화됨</translation>
+    </message>
+    <message>
+      <source>partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>replication factor</source>
+      <translation>복제 계수</translation>
+    </message>
+    <message>
+      <source>topic id</source>
+      <translation>토픽 ID</translation>
+    </message>
+    <message>
+      <source>offsets</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>size</source>
+      <translation>크기</translation>
+    </message>
+    <message>
+      <source>written</source>
+      <translation>쓰기</translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>internal</source>
+      <translation>내부</translation>
+    </message>
+    <message>
+      <source>yes</source>
+      <translation>예</translation>
+    </message>
+    <message>
+      <source>Leaders</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>partition {number}</source>
+      <translation>파티션 {number}</translation>
+    </message>
+    <message>
+      <source>and {count} more</source>
+      <translation>외 {count}개</translation>
+    </message>
+    <message>
+      <source>Show all</source>
+      <translation>모두 보기</translation>
+    </message>
+    <message>
+      <source>Open</source>
+      <translation>열기</translation>
+    </message>
+    <message>
+      <source>Delete…</source>
+      <translation>삭제…</translation>
+    </message>
+    <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
+    </message>
+    <message>
+      <source>leader epoch</source>
+      <translation>리더 에포크</translation>
+    </message>
+    <message>
+      <source>leaderless for</source>
+      <translation>리더 없는 시간</translation>
+    </message>
+    <message>
+      <source>replicas</source>
+      <translation>복제본</translation>
+    </message>
+    <message>
+      <source>log start</source>
+      <translation>로그 시작</translation>
+    </message>
+    <message>
+      <source>high watermark</source>
+      <translation>하이 워터마크</translation>
+    </message>
+    <message>
+      <source>log end of {id}</source>
+      <translation>{id}의 로그 끝</translation>
+    </message>
+    <message>
+      <source>starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>offline at {offset}</source>
+      <translation>{offset}에서 오프라인</translation>
+    </message>
+    <message>
+      <source>offline</source>
+      <translation>오프라인</translation>
+    </message>
+    <message>
+      <source>segments</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Read by</source>
+      <translation>읽는 그룹</translation>
+    </message>
+    <message>
+      <source>at {offset} · lag {lag}</source>
+      <translation>위치 {offset} · 랙 {lag}</translation>
+    </message>
+    <message>
+      <source>Kill {node}</source>
+      <translation>{node} 강제 종료</translation>
+    </message>
+    <message>
+      <source>Kill leader</source>
+      <translation>리더 강제 종료</translation>
+    </message>
+    <message>
+      <source>Isolate…</source>
+      <translation>격리…</translation>
+    </message>
+    <message>
+      <source>Move…</source>
+      <translation>이동…</translation>
+    </message>
+    <message>
+      <source>Heal</source>
+      <translation>복구</translation>
+    </message>
+    <message>
+      <source>Take back</source>
+      <translation>되돌리기</translation>
+    </message>
+    <message>
+      <source>Elect preferred</source>
+      <translation>선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Elect unclean</source>
+      <translation>언클린 선출</translation>
+    </message>
+    <message>
+      <source>leader {leader} · in sync {ids}</source>
+      <translation>리더 {leader} · 동기화됨 {ids}</translation>
+    </message>
+    <message>
+      <source>waits for {ids}</source>
+      <translation>{ids} 대기</translation>
+    </message>
+    <message>
+      <source>{count} behind</source>
+      <translation>{count} 뒤처짐</translation>
+    </message>
+    <message>
+      <source>{count} ahead</source>
+      <translation>{count} 앞섬</translation>
+    </message>
+    <message>
+      <source>lost its leader</source>
+      <translation>리더 상실</translation>
+    </message>
+    <message>
+      <source>elected</source>
+      <translation>선출됨</translation>
+    </message>
+    <message>
+      <source>elected as</source>
+      <translation>선출 방식</translation>
+    </message>
+    <message>
+      <source>loss</source>
+      <translation>유실</translation>
+    </message>
+    <message>
+      <source>because</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>recovery</source>
+      <translation>복구</translation>
+    </message>
+    <message>
+      <source>the leader has not recovered yet</source>
+      <translation>리더가 아직 복구되지 않음</translation>
+    </message>
+    <message>
+      <source>eligible (ELR)</source>
+      <translation>리더 자격(ELR)</translation>
+    </message>
+    <message>
+      <source>not in sync, but with every committed record: they may lead if the ISR is empty</source>
+      <translation>동기화되지 않았지만 커밋된 레코드를 모두 보유: ISR이 비면 리더가 될 수 있음</translation>
+    </message>
+    <message>
+      <source>last known leader</source>
+      <translation>마지막으로 알려진 리더</translation>
+    </message>
+    <message>
+      <source>no other replica is known to have as many records</source>
+      <translation>이만큼의 레코드를 가진 것으로 알려진 다른 복제본이 없음</translation>
+    </message>
+    <message>
+      <source>adding</source>
+      <translation>추가 중</translation>
+    </message>
+    <message>
+      <source>they are copying the log</source>
+      <translation>로그 복사 중</translation>
+    </message>
+    <message>
+      <source>removing</source>
+      <translation>제거 중</translation>
+    </message>
+    <message>
+      <source>they are removed when the new replicas are in sync</source>
+      <translation>새 복제본이 동기화되면 제거됨</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>for {span}</source>
+      <translation>{span} 동안</translation>
+    </message>
+    <message>
+      <source>acks=all waits until each of them answers or is removed from the ISR</source>
+      <translation>acks=all은 각 복제본이 응답하거나 ISR에서 제거될 때까지 대기</translation>
+    </message>
+    <message>
+      <source>no answer from</source>
+      <translation>응답 없음</translation>
+    </message>
+    <message>
+      <source>left the ISR</source>
+      <translation>ISR 이탈</translation>
+    </message>
+    <message>
+      <source>{span} ago</source>
+      <translation>{span} 전</translation>
+    </message>
+    <message>
+      <source>{seconds} s</source>
+      <translation>{seconds}초</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/inspected_transactions.py</name>
+    <message>
+      <source>state</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>since</source>
+      <translation>시작 시각</translation>
+    </message>
+    <message>
+      <source>open for</source>
+      <translation>경과 시간</translation>
+    </message>
+    <message>
+      <source>aborted after</source>
+      <translation>중단 기한</translation>
+    </message>
+    <message>
+      <source>transaction.timeout.ms of its producer</source>
+      <translation>프로듀서의 transaction.timeout.ms</translation>
+    </message>
+    <message>
+      <source>producer id</source>
+      <translation>프로듀서 ID</translation>
+    </message>
+    <message>
+      <source>producer epoch</source>
+      <translation>프로듀서 에포크</translation>
+    </message>
+    <message>
+      <source>Producers with an earlier epoch are fenced</source>
+      <translation>이전 에포크의 프로듀서는 펜싱됩니다</translation>
+    </message>
+    <message>
+      <source>coordinator</source>
+      <translation>코디네이터</translation>
+    </message>
+    <message>
+      <source>broker {id}, away</source>
+      <translation>브로커 {id}, 응답 없음</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>Partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>nothing waits</source>
+      <translation>대기 없음</translation>
+    </message>
+    <message>
+      <source>and {count} more</source>
+      <translation>외 {count}개</translation>
+    </message>
+    <message>
+      <source>Open</source>
+      <translation>열기</translation>
+    </message>
+    <message>
+      <source>last stable offset</source>
+      <translation>마지막 안정 오프셋</translation>
+    </message>
+    <message>
+      <source>READ_COMMITTED consumers read up to it</source>
+      <translation>READ_COMMITTED 컨슈머는 여기까지 읽습니다</translation>
+    </message>
+    <message>
+      <source>No coordinator knows its transaction. kafka-transactions find-hanging and abort end it.</source>
+      <translation>이 트랜잭션을 아는 코디네이터가 없습니다. kafka-transactions의 find-hanging과 abort로 끝낼 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>held back by</source>
+      <translation>보류 원인</translation>
+    </message>
+    <message>
+      <source>producer {open_producer_id} for {span}</source>
+      <translation>프로듀서 {open_producer_id}, {span}째</translation>
+    </message>
+    <message>
+      <source>{transactional_id} for {span}</source>
+      <translation>{transactional_id}, {span}째</translation>
+    </message>
+    <message>
+      <source>Its coordinator has ended the transaction, but this partition has no marker. kafka-transactions abort writes one.</source>
+      <translation>코디네이터는 트랜잭션을 끝냈지만 이 파티션에는 마커가 없습니다. kafka-transactions abort로 마커를 쓸 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>{transactional_id}, hanging for {span}</source>
+      <translation>{transactional_id}, {span}째 멈춤</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records wait</source>
+      <translation>
+        <numerusform>레코드 {n}개 대기</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/inspection.py</name>
+    <message>
+      <source>cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>brokers</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>{count} of {total} in service</source>
+      <translation>{total}개 중 {count}개 서비스 중</translation>
+    </message>
+    <message>
+      <source>topics</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>partitions</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>under-replicated</source>
+      <translation>복제 부족</translation>
+    </message>
+    <message>
+      <source>leaderless</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>acks=all waits on</source>
+      <translation>acks=all 대기</translation>
+    </message>
+    <message>
+      <source>groups</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>controller</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>{id} · epoch {epoch}</source>
+      <translation>{id} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>Injected faults</source>
+      <translation>주입된 장애</translation>
+    </message>
+    <message>
+      <source>one way</source>
+      <translation>단방향</translation>
+    </message>
+    <message>
+      <source>differs by direction</source>
+      <translation>방향마다 다름</translation>
+    </message>
+    <message>
+      <source>Heal</source>
+      <translation>복구</translation>
+    </message>
+    <message>
+      <source>Create topic…</source>
+      <translation>토픽 생성…</translation>
+    </message>
+    <message>
+      <source>Heal all links</source>
+      <translation>모든 링크 복구</translation>
+    </message>
+    <message>
+      <source>{count} · {internal} internal</source>
+      <translation>{count} · 내부 {internal}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/pushed_metrics.py</name>
+    <message>
+      <source>Client metrics, pushed at {time}</source>
+      <translation>클라이언트 메트릭({time} 수신)</translation>
+    </message>
+    <message>
+      <source>not shown</source>
+      <translation>표시 안 됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} more metrics</source>
+      <translation>
+        <numerusform>메트릭 {n}개 더</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Client metrics</source>
+      <translation>클라이언트 메트릭</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} metrics</source>
+      <translation>
+        <numerusform>메트릭 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{metric}: the change since the previous push</source>
+      <translation>{metric}: 이전 보고 이후의 변화량</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/row_filter.py</name>
+    <message>
+      <source>There is no column “{name}”. Use one of: {columns}</source>
+      <translation>“{name}” 열이 없습니다. 다음 중 하나를 사용하세요: {columns}</translation>
+    </message>
+    <message>
+      <source>“{text}” is not a number. Write 1500, 1.5k or 20MB.</source>
+      <translation>“{text}” 값은 숫자가 아닙니다. 1500, 1.5k, 20MB처럼 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/sidebar.py</name>
+    <message>
+      <source>active</source>
+      <translation>활성</translation>
+    </message>
+    <message>
+      <source>{state} {ago}</source>
+      <translation>{state} · {ago}</translation>
+    </message>
+    <message>
+      <source>its clock is {offset}</source>
+      <translation>시계가 {offset}</translation>
+    </message>
+    <message>
+      <source>clock</source>
+      <translation>시계</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} cuts</source>
+      <translation>
+        <numerusform>차단 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>lag {lag}</source>
+      <translation>랙 {lag}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>in sync {brokers}</source>
+      <translation>동기화됨 {brokers}</translation>
+    </message>
+    <message>
+      <source>eligible to lead {brokers}</source>
+      <translation>리더 후보 {brokers}</translation>
+    </message>
+    <message>
+      <source>adding {brokers}</source>
+      <translation>추가 중 {brokers}</translation>
+    </message>
+    <message>
+      <source>removing {brokers}</source>
+      <translation>제거 중 {brokers}</translation>
+    </message>
+    <message>
+      <source>acks=all waits for {brokers}: in the ISR, but not answering</source>
+      <translation>acks=all이 {brokers}을(를) 기다림: ISR에 있지만 응답 없음</translation>
+    </message>
+    <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/itemmodels/timeline.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>What happened</source>
+      <translation>일어난 일</translation>
+    </message>
+    <message>
+      <source>Why, and how much</source>
+      <translation>원인과 규모</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/main_window.py</name>
+    <message>
+      <source>Close the inspector</source>
+      <translation>상세 정보 닫기</translation>
+    </message>
+    <message>
+      <source>Command palette…</source>
+      <translation>명령 팔레트…</translation>
+    </message>
+    <message>
+      <source>Addresses for clients on this machine, in containers and elsewhere</source>
+      <translation>이 컴퓨터, 컨테이너, 다른 곳의 클라이언트용 주소</translation>
+    </message>
+    <message>
+      <source>Connect a client…</source>
+      <translation>클라이언트 연결…</translation>
+    </message>
+    <message>
+      <source>Show internal topics</source>
+      <translation>내부 토픽 표시</translation>
+    </message>
+    <message>
+      <source>Table</source>
+      <translation>표</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/attached_cluster.py</name>
+    <message>
+      <source>No connection</source>
+      <translation>연결 없음</translation>
+    </message>
+    <message>
+      <source>Connecting</source>
+      <translation>연결 중</translation>
+    </message>
+    <message>
+      <source>Degraded · no controller answers</source>
+      <translation>저하됨 · 컨트롤러 응답 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/attachment.py</name>
+    <message>
+      <source>This cluster is attached read-only. To allow changes, edit it on the page of clusters.</source>
+      <translation>이 클러스터는 읽기 전용으로 연결되어 있습니다. 변경을 허용하려면 클러스터 목록에서 편집하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/client_access.py</name>
+    <message numerus="yes">
+      <source>{n} times, {total} in all, last by {quota}</source>
+      <translation>
+        <numerusform>{n}회, 총 {total}, 마지막 원인 {quota}</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{limit} per node, set for {entity}</source>
+      <translation>노드당 {limit}, 설정 대상 {entity}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/client_entries.py</name>
+    <message>
+      <source>unnamed client</source>
+      <translation>이름 없는 클라이언트</translation>
+    </message>
+    <message numerus="yes">
+      <source>{name} ({n} members)</source>
+      <translation>
+        <numerusform>{name} (멤버 {n}개)</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/clients.py</name>
+    <message>
+      <source>producer</source>
+      <translation>프로듀서</translation>
+    </message>
+    <message>
+      <source>consumer</source>
+      <translation>컨슈머</translation>
+    </message>
+    <message>
+      <source>group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>unnamed client</source>
+      <translation>이름 없는 클라이언트</translation>
+    </message>
+    <message>
+      <source>{name} ({count} producers)</source>
+      <translation>{name} (프로듀서 {count}개)</translation>
+    </message>
+    <message>
+      <source>{name} ({count} consumers)</source>
+      <translation>{name} (컨슈머 {count}개)</translation>
+    </message>
+    <message numerus="yes">
+      <source>{name} ({n} members)</source>
+      <translation>
+        <numerusform>{name} (멤버 {n}개)</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>producer {id}</source>
+      <translation>프로듀서 {id}</translation>
+    </message>
+    <message>
+      <source>{least} or {most}</source>
+      <translation>{least} 또는 {most}</translation>
+    </message>
+    <message>
+      <source>{least} to {most}</source>
+      <translation>{least}~{most}</translation>
+    </message>
+    <message>
+      <source>unknown software</source>
+      <translation>알 수 없는 소프트웨어</translation>
+    </message>
+    <message>
+      <source>producer id {id}</source>
+      <translation>프로듀서 ID {id}</translation>
+    </message>
+    <message>
+      <source>reads for group {groups} or no group</source>
+      <translation>{groups} 그룹으로 또는 그룹 없이 읽음</translation>
+    </message>
+    <message>
+      <source>reads for group {groups}</source>
+      <translation>{groups} 그룹으로 읽음</translation>
+    </message>
+    <message>
+      <source>or</source>
+      <translation>또는</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/cluster.py</name>
+    <message>
+      <source>the cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>node {id}</source>
+      <translation>노드 {id}</translation>
+    </message>
+    <message>
+      <source>link between {one} and {other}</source>
+      <translation>{one}과(와) {other} 사이의 링크</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/connecting.py</name>
+    <message>
+      <source>▲ Any machine that can reach this one can connect, without authentication or encryption.</source>
+      <translation>▲ 이 컴퓨터에 접근할 수 있는 모든 컴퓨터가 인증과 암호화 없이 연결할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Clients also need security.protocol={protocol}, with your certificates and credentials.</source>
+      <translation>클라이언트에는 security.protocol={protocol} 설정과 인증서, 자격 증명도 필요합니다.</translation>
+    </message>
+    <message>
+      <source>This machine</source>
+      <translation>이 컴퓨터</translation>
+    </message>
+    <message>
+      <source>Any client, in any language.</source>
+      <translation>어떤 언어의 클라이언트든 연결할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>A container on this machine</source>
+      <translation>이 컴퓨터의 컨테이너</translation>
+    </message>
+    <message>
+      <source>On Linux a container knows that name if it is started with:</source>
+      <translation>Linux에서는 컨테이너를 다음 옵션으로 시작해야 이 이름을 인식합니다:</translation>
+    </message>
+    <message>
+      <source>Containers know this machine by that name.</source>
+      <translation>컨테이너는 이 이름으로 이 컴퓨터를 찾습니다.</translation>
+    </message>
+    <message>
+      <source>Brokers advertise {host}, but only accept connections from this machine.</source>
+      <translation>브로커가 {host} 주소를 알리지만 이 컴퓨터의 연결만 받습니다.</translation>
+    </message>
+    <message>
+      <source>Containers reach this machine as other machines do, unless a firewall blocks them.</source>
+      <translation>방화벽이 막지 않으면 컨테이너도 다른 컴퓨터와 같은 방법으로 연결합니다.</translation>
+    </message>
+    <message>
+      <source>Brokers advertise {host}, which inside a container is the container itself.</source>
+      <translation>브로커가 알리는 {host} 주소는 컨테이너 안에서 컨테이너 자신을 가리킵니다.</translation>
+    </message>
+    <message>
+      <source>Another machine, a virtual machine or WSL</source>
+      <translation>다른 컴퓨터, 가상 머신 또는 WSL</translation>
+    </message>
+    <message>
+      <source>A firewall on this machine may have to allow it.</source>
+      <translation>이 컴퓨터의 방화벽에서 허용해야 할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Brokers only accept connections from this machine.</source>
+      <translation>브로커가 이 컴퓨터의 연결만 받습니다.</translation>
+    </message>
+    <message>
+      <source>They reach the brokers, which then advertise {host}.</source>
+      <translation>브로커에는 닿지만 브로커가 알리는 주소({host})로는 연결할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>no address</source>
+      <translation>주소 없음</translation>
+    </message>
+    <message>
+      <source>{note} This machine is not on a network.</source>
+      <translation>{note} 이 컴퓨터는 네트워크에 연결되어 있지 않습니다.</translation>
+    </message>
+    <message>
+      <source>{note} Start with:</source>
+      <translation>{note} 다음 명령으로 시작하세요:</translation>
+    </message>
+    <message>
+      <source>{note} Add a listener for them to listeners and advertised.listeners.</source>
+      <translation>{note} listeners와 advertised.listeners에 리스너를 추가하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/elections.py</name>
+    <message>
+      <source>in sync</source>
+      <translation>동기화됨</translation>
+    </message>
+    <message>
+      <source>preferred</source>
+      <translation>선호</translation>
+    </message>
+    <message>
+      <source>eligible (ELR)</source>
+      <translation>리더 자격(ELR)</translation>
+    </message>
+    <message>
+      <source>last known leader</source>
+      <translation>마지막으로 알려진 리더</translation>
+    </message>
+    <message>
+      <source>unclean</source>
+      <translation>언클린</translation>
+    </message>
+    <message>
+      <source>no eligible replica</source>
+      <translation>자격 있는 복제본 없음</translation>
+    </message>
+    <message>
+      <source>unattached</source>
+      <translation>미소속</translation>
+    </message>
+    <message>
+      <source>prospective</source>
+      <translation>예비 후보</translation>
+    </message>
+    <message>
+      <source>candidate</source>
+      <translation>후보</translation>
+    </message>
+    <message>
+      <source>leader</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>follower</source>
+      <translation>팔로워</translation>
+    </message>
+    <message>
+      <source>resigned</source>
+      <translation>사임</translation>
+    </message>
+    <message>
+      <source>observer</source>
+      <translation>옵저버</translation>
+    </message>
+    <message>
+      <source>voted</source>
+      <translation>투표함</translation>
+    </message>
+    <message>
+      <source>elected</source>
+      <translation>선출됨</translation>
+    </message>
+    <message>
+      <source>records may be lost</source>
+      <translation>레코드 유실 가능</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} committed records lost</source>
+      <translation>
+        <numerusform>커밋된 레코드 {n}개 유실</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>no committed record lost</source>
+      <translation>커밋된 레코드 유실 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/entities.py</name>
+    <message>
+      <source>node {id}</source>
+      <translation>노드 {id}</translation>
+    </message>
+    <message>
+      <source>controller {id}</source>
+      <translation>컨트롤러 {id}</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>generation {generation}</source>
+      <translation>세대 {generation}</translation>
+    </message>
+    <message>
+      <source>epoch {epoch}</source>
+      <translation>에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>epoch {epoch}, assignment of epoch {assigned}</source>
+      <translation>에포크 {epoch}, 할당 에포크 {assigned}</translation>
+    </message>
+    <message>
+      <source>waiting</source>
+      <translation>대기 중</translation>
+    </message>
+    <message>
+      <source>idle</source>
+      <translation>유휴</translation>
+    </message>
+    <message>
+      <source>No coordinator</source>
+      <translation>코디네이터 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/error_rules.py</name>
+    <message>
+      <source>{in_sync} in sync, min.insync.replicas is {min_insync_replicas}</source>
+      <translation>동기화된 복제본 {in_sync}개, min.insync.replicas는 {min_insync_replicas}</translation>
+    </message>
+    <message>
+      <source>{coordinator_topic} does not exist yet; brokers in service: {brokers}</source>
+      <translation>{coordinator_topic} 토픽이 아직 없음, 서비스 중인 브로커 {brokers}개</translation>
+    </message>
+    <message>
+      <source>This is usual after a change of leader. Clients ask for metadata and try again.</source>
+      <translation>리더가 바뀐 뒤에 흔히 발생합니다. 클라이언트는 메타데이터를 요청한 뒤 재시도합니다.</translation>
+    </message>
+    <message>
+      <source>the leader is broker {leader}, in epoch {leader_epoch}</source>
+      <translation>리더는 브로커 {leader}, 에포크 {leader_epoch}</translation>
+    </message>
+    <message>
+      <source>broker {own_leader} is the elected leader, but is not serving the partition at this moment</source>
+      <translation>브로커 {own_leader}이(가) 선출된 리더이지만 지금은 파티션을 처리하지 않음</translation>
+    </message>
+    <message>
+      <source>the partition has no leader; its replicas are {replicas}</source>
+      <translation>파티션에 리더 없음, 복제본은 {replicas}</translation>
+    </message>
+    <message>
+      <source>the client sent leader epoch {sent_leader_epoch}, the broker has {leader_epoch}</source>
+      <translation>클라이언트가 보낸 리더 에포크는 {sent_leader_epoch}, 브로커의 값은 {leader_epoch}</translation>
+    </message>
+    <message>
+      <source>the member sent generation or epoch {sent_generation}, the coordinator has {generation}</source>
+      <translation>멤버가 보낸 세대 또는 에포크는 {sent_generation}, 코디네이터의 값은 {generation}</translation>
+    </message>
+    <message>
+      <source>The group has rebalanced meanwhile. Records whose offsets were not committed may be read again.</source>
+      <translation>그사이 그룹이 리밸런스되었습니다. 오프셋이 커밋되지 않은 레코드는 다시 읽힐 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>the producer sent epoch {sent_producer_epoch}, the coordinator has {producer_epoch}</source>
+      <translation>프로듀서가 보낸 에포크는 {sent_producer_epoch}, 코디네이터의 값은 {producer_epoch}</translation>
+    </message>
+    <message>
+      <source>A newer producer has the same transactional.id, or the transaction has outlasted transaction.timeout.ms.</source>
+      <translation>새 프로듀서가 같은 transactional.id를 쓰거나 트랜잭션이 transaction.timeout.ms를 넘겼습니다.</translation>
+    </message>
+    <message>
+      <source>the broker's fetch session was evicted or is at another epoch</source>
+      <translation>브로커의 페치 세션이 제거되었거나 에포크가 다름</translation>
+    </message>
+    <message>
+      <source>Nothing was written. acks=all needs that many replicas in sync: bring the missing brokers back, or lower min.insync.replicas.</source>
+      <translation>아무것도 기록되지 않았습니다. acks=all에는 그만큼의 동기화된 복제본이 필요합니다. 빠진 브로커를 복구하거나 min.insync.replicas를 낮추세요.</translation>
+    </message>
+    <message>
+      <source>The ISR shrank after the batch was written. Without idempotence, a retry writes it twice.</source>
+      <translation>배치가 기록된 뒤 ISR이 줄었습니다. 멱등성이 없으면 재시도할 때 두 번 기록됩니다.</translation>
+    </message>
+    <message>
+      <source>after {timeout_ms} ms, in-sync replicas were still behind the leader: {awaited}</source>
+      <translation>{timeout_ms} ms 후에도 리더보다 뒤처진 ISR 복제본: {awaited}</translation>
+    </message>
+    <message>
+      <source>The request may still take effect. Look for a node that is down, paused or cut off, or a busy machine.</source>
+      <translation>요청이 나중에 반영될 수도 있습니다. 다운되었거나 일시 정지되었거나 연결이 끊긴 노드가 있는지, 컴퓨터가 너무 바쁘지 않은지 확인하세요.</translation>
+    </message>
+    <message>
+      <source>the batch has {batch_bytes} bytes, max.message.bytes is {max_message_bytes}</source>
+      <translation>배치는 {batch_bytes}바이트, max.message.bytes는 {max_message_bytes}</translation>
+    </message>
+    <message>
+      <source>Send smaller records or batches, compress them, or raise the topic's max.message.bytes.</source>
+      <translation>레코드나 배치를 줄이거나 압축하세요. 또는 토픽의 max.message.bytes를 높이세요.</translation>
+    </message>
+    <message>
+      <source>the batch has {batch_bytes} bytes, segment.bytes is {segment_bytes}</source>
+      <translation>배치는 {batch_bytes}바이트, segment.bytes는 {segment_bytes}</translation>
+    </message>
+    <message>
+      <source>acks is {acks}, and must be 0, 1 or all</source>
+      <translation>acks는 {acks}, 허용되는 값은 0, 1, all</translation>
+    </message>
+    <message>
+      <source>offset {fetch_offset} was asked for, the log starts at {log_start_offset} and ends at {log_end_offset}</source>
+      <translation>요청한 오프셋은 {fetch_offset}, 로그의 시작은 {log_start_offset}, 끝은 {log_end_offset}</translation>
+    </message>
+    <message>
+      <source>The records were deleted, truncated or never written. The consumer continues as auto.offset.reset says.</source>
+      <translation>레코드가 삭제되었거나 잘렸거나 기록된 적이 없습니다. 컨슈머는 auto.offset.reset에 따라 계속합니다.</translation>
+    </message>
+    <message>
+      <source>the number of partitions of {topic} is {partitions}</source>
+      <translation>{topic} 토픽의 파티션은 {partitions}개</translation>
+    </message>
+    <message>
+      <source>no such topic; auto.create.topics.enable is {broker_creates_topics}, allow.auto.create.topics is {client_creates_topics}</source>
+      <translation>토픽 없음, auto.create.topics.enable은 {broker_creates_topics}, allow.auto.create.topics는 {client_creates_topics}</translation>
+    </message>
+    <message>
+      <source>the broker knows no such topic</source>
+      <translation>브로커가 모르는 토픽</translation>
+    </message>
+    <message>
+      <source>Check the name, or create the topic. Brokers learn of a new topic a moment after its creation.</source>
+      <translation>이름을 확인하거나 토픽을 생성하세요. 브로커는 생성 후 잠시 뒤에 새 토픽을 알게 됩니다.</translation>
+    </message>
+    <message>
+      <source>the topic with this id was deleted, or the broker does not know it yet</source>
+      <translation>이 ID의 토픽이 삭제되었거나 브로커가 아직 모름</translation>
+    </message>
+    <message>
+      <source>the new leader's high watermark, {high_watermark}, has not reached the start of its epoch</source>
+      <translation>새 리더의 하이 워터마크({high_watermark})가 아직 에포크 시작 위치에 도달하지 않음</translation>
+    </message>
+    <message>
+      <source>the broker cannot use the partition's log directory</source>
+      <translation>브로커가 파티션의 로그 디렉터리를 사용할 수 없음</translation>
+    </message>
+    <message>
+      <source>An earlier batch of this producer was refused, or was lost in an unclean election.</source>
+      <translation>이 프로듀서의 이전 배치가 거부되었거나 언클린 선출로 유실되었습니다.</translation>
+    </message>
+    <message>
+      <source>the coordinator is broker {coordinator}, the leader of {coordinator_partition}</source>
+      <translation>코디네이터는 {coordinator_partition}의 리더인 브로커 {coordinator}</translation>
+    </message>
+    <message>
+      <source>{coordinator_partition} has no leader</source>
+      <translation>{coordinator_partition}에 리더 없음</translation>
+    </message>
+    <message>
+      <source>writes to {coordinator_partition} wait for in-sync replicas that are behind: {coordinator_awaited}</source>
+      <translation>{coordinator_partition} 쓰기가 뒤처진 ISR 복제본을 기다리는 중: {coordinator_awaited}</translation>
+    </message>
+    <message>
+      <source>broker {coordinator} cannot serve {coordinator_partition}, whose ISR is {coordinator_isr}</source>
+      <translation>브로커 {coordinator}이(가) {coordinator_partition} 파티션을 처리할 수 없음, ISR은 {coordinator_isr}</translation>
+    </message>
+    <message>
+      <source>Clients try again. The internal topic is created at its first use, and its replicas must be in service.</source>
+      <translation>클라이언트가 재시도합니다. 내부 토픽은 처음 사용할 때 생성되며 그 복제본이 서비스 중이어야 합니다.</translation>
+    </message>
+    <message>
+      <source>the broker is still loading {coordinator_partition}</source>
+      <translation>브로커가 아직 {coordinator_partition} 파티션을 불러오는 중</translation>
+    </message>
+    <message>
+      <source>the broker is not ready for this request yet</source>
+      <translation>브로커가 아직 이 요청을 처리할 준비가 되지 않음</translation>
+    </message>
+    <message>
+      <source>a new member first gets its id, and then joins with it</source>
+      <translation>새 멤버는 먼저 ID를 받은 뒤 그 ID로 참여함</translation>
+    </message>
+    <message>
+      <source>group {group} is rebalancing after generation {generation}, and members must join again</source>
+      <translation>{group} 그룹이 세대 {generation} 이후 리밸런스 중이므로 다시 참여해야 함</translation>
+    </message>
+    <message>
+      <source>the client is no member of group {group}, which has {members}</source>
+      <translation>클라이언트가 {group} 그룹(멤버 {members}개)의 멤버가 아님</translation>
+    </message>
+    <message>
+      <source>the coordinator knows no group {group}</source>
+      <translation>코디네이터가 {group} 그룹을 모름</translation>
+    </message>
+    <message>
+      <source>A member is removed after session.timeout.ms without a heartbeat. Only members commit for a group that has any.</source>
+      <translation>session.timeout.ms 동안 하트비트가 없는 멤버는 제거됩니다. 멤버가 있는 그룹에는 멤버만 커밋할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>another member has joined with the same group.instance.id</source>
+      <translation>다른 멤버가 같은 group.instance.id로 참여함</translation>
+    </message>
+    <message>
+      <source>session.timeout.ms is {session_timeout_ms}, the broker allows {min_session_timeout_ms} to {max_session_timeout_ms}</source>
+      <translation>session.timeout.ms는 {session_timeout_ms}, 브로커의 허용 범위는 {min_session_timeout_ms}~{max_session_timeout_ms}</translation>
+    </message>
+    <message>
+      <source>The limits are group.min.session.timeout.ms and group.max.session.timeout.ms.</source>
+      <translation>범위는 group.min.session.timeout.ms와 group.max.session.timeout.ms가 정합니다.</translation>
+    </message>
+    <message>
+      <source>the member offers {sent_assignors}, the group uses {assignor}</source>
+      <translation>멤버가 제시한 전략은 {sent_assignors}, 그룹의 전략은 {assignor}</translation>
+    </message>
+    <message>
+      <source>All members need one partition.assignment.strategy in common.</source>
+      <translation>모든 멤버에 공통된 partition.assignment.strategy가 하나는 있어야 합니다.</translation>
+    </message>
+    <message>
+      <source>group {group} is full with {members} members</source>
+      <translation>{group} 그룹이 멤버 {members}개로 가득 참</translation>
+    </message>
+    <message>
+      <source>the group still has members</source>
+      <translation>그룹에 아직 멤버가 있음</translation>
+    </message>
+    <message>
+      <source>transaction.timeout.ms is {transaction_timeout_ms}, transaction.max.timeout.ms is {max_transaction_timeout_ms}</source>
+      <translation>transaction.timeout.ms는 {transaction_timeout_ms}, transaction.max.timeout.ms는 {max_transaction_timeout_ms}</translation>
+    </message>
+    <message>
+      <source>the transaction is in state {transaction_state}</source>
+      <translation>트랜잭션이 {transaction_state} 상태임</translation>
+    </message>
+    <message>
+      <source>the previous change of the transaction is still being written</source>
+      <translation>트랜잭션의 이전 변경을 아직 기록하는 중</translation>
+    </message>
+    <message>
+      <source>an open transaction has committed an offset for this partition</source>
+      <translation>진행 중인 트랜잭션이 이 파티션의 오프셋을 커밋함</translation>
+    </message>
+    <message>
+      <source>the ACLs do not allow it</source>
+      <translation>ACL이 허용하지 않음</translation>
+    </message>
+    <message>
+      <source>The Access view shows the rule, and the command that would allow it.</source>
+      <translation>접근 보기에서 해당 규칙과 이를 허용하는 명령을 확인할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>the client has created or deleted more partitions than controller_mutation_rate allows</source>
+      <translation>클라이언트가 controller_mutation_rate 한도보다 많은 파티션을 생성하거나 삭제함</translation>
+    </message>
+    <message>
+      <source>The broker sent no response, so the client saw only a lost connection.</source>
+      <translation>브로커가 응답을 보내지 않았으므로 클라이언트에는 연결 끊김만 보였습니다.</translation>
+    </message>
+    <message>
+      <source>This is a normal step of the protocol, which the client library handles.</source>
+      <translation>프로토콜의 정상적인 단계이며 클라이언트 라이브러리가 처리합니다.</translation>
+    </message>
+    <message>
+      <source>Clients try again after this error.</source>
+      <translation>클라이언트는 이 오류 후에 재시도합니다.</translation>
+    </message>
+    <message>
+      <source>Clients do not repeat a request after this error.</source>
+      <translation>클라이언트는 이 오류 후에 요청을 반복하지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/failover.py</name>
+    <message numerus="yes">
+      <source>{n} elections</source>
+      <translation>
+        <numerusform>선출 {n}회</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>writes again +{first} to +{last}</source>
+      <translation>쓰기 재개 +{first} ~ +{last}</translation>
+    </message>
+    <message>
+      <source>writes again +{first}</source>
+      <translation>쓰기 재개 +{first}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/faults.py</name>
+    <message>
+      <source>cut</source>
+      <translation>차단됨</translation>
+    </message>
+    <message>
+      <source>{delay} late</source>
+      <translation>{delay} 지연</translation>
+    </message>
+    <message>
+      <source>{loss:g} % lost</source>
+      <translation>{loss:g} % 유실</translation>
+    </message>
+    <message>
+      <source>{seconds} s</source>
+      <translation>{seconds}초</translation>
+    </message>
+    <message>
+      <source>{span} ahead</source>
+      <translation>{span} 빠름</translation>
+    </message>
+    <message>
+      <source>{span} behind</source>
+      <translation>{span} 느림</translation>
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>controller {id}</source>
+      <translation>컨트롤러 {id}</translation>
+    </message>
+    <message>
+      <source>node {id}</source>
+      <translation>노드 {id}</translation>
+    </message>
+    <message>
+      <source>brokers {ids}</source>
+      <translation>브로커 {ids}</translation>
+    </message>
+    <message>
+      <source>controllers {ids}</source>
+      <translation>컨트롤러 {ids}</translation>
+    </message>
+    <message>
+      <source>nodes {ids}</source>
+      <translation>노드 {ids}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/groups.py</name>
+    <message>
+      <source>{name} assignor</source>
+      <translation>{name} 할당 전략</translation>
+    </message>
+    <message>
+      <source>lag {lag}</source>
+      <translation>랙 {lag}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/health.py</name>
+    <message>
+      <source>Starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>Not started</source>
+      <translation>시작되지 않음</translation>
+    </message>
+    <message>
+      <source>No quorum</source>
+      <translation>쿼럼 없음</translation>
+    </message>
+    <message numerus="yes">
+      <source>Degraded · {n} partitions wait for their leaders</source>
+      <translation>
+        <numerusform>저하됨 · 파티션 {n}개가 리더를 기다림</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Offline · {n} partitions have no leader</source>
+      <translation>
+        <numerusform>오프라인 · 파티션 {n}개에 리더 없음</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Degraded · acks=all waits, {n} links cut</source>
+      <translation>
+        <numerusform>저하됨 · acks=all 대기, 링크 {n}개 차단</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Degraded · {count} under-replicated</source>
+      <translation>저하됨 · 복제 부족 {count}개</translation>
+    </message>
+    <message>
+      <source>down</source>
+      <translation>다운</translation>
+    </message>
+    <message>
+      <source>Degraded · {node} {state}</source>
+      <translation>저하됨 · {node} {state}</translation>
+    </message>
+    <message>
+      <source>Degraded · {count} nodes out of service</source>
+      <translation>저하됨 · 노드 {count}개 서비스 중단</translation>
+    </message>
+    <message numerus="yes">
+      <source>Degraded · {n} links cut</source>
+      <translation>
+        <numerusform>저하됨 · 링크 {n}개 차단</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Healthy</source>
+      <translation>정상</translation>
+    </message>
+    <message>
+      <source>{state} · this machine is too busy</source>
+      <translation>{state} · 이 컴퓨터가 너무 바쁨</translation>
+    </message>
+    <message>
+      <source>Starting · {progress}</source>
+      <translation>시작 중 · {progress}</translation>
+    </message>
+    <message numerus="yes">
+      <source>Starting · {served} of {n} brokers in service</source>
+      <translation>
+        <numerusform>시작 중 · 브로커 {n}개 중 {served}개 서비스 중</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Degraded · acks=all waits</source>
+      <translation>저하됨 · acks=all 대기</translation>
+    </message>
+    <message>
+      <source>Degraded · acks=all waits for broker {id}</source>
+      <translation>저하됨 · acks=all이 브로커 {id} 대기</translation>
+    </message>
+    <message>
+      <source>Degraded · acks=all waits for {count} brokers</source>
+      <translation>저하됨 · acks=all이 브로커 {count}개 대기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/links.py</name>
+    <message>
+      <source>cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+    <message>
+      <source>failover</source>
+      <translation>장애 조치</translation>
+    </message>
+    <message>
+      <source>node {id}</source>
+      <translation>노드 {id}</translation>
+    </message>
+    <message>
+      <source>{name}-{partition} on broker {id}</source>
+      <translation>브로커 {id}의 {name}-{partition}</translation>
+    </message>
+    <message>
+      <source>topic {name}</source>
+      <translation>토픽 {name}</translation>
+    </message>
+    <message>
+      <source>group {name}</source>
+      <translation>그룹 {name}</translation>
+    </message>
+    <message>
+      <source>transaction {name}</source>
+      <translation>트랜잭션 {name}</translation>
+    </message>
+    <message>
+      <source>client {name}</source>
+      <translation>클라이언트 {name}</translation>
+    </message>
+    <message>
+      <source>connection {connection} of node {id}</source>
+      <translation>노드 {id}의 연결 {connection}</translation>
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>link between {one} and {other}</source>
+      <translation>{one}과(와) {other} 사이의 링크</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/notice.py</name>
+    <message>
+      <source>{names} cannot finish starting without an active controller.</source>
+      <translation>{names}: 활성 컨트롤러가 없어 시작을 마칠 수 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{count} of {n} controllers still form a quorum.</source>
+      <translation>
+        <numerusform>컨트롤러 {n}개 중 {count}개가 쿼럼을 유지합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Show it</source>
+      <translation>보기</translation>
+    </message>
+    <message>
+      <source>Show the failover</source>
+      <translation>장애 조치 보기</translation>
+    </message>
+    <message>
+      <source>The controllers miss each other's answers and have no leader.</source>
+      <translation>컨트롤러들이 서로의 응답을 제때 받지 못해 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Requests are slow, and healthy nodes may time out.</source>
+      <translation>요청이 느리고, 정상인 노드도 타임아웃될 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Healthy nodes time out.</source>
+      <translation>정상인 노드가 타임아웃됩니다.</translation>
+    </message>
+    <message>
+      <source>This machine is too busy: the nodes wait for a processor.</source>
+      <translation>이 컴퓨터가 너무 바쁩니다: 노드가 프로세서를 기다립니다.</translation>
+    </message>
+    <message>
+      <source>{name} is starting: {progress}.</source>
+      <translation>{name}이(가) 시작 중입니다({progress}).</translation>
+    </message>
+    <message>
+      <source>{name} is starting.</source>
+      <translation>{name}이(가) 시작 중입니다.</translation>
+    </message>
+    <message>
+      <source>{state} No broker is in service: nothing can be read or written.</source>
+      <translation>{state} 서비스 중인 브로커가 없어 읽거나 쓸 수 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Brokers {ids} were elected, but do not lead yet: writes to their partitions wait.</source>
+      <translation>
+        <numerusform>브로커 {ids}이(가) 선출되었지만 아직 리더 역할을 하지 않습니다: 해당 파티션에 대한 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have no leader: writes to them wait, and so do acks=all writes elsewhere until the ISR shrinks.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 리더가 없어 쓰기가 대기합니다. 다른 파티션의 acks=all 쓰기도 ISR이 줄어들 때까지 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have no leader: writes to them wait.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 리더가 없어 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>No client can reach the leader of {n} partitions: reads and writes there time out.</source>
+      <translation>
+        <numerusform>클라이언트가 파티션 {n}개의 리더에 연결할 수 없어 읽기와 쓰기가 시간 초과됩니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.</source>
+      <translation>
+        <numerusform>파티션 {n}개의 동기화된 복제본이 min.insync.replicas보다 적어 acks=all 쓰기가 실패합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all writes to {n} partitions wait: the followers cannot keep up with the leader.</source>
+      <translation>
+        <numerusform>팔로워가 리더를 따라가지 못해 파티션 {n}개의 acks=all 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all writes to {n} partitions wait until broker {id} answers or leaves the ISR.</source>
+      <translation>
+        <numerusform>브로커 {id}이(가) 응답하거나 ISR에서 빠질 때까지 파티션 {n}개의 acks=all 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all writes to {n} partitions wait until brokers {ids} answer or leave the ISR.</source>
+      <translation>
+        <numerusform>브로커 {ids}이(가) 응답하거나 ISR에서 빠질 때까지 파티션 {n}개의 acks=all 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions are under-replicated: reads and writes continue.</source>
+      <translation>
+        <numerusform>파티션 {n}개가 복제 부족 상태이지만 읽기와 쓰기는 계속됩니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{node} leads the quorum, epoch {epoch}; every partition has a leader and all its replicas in sync.</source>
+      <translation>{node}이(가) 쿼럼 리더입니다(에포크 {epoch}). 모든 파티션에 리더가 있고 복제본도 모두 동기화되어 있습니다.</translation>
+    </message>
+    <message>
+      <source>Every partition has a leader and all its replicas in sync.</source>
+      <translation>모든 파티션에 리더가 있고 복제본도 모두 동기화되어 있습니다.</translation>
+    </message>
+    <message>
+      <source>Every partition has a leader: writes continue.</source>
+      <translation>모든 파티션에 리더가 있어 쓰기는 계속됩니다.</translation>
+    </message>
+    <message>
+      <source>New leaders were elected after {span}: writes can continue.</source>
+      <translation>{span} 만에 새 리더가 선출되어 계속 쓸 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>New leaders were elected after {span}; writes resumed after {last}.</source>
+      <translation>{span} 만에 새 리더가 선출되고 {last} 만에 쓰기가 재개되었습니다.</translation>
+    </message>
+    <message>
+      <source>New leaders were elected after {span}; {first_client} wrote again after {first}, to the last of its partitions after {last}.</source>
+      <translation>{span} 만에 새 리더가 선출되었습니다. {first_client}의 쓰기는 {first}, 마지막 파티션에서는 {last} 만에 재개되었습니다.</translation>
+    </message>
+    <message>
+      <source>a client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>New leaders were elected after {span}; the first client wrote again after {first}, the last ({last_client}) after {last}.</source>
+      <translation>{span} 만에 새 리더가 선출되었습니다. 첫 클라이언트는 {first}, 마지막({last_client})은 {last} 만에 쓰기를 재개했습니다.</translation>
+    </message>
+    <message>
+      <source>unnamed</source>
+      <translation>이름 없음</translation>
+    </message>
+    <message numerus="yes">
+      <source>Their partitions have new leaders. {nodes} do not know and still serve clients with old metadata: their writes without acks=all will be lost.</source>
+      <translation>
+        <numerusform>파티션의 리더가 바뀌었습니다. {nodes}은(는) 이를 모른 채 이전 메타데이터를 가진 클라이언트에 응답하며, acks=all이 아닌 쓰기는 유실됩니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have no leader.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 리더가 없습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{nodes} do not know and still serve clients with old metadata.</source>
+      <translation>
+        <numerusform>{nodes}은(는) 이를 모른 채 이전 메타데이터를 가진 클라이언트에 응답합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>No controller leads the quorum.</source>
+      <translation>쿼럼에 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>No controller leads the quorum and no broker is up: nothing can be read or written.</source>
+      <translation>쿼럼에 리더가 없고 실행 중인 브로커도 없어 읽거나 쓸 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>acks=all writes to the others wait</source>
+      <translation>나머지 파티션의 acks=all 쓰기는 대기합니다</translation>
+    </message>
+    <message>
+      <source>the others are not affected</source>
+      <translation>나머지 파티션은 영향이 없습니다</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions have no leader, and none can be elected; {others}.</source>
+      <translation>
+        <numerusform>파티션 {n}개에 리더가 없고 선출할 수도 없습니다. {others}.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all writes to {n} partitions wait: replicas that do not answer stay in the ISR until there is an active controller.</source>
+      <translation>
+        <numerusform>파티션 {n}개의 acks=all 쓰기가 대기합니다. 응답 없는 복제본은 활성 컨트롤러가 생길 때까지 ISR에 남습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Reads and writes continue, but no leader can be elected and no topic created.</source>
+      <translation>읽기와 쓰기는 계속되지만 리더 선출과 토픽 생성은 할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Brokers {ids}</source>
+      <translation>브로커 {ids}</translation>
+    </message>
+    <message>
+      <source>Controllers {ids}</source>
+      <translation>컨트롤러 {ids}</translation>
+    </message>
+    <message>
+      <source>Nodes {ids}</source>
+      <translation>노드 {ids}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{nodes} are cut off and paused.</source>
+      <translation>
+        <numerusform>{nodes}이(가) 차단되고 일시 정지되었습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{nodes} are paused.</source>
+      <translation>
+        <numerusform>{nodes}이(가) 일시 정지되었습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{nodes} are stopped.</source>
+      <translation>
+        <numerusform>{nodes}이(가) 중지되었습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{nodes} are down.</source>
+      <translation>
+        <numerusform>{nodes}이(가) 다운되었습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{nodes} are cut off and out of service.</source>
+      <translation>
+        <numerusform>{nodes}이(가) 차단되어 서비스에서 빠졌습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{nodes} are out of service.</source>
+      <translation>
+        <numerusform>{nodes}이(가) 서비스에서 빠졌습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} links are cut.</source>
+      <translation>
+        <numerusform>링크 {n}개가 차단되었습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{count} others</source>
+      <comment>nodes</comment>
+      <translation>다른 {count}곳</translation>
+    </message>
+    <message>
+      <source>{target} receives nothing from {source}.</source>
+      <translation>{target}은(는) {source}(으)로부터 아무것도 받지 못합니다.</translation>
+    </message>
+    <message>
+      <source>{target} receive nothing from {source}.</source>
+      <translation>{target}은(는) {source}(으)로부터 아무것도 받지 못합니다.</translation>
+    </message>
+    <message>
+      <source>{name} is cut off from {names}.</source>
+      <translation>{name}과(와) {names} 사이가 차단되었습니다.</translation>
+    </message>
+    <message>
+      <source>Heal all links</source>
+      <translation>모든 링크 복구</translation>
+    </message>
+    <message>
+      <source>Resume {node}</source>
+      <translation>{node} 재개</translation>
+    </message>
+    <message>
+      <source>Restart {node}</source>
+      <translation>{node} 재시작</translation>
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/outlook.py</name>
+    <message numerus="yes">
+      <source>Brokers {ids} still act as the leader: clients with old metadata write to them, and those records will be truncated.</source>
+      <translation>
+        <numerusform>브로커 {ids}이(가) 아직 리더처럼 동작합니다. 이전 메타데이터를 가진 클라이언트가 여기에 쓴 레코드는 잘려 나갑니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Brokers {ids} still act as the leader: clients with old metadata write to them.</source>
+      <translation>
+        <numerusform>브로커 {ids}이(가) 아직 리더처럼 동작하여 이전 메타데이터를 가진 클라이언트가 여기에 씁니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>no leader</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>no: clients cannot reach {leader}</source>
+      <translation>불가: {leader}에 연결할 수 없음</translation>
+    </message>
+    <message>
+      <source>Clients are cut off from broker {id}, which still leads. They time out and retry until the link is healed.</source>
+      <translation>아직 리더인 브로커 {id}과(와) 클라이언트 사이가 차단되었습니다. 링크가 복구될 때까지 시간 초과와 재시도가 반복됩니다.</translation>
+    </message>
+    <message>
+      <source>yes, unconfirmed</source>
+      <translation>가능, 확인 없음</translation>
+    </message>
+    <message>
+      <source>yes</source>
+      <comment>a write succeeds</comment>
+      <translation>가능</translation>
+    </message>
+    <message>
+      <source>yes, unreadable past {frozen}</source>
+      <translation>가능, {frozen} 이후 읽기 불가</translation>
+    </message>
+    <message>
+      <source>no: {in_sync} in sync &lt; {needed}</source>
+      <translation>불가: 동기화 {in_sync} &lt; {needed}</translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replicas are in sync. Until then the high watermark stays at {frozen}, and consumers see nothing newer.</source>
+      <translation>
+        <numerusform>복제본 {n}개가 동기화될 때까지 acks=all은 NOT_ENOUGH_REPLICAS (19)로 실패합니다. 그동안 하이 워터마크는 {frozen}에 머물고 컨슈머는 새 레코드를 볼 수 없습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>waits for {ids}</source>
+      <translation>{ids} 대기</translation>
+    </message>
+    <message numerus="yes">
+      <source>Brokers {ids} are in the ISR and do not answer: acks=all writes wait until they come back or leave the ISR.</source>
+      <translation>
+        <numerusform>ISR에 있는 브로커 {ids}이(가) 응답하지 않습니다. 복귀하거나 ISR에서 빠질 때까지 acks=all 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>waits for {ids}, cut off</source>
+      <translation>차단된 {ids} 대기</translation>
+    </message>
+    <message>
+      <source>Broker {id} is cut off from the controllers too: it cannot shrink the ISR and will soon be fenced.</source>
+      <translation>브로커 {id}은(는) 컨트롤러와도 차단되어 ISR을 줄일 수 없으며 곧 펜싱됩니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>acks=all writes wait until brokers {ids} leave the ISR (replica.lag.time.max.ms) or the links are healed.</source>
+      <translation>
+        <numerusform>브로커 {ids}이(가) ISR에서 빠지거나(replica.lag.time.max.ms) 링크가 복구될 때까지 acks=all 쓰기가 대기합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>waits, {count} uncommitted</source>
+      <translation>대기, 미커밋 {count}개</translation>
+    </message>
+    <message>
+      <source>The followers cannot keep up with the leader: acks=all writes wait until they catch up or leave the ISR.</source>
+      <translation>팔로워가 리더를 따라가지 못합니다. 따라잡거나 ISR에서 빠질 때까지 acks=all 쓰기가 대기합니다.</translation>
+    </message>
+    <message>
+      <source>yes: {in_sync} in sync ≥ {needed}</source>
+      <translation>가능: 동기화 {in_sync} ≥ {needed}</translation>
+    </message>
+    <message>
+      <source>yes, after {span}</source>
+      <translation>가능, {span} 소요</translation>
+    </message>
+    <message>
+      <source>One more loss and the partition has no leader.</source>
+      <translation>하나만 더 잃으면 파티션에 리더가 없어집니다.</translation>
+    </message>
+    <message>
+      <source>One more loss and acks=all fails with NOT_ENOUGH_REPLICAS (19).</source>
+      <translation>하나만 더 잃으면 acks=all이 NOT_ENOUGH_REPLICAS (19)로 실패합니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Losing {n} more replicas would not affect producers.</source>
+      <translation>
+        <numerusform>복제본을 {n}개 더 잃어도 프로듀서에는 영향이 없습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>yes, at {leader}, which is cut off</source>
+      <translation>차단된 {leader}에서 가능</translation>
+    </message>
+    <message>
+      <source>no: {count} in sync &lt; {needed}</source>
+      <translation>불가: 동기화 {count} &lt; {needed}</translation>
+    </message>
+    <message>
+      <source>waits at {leader}, which is cut off</source>
+      <translation>차단된 {leader}에서 대기</translation>
+    </message>
+    <message>
+      <source>The controller has elected broker {id}, which does not lead yet. Clients retry until it does.</source>
+      <translation>컨트롤러가 브로커 {id}을(를) 선출했지만 아직 리더 역할을 하지 않습니다. 클라이언트는 그때까지 재시도합니다.</translation>
+    </message>
+    <message>
+      <source>Broker {id} does not answer. Clients retry until the controller fences it and elects another leader.</source>
+      <translation>브로커 {id}이(가) 응답하지 않습니다. 컨트롤러가 펜싱하고 새 리더를 선출할 때까지 클라이언트는 재시도합니다.</translation>
+    </message>
+    <message>
+      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker} of the ISR is back in service.</source>
+      <translation>ISR의 {broker}이(가) 복귀할 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
+    </message>
+    <message>
+      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker} of the ELR, which has every committed record, is back in service.</source>
+      <translation>커밋된 레코드를 모두 가진 ELR의 {broker}이(가) 복귀할 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
+    </message>
+    <message>
+      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, the last leader, is back in service or there is an unclean election.</source>
+      <translation>마지막 리더인 {broker}이(가) 복귀하거나 언클린 선출이 있을 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
+    </message>
+    <message>
+      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until a replica of the ISR is back in service.</source>
+      <translation>ISR의 복제본이 복귀할 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
+    </message>
+    <message>
+      <source>broker {first} or {last}</source>
+      <translation>브로커 {first} 또는 {last}</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/progress.py</name>
+    <message numerus="yes">
+      <source>{done} of {n} logs opened</source>
+      <translation>
+        <numerusform>로그 {n}개 중 {done}개 열림</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{done} of {n} logs recovered</source>
+      <translation>
+        <numerusform>로그 {n}개 중 {done}개 복구됨</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{done} of {n} logs closed</source>
+      <translation>
+        <numerusform>로그 {n}개 중 {done}개 닫힘</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>waits for a quorum</source>
+      <translation>쿼럼을 기다리는 중</translation>
+    </message>
+    <message>
+      <source>cannot reach the controller</source>
+      <translation>컨트롤러에 연결할 수 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/retention.py</name>
+    <message>
+      <source>kept</source>
+      <translation>보존</translation>
+    </message>
+    <message>
+      <source>at the next check</source>
+      <translation>다음 검사 때</translation>
+    </message>
+    <message>
+      <source>Brokers check every log.retention.check.interval.ms.</source>
+      <translation>브로커는 log.retention.check.interval.ms마다 검사합니다.</translation>
+    </message>
+    <message>
+      <source>empty</source>
+      <translation>비어 있음</translation>
+    </message>
+    <message>
+      <source>The next record is appended here.</source>
+      <translation>다음 레코드가 여기에 추가됩니다.</translation>
+    </message>
+    <message>
+      <source>log start offset</source>
+      <translation>로그 시작 오프셋</translation>
+    </message>
+    <message>
+      <source>All its records are before the log start offset.</source>
+      <translation>모든 레코드가 로그 시작 오프셋 이전에 있습니다.</translation>
+    </message>
+    <message>
+      <source>Compaction keeps the latest record of each key, however old it is.</source>
+      <translation>컴팩션은 아무리 오래되어도 키마다 최신 레코드를 보존합니다.</translation>
+    </message>
+    <message>
+      <source>not committed</source>
+      <translation>커밋되지 않음</translation>
+    </message>
+    <message>
+      <source>Records above the high watermark are never deleted: a replica in the ISR may lack them.</source>
+      <translation>하이 워터마크 이후의 레코드는 삭제되지 않습니다. ISR의 복제본에 아직 없을 수 있기 때문입니다.</translation>
+    </message>
+    <message>
+      <source>after {size} more</source>
+      <translation>{size} 더 쓴 후</translation>
+    </message>
+    <message>
+      <source>retention.bytes={limit}: deleted when newer segments hold {size}.</source>
+      <translation>retention.bytes={limit}: 이후 세그먼트가 {size}에 이르면 삭제됩니다.</translation>
+    </message>
+    <message>
+      <source>in {span}</source>
+      <translation>{span} 후</translation>
+    </message>
+    <message>
+      <source>retention.ms={limit}: deleted {span} after its newest record ({time}).</source>
+      <translation>retention.ms={limit}: 최신 레코드({time})로부터 {span} 후 삭제됩니다.</translation>
+    </message>
+    <message>
+      <source>retention.ms=-1 and retention.bytes=-1: nothing is deleted by age or size.</source>
+      <translation>retention.ms=-1, retention.bytes=-1: 기간이나 크기로 삭제되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Or {fate}: {why}</source>
+      <translation>또는 {fate}: {why}</translation>
+    </message>
+    <message>
+      <source>kept by key (cleanup.policy=compact)</source>
+      <translation>키별 보존(cleanup.policy=compact)</translation>
+    </message>
+    <message>
+      <source>kept forever (retention.ms=-1)</source>
+      <translation>영구 보존(retention.ms=-1)</translation>
+    </message>
+    <message>
+      <source>kept for {span} (retention.ms)</source>
+      <translation>{span} 동안 보존(retention.ms)</translation>
+    </message>
+    <message>
+      <source>kept up to {size} (retention.bytes)</source>
+      <translation>{size}까지 보존(retention.bytes)</translation>
+    </message>
+    <message>
+      <source>kept for {span} (retention.ms) and up to {size} (retention.bytes)</source>
+      <translation>{span} 동안(retention.ms), {size}까지(retention.bytes) 보존</translation>
+    </message>
+    <message>
+      <source>Receives new records. Rolled at {size} (segment.bytes) or {span} after its first record (segment.ms).</source>
+      <translation>새 레코드를 받습니다. {size}에 이르거나(segment.bytes) 첫 레코드로부터 {span} 후에(segment.ms) 교체됩니다.</translation>
+    </message>
+    <message>
+      <source>{count} d</source>
+      <translation>{count}일</translation>
+    </message>
+    <message>
+      <source>{count} h</source>
+      <translation>{count}시간</translation>
+    </message>
+    <message>
+      <source>{count} min</source>
+      <translation>{count}분</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/states.py</name>
+    <message>
+      <source>starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>in service</source>
+      <translation>서비스 중</translation>
+    </message>
+    <message>
+      <source>fenced</source>
+      <translation>펜싱됨</translation>
+    </message>
+    <message>
+      <source>stopping</source>
+      <translation>중지 중</translation>
+    </message>
+    <message>
+      <source>stopped</source>
+      <translation>중지됨</translation>
+    </message>
+    <message>
+      <source>killed</source>
+      <translation>강제 종료됨</translation>
+    </message>
+    <message>
+      <source>crashed</source>
+      <translation>비정상 종료됨</translation>
+    </message>
+    <message>
+      <source>paused</source>
+      <translation>일시 정지됨</translation>
+    </message>
+    <message>
+      <source>not reached</source>
+      <translation>응답 없음</translation>
+    </message>
+    <message>
+      <source>leader</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>in sync</source>
+      <translation>동기화됨</translation>
+    </message>
+    <message>
+      <source>behind</source>
+      <translation>뒤처짐</translation>
+    </message>
+    <message>
+      <source>offline</source>
+      <translation>오프라인</translation>
+    </message>
+    <message>
+      <source>empty</source>
+      <translation>비어 있음</translation>
+    </message>
+    <message>
+      <source>rebalancing</source>
+      <translation>리밸런스 중</translation>
+    </message>
+    <message>
+      <source>assigning</source>
+      <translation>할당 중</translation>
+    </message>
+    <message>
+      <source>reconciling</source>
+      <translation>조정 중</translation>
+    </message>
+    <message>
+      <source>stable</source>
+      <translation>안정</translation>
+    </message>
+    <message>
+      <source>dead</source>
+      <translation>소멸됨</translation>
+    </message>
+    <message>
+      <source>no coordinator</source>
+      <translation>코디네이터 없음</translation>
+    </message>
+    <message>
+      <source>ongoing</source>
+      <translation>진행 중</translation>
+    </message>
+    <message>
+      <source>committing</source>
+      <translation>커밋 중</translation>
+    </message>
+    <message>
+      <source>aborting</source>
+      <translation>중단 중</translation>
+    </message>
+    <message>
+      <source>committed</source>
+      <translation>커밋됨</translation>
+    </message>
+    <message>
+      <source>aborted</source>
+      <translation>중단됨</translation>
+    </message>
+    <message>
+      <source>no leader</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>no leader yet</source>
+      <translation>아직 리더 없음</translation>
+    </message>
+    <message>
+      <source>Starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>Healthy</source>
+      <translation>정상</translation>
+    </message>
+    <message>
+      <source>Degraded</source>
+      <translation>저하됨</translation>
+    </message>
+    <message>
+      <source>Offline</source>
+      <translation>오프라인</translation>
+    </message>
+    <message>
+      <source>No quorum</source>
+      <translation>쿼럼 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/timeline/faults.py</name>
+    <message>
+      <source>{source} {sign} {target} cut</source>
+      <translation>{source} {sign} {target} 차단됨</translation>
+    </message>
+    <message>
+      <source>{source} is cut off from {others}</source>
+      <translation>{source}과(와) {others} 사이 차단됨</translation>
+    </message>
+    <message>
+      <source>{others} receive nothing from {source}</source>
+      <translation>{others}이(가) {source}(으)로부터 수신하지 못함</translation>
+    </message>
+    <message>
+      <source>{source} cut off</source>
+      <translation>{source} 차단됨</translation>
+    </message>
+    <message>
+      <source>{source} cannot send</source>
+      <translation>{source} 송신 불가</translation>
+    </message>
+    <message>
+      <source>{source} – {target} healed</source>
+      <translation>{source} – {target} 복구됨</translation>
+    </message>
+    <message>
+      <source>{node} is connected to {others} again</source>
+      <translation>{node}이(가) {others}과(와) 다시 연결됨</translation>
+    </message>
+    <message>
+      <source>{node} healed</source>
+      <translation>{node} 복구됨</translation>
+    </message>
+    <message>
+      <source>{count} links healed</source>
+      <translation>링크 {count}개 복구됨</translation>
+    </message>
+    <message>
+      <source>clock of {name} {seconds:+g} s</source>
+      <translation>{name} 시계 {seconds:+g}초</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/timeline/groups.py</name>
+    <message>
+      <source>rebalance took {span}</source>
+      <translation>리밸런스 {span} 소요</translation>
+    </message>
+    <message>
+      <source>{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator</source>
+      <translation>{name}은(는) 더 이상 코디네이터가 아니지만 {group_id} 그룹을 {new_state}, 세대 {generation}(으)로 인식함</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{group_id} rebalancing, {epoch}</source>
+      <translation>{group_id} 리밸런스 중, {epoch}</translation>
+    </message>
+    <message>
+      <source>{name} is the coordinator for {count} partitions of __consumer_offsets</source>
+      <translation>{name}이(가) __consumer_offsets 파티션 {count}개의 코디네이터가 됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} groups</source>
+      <translation>
+        <numerusform>그룹 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{name} only answers reads as the coordinator for {count} partitions of {topic}</source>
+      <translation>{name}이(가) {topic} 파티션 {count}개의 코디네이터로서 읽기 요청에만 응답함</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/timeline/logs.py</name>
+    <message numerus="yes">
+      <source>{name} recovered {n} logs</source>
+      <translation>
+        <numerusform>{name}이(가) 로그 {n}개를 복구함</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{node} compacted {names}</source>
+      <translation>{node}의 {names} 컴팩션 완료</translation>
+    </message>
+    <message>
+      <source>{size} saved</source>
+      <translation>{size} 절약</translation>
+    </message>
+    <message>
+      <source>{node} deleted old segments of {names}</source>
+      <translation>{node}이(가) {names}의 오래된 세그먼트를 삭제함</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/timeline/nodes.py</name>
+    <message numerus="yes">
+      <source>{n} replicas offline</source>
+      <translation>
+        <numerusform>복제본 {n}개 오프라인</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>fenced</source>
+      <translation>펜싱됨</translation>
+    </message>
+    <message>
+      <source>no leader for {span}</source>
+      <translation>{span} 동안 리더 없음</translation>
+    </message>
+    <message>
+      <source>{name} refused bad input {total} times: {words}</source>
+      <translation>{name}이(가) 잘못된 입력 {total}회 거부: {words}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/timeline/partitions.py</name>
+    <message>
+      <source>topics {names}, requested by clients, cannot be created</source>
+      <translation>클라이언트가 요청한 {names} 토픽을 생성할 수 없음</translation>
+    </message>
+    <message>
+      <source>leaderless for {span}</source>
+      <translation>{span} 동안 리더 없음</translation>
+    </message>
+    <message>
+      <source>{names}: no leader</source>
+      <translation>{names}: 리더 없음</translation>
+    </message>
+    <message numerus="yes">
+      <source>{names}: new leaders {ids}</source>
+      <translation>
+        <numerusform>{names}: 새 리더 {ids}</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{names}: new leaders</source>
+      <translation>{names}: 새 리더</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} elections</source>
+      <translation>
+        <numerusform>선출 {n}회</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>same cause · {count}</source>
+      <translation>같은 원인 · {count}</translation>
+    </message>
+    <message>
+      <source>{came} joined the ISR</source>
+      <translation>{came}이(가) ISR에 합류</translation>
+    </message>
+    <message>
+      <source>{left} left the ISR</source>
+      <translation>{left}이(가) ISR에서 빠짐</translation>
+    </message>
+    <message>
+      <source>a client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>{span} after the election</source>
+      <translation>선출 {span} 후</translation>
+    </message>
+    <message numerus="yes">
+      <source>{client}: first writes to {n} partitions acknowledged</source>
+      <translation>
+        <numerusform>{client}: 파티션 {n}개의 첫 쓰기 확인됨</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/timeline/rows.py</name>
+    <message numerus="yes">
+      <source>{n} partitions of {topic}</source>
+      <translation>
+        <numerusform>{topic}의 파티션 {n}개</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/changes/amounts.py</name>
+    <message>
+      <source>“{text}” is not a whole number.</source>
+      <translation>“{text}” 값은 정수가 아닙니다.</translation>
+    </message>
+    <message>
+      <source>“{text}” is not a size. Write it like 500 kB, 10 MB or 1 GiB.</source>
+      <translation>“{text}” 값은 크기가 아닙니다. 500 kB, 10 MB, 1 GiB처럼 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/changes/change_dialog.py</name>
+    <message>
+      <source>Type {name} to confirm</source>
+      <translation>확인하려면 {name} 입력</translation>
+    </message>
+    <message>
+      <source>Some input is missing.</source>
+      <translation>입력하지 않은 항목이 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/changes/parts.py</name>
+    <message>
+      <source>The same with Kafka's tools</source>
+      <translation>같은 작업을 하는 Kafka 도구 명령</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/closing.py</name>
+    <message>
+      <source>Stopping the cluster</source>
+      <translation>클러스터 중지 중</translation>
+    </message>
+    <message>
+      <source>Quit now</source>
+      <translation>지금 종료</translation>
+    </message>
+    <message>
+      <source>Kills the nodes that are still running. No acknowledged record is lost, but the next start takes longer.</source>
+      <translation>아직 실행 중인 노드를 강제 종료합니다. 확인된 레코드는 유실되지 않지만 다음 시작이 더 오래 걸립니다.</translation>
+    </message>
+    <message>
+      <source>Still running: {left}.</source>
+      <translation>아직 실행 중: {left}</translation>
+    </message>
+    <message>
+      <source>All nodes have stopped. Closing files.</source>
+      <translation>모든 노드가 중지되었습니다. 파일을 닫는 중입니다.</translation>
+    </message>
+    <message>
+      <source>Killing the remaining nodes</source>
+      <translation>남은 노드 강제 종료 중</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/commands.py</name>
+    <message>
+      <source>Kill</source>
+      <translation>강제 종료</translation>
+    </message>
+    <message>
+      <source>Stop</source>
+      <translation>중지</translation>
+    </message>
+    <message>
+      <source>Pause</source>
+      <translation>일시 정지</translation>
+    </message>
+    <message>
+      <source>Restart</source>
+      <translation>재시작</translation>
+    </message>
+    <message>
+      <source>Restart all nodes that are down</source>
+      <translation>다운된 노드 모두 재시작</translation>
+    </message>
+    <message>
+      <source>Controllers start first, so that brokers find a quorum.</source>
+      <translation>브로커가 쿼럼을 찾을 수 있도록 컨트롤러를 먼저 시작합니다.</translation>
+    </message>
+    <message>
+      <source>All nodes are running.</source>
+      <translation>모든 노드가 실행 중입니다.</translation>
+    </message>
+    <message>
+      <source>Start sample traffic</source>
+      <translation>샘플 트래픽 시작</translation>
+    </message>
+    <message>
+      <source>One producer with keys and a group of three consumers, on topic orders.</source>
+      <translation>orders 토픽에 키를 쓰는 프로듀서 하나와 컨슈머 세 개의 그룹입니다.</translation>
+    </message>
+    <message>
+      <source>Stop sample traffic</source>
+      <translation>샘플 트래픽 중지</translation>
+    </message>
+    <message>
+      <source>Copy bootstrap address</source>
+      <translation>부트스트랩 주소 복사</translation>
+    </message>
+    <message>
+      <source>The bootstrap address is not known yet.</source>
+      <translation>부트스트랩 주소를 아직 알 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>In progress: {command}.</source>
+      <translation>진행 중: {command}.</translation>
+    </message>
+    <message>
+      <source>{node} is already {state}.</source>
+      <translation>{node}은(는) 이미 {state} 상태입니다.</translation>
+    </message>
+    <message>
+      <source>Select a broker, a controller or a partition first.</source>
+      <translation>먼저 브로커, 컨트롤러 또는 파티션을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>{action} (leader)</source>
+      <translation>{action} (리더)</translation>
+    </message>
+    <message>
+      <source>Kill {node}</source>
+      <translation>{node} 강제 종료</translation>
+    </message>
+    <message>
+      <source>Stop {node}</source>
+      <translation>{node} 중지</translation>
+    </message>
+    <message>
+      <source>Restart {node}</source>
+      <translation>{node} 재시작</translation>
+    </message>
+    <message>
+      <source>Resume {node}</source>
+      <translation>{node} 재개</translation>
+    </message>
+    <message>
+      <source>Pause {node}</source>
+      <translation>{node} 일시 정지</translation>
+    </message>
+    <message>
+      <source>The sample traffic is starting or stopping.</source>
+      <translation>샘플 트래픽을 시작하거나 중지하는 중입니다.</translation>
+    </message>
+    <message>
+      <source>The cluster is still starting.</source>
+      <translation>클러스터가 아직 시작 중입니다.</translation>
+    </message>
+    <message>
+      <source>The sample traffic is already running.</source>
+      <translation>샘플 트래픽이 이미 실행 중입니다.</translation>
+    </message>
+    <message>
+      <source>action</source>
+      <translation>동작</translation>
+    </message>
+    <message>
+      <source>Faults</source>
+      <translation>장애</translation>
+    </message>
+    <message>
+      <source>topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
+    </message>
+    <message>
+      <source>partition, {leader}</source>
+      <translation>파티션, {leader}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/context_menus.py</name>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>Copy “{name}”</source>
+      <translation>“{name}” 복사</translation>
+    </message>
+    <message>
+      <source>Isolate {node} from</source>
+      <translation>{node} 격리 대상</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/details.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Change</source>
+      <translation>변경</translation>
+    </message>
+    <message>
+      <source>Why</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>Details</source>
+      <translation>세부 정보</translation>
+    </message>
+    <message>
+      <source>Events</source>
+      <translation>이벤트</translation>
+    </message>
+    <message>
+      <source>No events since the window opened.</source>
+      <translation>창을 연 뒤로 이벤트가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Facts</source>
+      <translation>정보</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/any_command.py</name>
+    <message>
+      <source>{text} is not a valid {field}.</source>
+      <translation>{text} 값은 올바른 {field}이(가) 아닙니다.</translation>
+    </message>
+    <message>
+      <source>The {field} is missing.</source>
+      <translation>{field} 항목을 입력하세요.</translation>
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>One setting per line. Leave the value empty to restore the default.</source>
+      <translation>한 줄에 설정 하나씩 입력하세요. 값을 비우면 기본값으로 돌아갑니다.</translation>
+    </message>
+    <message>
+      <source>node id</source>
+      <translation>노드 ID</translation>
+    </message>
+    <message>
+      <source>rack</source>
+      <translation>랙(rack)</translation>
+    </message>
+    <message>
+      <source>name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>config</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>{text} does not have the form key=value.</source>
+      <translation>{text} 줄은 key=value 형식이 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/command_dialogs.py</name>
+    <message>
+      <source>full: writes fail</source>
+      <translation>가득 참: 쓰기 실패</translation>
+    </message>
+    <message>
+      <source>broken: reads and writes fail</source>
+      <translation>고장: 읽기와 쓰기 실패</translation>
+    </message>
+    <message>
+      <source>read-only</source>
+      <translation>읽기 전용</translation>
+    </message>
+    <message>
+      <source>missing</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>Isolate</source>
+      <translation>격리</translation>
+    </message>
+    <message>
+      <source>Cut one direction</source>
+      <translation>한 방향 차단</translation>
+    </message>
+    <message>
+      <source>Delay a link</source>
+      <translation>링크 지연</translation>
+    </message>
+    <message>
+      <source>Lose packets on a link</source>
+      <translation>링크 패킷 유실</translation>
+    </message>
+    <message>
+      <source>Slow down a link</source>
+      <translation>링크 속도 제한</translation>
+    </message>
+    <message>
+      <source>Isolate</source>
+      <comment>a fault of a link</comment>
+      <translation>격리</translation>
+    </message>
+    <message>
+      <source>Cut</source>
+      <comment>a fault of a link</comment>
+      <translation>차단</translation>
+    </message>
+    <message>
+      <source>Delay</source>
+      <comment>a fault of a link</comment>
+      <translation>지연</translation>
+    </message>
+    <message>
+      <source>Lose packets</source>
+      <comment>a fault of a link</comment>
+      <translation>패킷 유실</translation>
+    </message>
+    <message>
+      <source>Slow down</source>
+      <comment>a fault of a link</comment>
+      <translation>속도 제한</translation>
+    </message>
+    <message>
+      <source>Connections stay open, but nothing arrives, not even the closing of a connection. Both ends notice only by timeouts.</source>
+      <translation>연결은 유지되지만 연결 종료를 포함해 아무것도 전달되지 않습니다. 양쪽 모두 시간 초과로만 알 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Nothing arrives in this direction; the other still works. No request is answered, so both ends notice by timeouts.</source>
+      <translation>이 방향으로는 아무것도 전달되지 않고 반대 방향만 동작합니다. 요청에 응답이 없으므로 양쪽 모두 시간 초과로 알게 됩니다.</translation>
+    </message>
+    <message>
+      <source>All data arrives later by the delay ± jitter, in the order in which it was sent.</source>
+      <translation>모든 데이터가 보낸 순서대로 지연 ± 지터만큼 늦게 도착합니다.</translation>
+    </message>
+    <message>
+      <source>As in TCP, a lost packet is sent again after 200 ms, then after 400 ms more, and so on. Later data on its connection waits.</source>
+      <translation>TCP처럼 유실된 패킷은 200 ms 뒤, 다시 400 ms 뒤와 같이 재전송됩니다. 같은 연결의 이후 데이터는 대기합니다.</translation>
+    </message>
+    <message>
+      <source>Limits the bytes per second of each connection.</source>
+      <translation>각 연결의 초당 바이트 수를 제한합니다.</translation>
+    </message>
+    <message>
+      <source>The same in Python</source>
+      <translation>같은 동작의 Python 코드</translation>
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>From</source>
+      <comment>sender</comment>
+      <translation>보내는 쪽</translation>
+    </message>
+    <message>
+      <source>Between</source>
+      <translation>한쪽</translation>
+    </message>
+    <message>
+      <source>To</source>
+      <comment>receiver</comment>
+      <translation>받는 쪽</translation>
+    </message>
+    <message>
+      <source>And</source>
+      <translation>다른 쪽</translation>
+    </message>
+    <message>
+      <source>&amp;From</source>
+      <comment>sender</comment>
+      <translation>보내는 쪽(&amp;F)</translation>
+    </message>
+    <message>
+      <source>&amp;Isolate</source>
+      <translation>격리 대상(&amp;I)</translation>
+    </message>
+    <message>
+      <source>&amp;Between</source>
+      <translation>한쪽(&amp;B)</translation>
+    </message>
+    <message>
+      <source>&amp;To</source>
+      <comment>receiver</comment>
+      <translation>받는 쪽(&amp;T)</translation>
+    </message>
+    <message>
+      <source>&amp;from</source>
+      <translation>차단할 상대(&amp;F)</translation>
+    </message>
+    <message>
+      <source>&amp;and</source>
+      <translation>다른 쪽(&amp;A)</translation>
+    </message>
+    <message>
+      <source>&amp;Delay</source>
+      <translation>지연(&amp;D)</translation>
+    </message>
+    <message>
+      <source>&amp;Jitter</source>
+      <translation>지터(&amp;J)</translation>
+    </message>
+    <message>
+      <source>&amp;Probability</source>
+      <translation>확률(&amp;P)</translation>
+    </message>
+    <message>
+      <source>&amp;Limit</source>
+      <translation>제한(&amp;L)</translation>
+    </message>
+    <message>
+      <source> bytes/s</source>
+      <translation> 바이트/초</translation>
+    </message>
+    <message>
+      <source>Only data from the first to the second</source>
+      <translation>첫 번째에서 두 번째로 가는 데이터만</translation>
+    </message>
+    <message>
+      <source>There is no other node.</source>
+      <translation>다른 노드가 없습니다.</translation>
+    </message>
+    <message>
+      <source>all other nodes</source>
+      <translation>다른 모든 노드</translation>
+    </message>
+    <message>
+      <source>Only the wall clock jumps. Timers, sessions and timeouts are not affected.</source>
+      <translation>시스템 시각만 바뀝니다. 타이머, 세션, 제한 시간에는 영향이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Set the clock of {name}</source>
+      <translation>{name}의 시계 변경</translation>
+    </message>
+    <message>
+      <source>Set the clock</source>
+      <translation>시계 변경</translation>
+    </message>
+    <message>
+      <source>Seconds forward; negative sets the clock back</source>
+      <translation>앞으로 돌릴 시간(초), 음수이면 뒤로 돌림</translation>
+    </message>
+    <message>
+      <source> s</source>
+      <translation>초</translation>
+    </message>
+    <message>
+      <source>&amp;Forward by</source>
+      <translation>앞으로 돌리기(&amp;F)</translation>
+    </message>
+    <message>
+      <source>Enter a number other than 0.</source>
+      <translation>0이 아닌 수를 입력하세요.</translation>
+    </message>
+    <message>
+      <source>A log directory goes offline when a write to it fails. The node stops when none is left. After healing the disk, restart the node to use the directory again.</source>
+      <translation>쓰기에 실패한 로그 디렉터리는 오프라인이 됩니다. 남은 디렉터리가 없으면 노드가 중지됩니다. 다시 사용하려면 디스크를 복구한 뒤 노드를 재시작하세요.</translation>
+    </message>
+    <message>
+      <source>Break the disk of {name}</source>
+      <translation>{name}의 디스크 고장 내기</translation>
+    </message>
+    <message>
+      <source>Break</source>
+      <translation>고장 내기</translation>
+    </message>
+    <message>
+      <source>Fault</source>
+      <translation>장애</translation>
+    </message>
+    <message>
+      <source>Log directory</source>
+      <translation>로그 디렉터리</translation>
+    </message>
+    <message>
+      <source>all</source>
+      <translation>전체</translation>
+    </message>
+    <message>
+      <source>&amp;Fault</source>
+      <translation>장애(&amp;F)</translation>
+    </message>
+    <message>
+      <source>Log &amp;directory</source>
+      <translation>로그 디렉터리(&amp;D)</translation>
+    </message>
+    <message>
+      <source>Brokers: {brokers}. The first replica is the preferred leader. Old replicas are removed once the new ones are in sync.</source>
+      <translation>브로커: {brokers}. 첫 번째 복제본이 선호 리더입니다. 새 복제본이 동기화되면 이전 복제본은 제거됩니다.</translation>
+    </message>
+    <message>
+      <source>Move replicas of {topic}-{partition}</source>
+      <translation>{topic}-{partition}의 복제본 이동</translation>
+    </message>
+    <message>
+      <source>Move</source>
+      <translation>이동</translation>
+    </message>
+    <message>
+      <source>Replicas, the preferred leader first</source>
+      <translation>복제본(선호 리더부터)</translation>
+    </message>
+    <message>
+      <source>&amp;Replicas</source>
+      <translation>복제본(&amp;R)</translation>
+    </message>
+    <message>
+      <source>Enter at least one broker id.</source>
+      <translation>브로커 ID를 하나 이상 입력하세요.</translation>
+    </message>
+    <message>
+      <source>{wrong} is not a broker id.</source>
+      <translation>브로커 ID가 아닙니다: {wrong}</translation>
+    </message>
+    <message>
+      <source>There is no broker {id}.</source>
+      <translation>브로커 {id}이(가) 없습니다.</translation>
+    </message>
+    <message>
+      <source>A broker can hold only one replica.</source>
+      <translation>브로커 하나에는 복제본을 하나만 둘 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>The replicas are already there.</source>
+      <translation>복제본이 이미 그 위치에 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/connect.py</name>
+    <message>
+      <source>Connect a client</source>
+      <translation>클라이언트 연결</translation>
+    </message>
+    <message>
+      <source>○ not available</source>
+      <translation>○ 사용 불가</translation>
+    </message>
+    <message>
+      <source>Address for {origin}</source>
+      <translation>{origin}용 주소</translation>
+    </message>
+    <message>
+      <source>Example</source>
+      <translation>예시</translation>
+    </message>
+    <message>
+      <source>Addresses appear here when the cluster is running.</source>
+      <translation>클러스터가 실행되면 여기에 주소가 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>{name}, {words}: copy</source>
+      <translation>{name}, {words}: 복사</translation>
+    </message>
+    <message>
+      <source>Click to copy</source>
+      <translation>클릭하여 복사</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/folder_in_use.py</name>
+    <message>
+      <source>Process {pid} is using this cluster's files</source>
+      <translation>프로세스 {pid}이(가) 이 클러스터의 파일을 사용 중입니다</translation>
+    </message>
+    <message>
+      <source>Another process is using this cluster's files</source>
+      <translation>다른 프로세스가 이 클러스터의 파일을 사용 중입니다</translation>
+    </message>
+    <message>
+      <source>This cluster is open in another window</source>
+      <translation>이 클러스터는 다른 창에 열려 있습니다</translation>
+    </message>
+    <message>
+      <source>Two clusters cannot share a data folder. Continue in that window, or choose another folder for a new cluster.</source>
+      <translation>두 클러스터가 데이터 폴더를 공유할 수 없습니다. 그 창에서 계속하거나 새 클러스터에 사용할 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>It has no window; it may be kafkalab serve. Stop it and try again, or choose another folder.</source>
+      <translation>창이 없는 프로세스이며 kafkalab serve일 수 있습니다. 중지한 뒤 다시 시도하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Choose another folder…</source>
+      <translation>다른 폴더 선택…</translation>
+    </message>
+    <message>
+      <source>Show that window</source>
+      <translation>해당 창 표시</translation>
+    </message>
+    <message>
+      <source>Try again</source>
+      <translation>다시 시도</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/login_lines.py</name>
+    <message>
+      <source>Language</source>
+      <translation>언어</translation>
+    </message>
+    <message>
+      <source>User</source>
+      <translation>사용자</translation>
+    </message>
+    <message>
+      <source>Show keys and passwords</source>
+      <translation>키와 비밀번호 폴더 열기</translation>
+    </message>
+    <message>
+      <source>Log in with {protocol}</source>
+      <translation>{protocol} 로그인</translation>
+    </message>
+    <message>
+      <source>{user} may do everything.</source>
+      <translation>{user} 사용자는 모든 작업을 할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>{user} may do only what ACLs allow.</source>
+      <translation>{user} 사용자는 ACL이 허용하는 작업만 할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Clients elsewhere need copies of the files that these lines read.</source>
+      <translation>다른 곳의 클라이언트에는 이 코드가 읽는 파일의 사본이 필요합니다.</translation>
+    </message>
+    <message>
+      <source>Copy</source>
+      <translation>복사</translation>
+    </message>
+    <message>
+      <source>Copied</source>
+      <translation>복사됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/manual.py</name>
+    <message>
+      <source>KafkaLab manual</source>
+      <translation>KafkaLab 설명서</translation>
+    </message>
+    <message>
+      <source>Manual</source>
+      <translation>설명서</translation>
+    </message>
+    <message>
+      <source>Contents</source>
+      <translation>목차</translation>
+    </message>
+    <message>
+      <source>Back</source>
+      <translation>뒤로</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/dialogs/traffic.py</name>
+    <message>
+      <source>Sample traffic</source>
+      <translation>샘플 트래픽</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/docks.py</name>
+    <message>
+      <source>Sidebar</source>
+      <translation>사이드바</translation>
+    </message>
+    <message>
+      <source>Inspector</source>
+      <translation>상세 정보</translation>
+    </message>
+    <message>
+      <source>Timeline</source>
+      <translation>타임라인</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/drops.py</name>
+    <message>
+      <source>Could not read what was dropped: {error}</source>
+      <translation>끌어다 놓은 항목을 읽을 수 없습니다: {error}</translation>
+    </message>
+    <message>
+      <source>KafkaLab cannot use {file}. Dropping is for: {uses}</source>
+      <translation>{file} 파일은 사용할 수 없습니다. 끌어다 놓기로 할 수 있는 일: {uses}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/exports.py</name>
+    <message>
+      <source>Export view as image…</source>
+      <translation>보기를 이미지로 내보내기…</translation>
+    </message>
+    <message>
+      <source>Export view as table…</source>
+      <translation>보기를 표로 내보내기…</translation>
+    </message>
+    <message>
+      <source>Export timeline…</source>
+      <translation>타임라인 내보내기…</translation>
+    </message>
+    <message>
+      <source>Show view as table</source>
+      <translation>보기를 표로 표시</translation>
+    </message>
+    <message>
+      <source>The facts of a picture as rows, which a screen reader can read</source>
+      <translation>그림의 내용을 화면 낭독기가 읽을 수 있는 행으로 표시합니다</translation>
+    </message>
+    <message>
+      <source>This view is a table already.</source>
+      <translation>이 보기는 이미 표입니다.</translation>
+    </message>
+    <message>
+      <source>Saved to {path}</source>
+      <translation>{path}에 저장했습니다</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/fact_row.py</name>
+    <message>
+      <source>Copy value</source>
+      <translation>값 복사</translation>
+    </message>
+    <message>
+      <source>Copy name and value</source>
+      <translation>이름과 값 복사</translation>
+    </message>
+    <message>
+      <source>Go to {thing}</source>
+      <translation>이동: {thing}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/fault_actions.py</name>
+    <message>
+      <source>Select a broker, a controller or a link first.</source>
+      <translation>먼저 브로커, 컨트롤러 또는 링크를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Select a partition first.</source>
+      <translation>먼저 파티션을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Isolate {node}…</source>
+      <translation>{node} 격리…</translation>
+    </message>
+    <message>
+      <source>Cut traffic from {node}…</source>
+      <translation>{node}의 송신 차단…</translation>
+    </message>
+    <message>
+      <source>Delay a link of {node}…</source>
+      <translation>{node}의 링크 지연…</translation>
+    </message>
+    <message>
+      <source>Slow down a link of {node}…</source>
+      <translation>{node}의 링크 속도 제한…</translation>
+    </message>
+    <message>
+      <source>Lose packets on a link of {node}…</source>
+      <translation>{node}의 링크에서 패킷 유실…</translation>
+    </message>
+    <message>
+      <source>Set the clock of {node}…</source>
+      <translation>{node}의 시계 변경…</translation>
+    </message>
+    <message>
+      <source>Break the disk of {node}…</source>
+      <translation>{node}의 디스크 고장…</translation>
+    </message>
+    <message>
+      <source>Heal the disk of {node}</source>
+      <translation>{node}의 디스크 복구</translation>
+    </message>
+    <message>
+      <source>Cut the power of {node}</source>
+      <translation>{node}의 전원 차단</translation>
+    </message>
+    <message>
+      <source>Heal</source>
+      <translation>복구</translation>
+    </message>
+    <message>
+      <source>Heal all links</source>
+      <translation>모든 링크 복구</translation>
+    </message>
+    <message>
+      <source>No link has a fault.</source>
+      <translation>장애가 있는 링크가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Add controller</source>
+      <translation>컨트롤러 추가</translation>
+    </message>
+    <message>
+      <source>The quorum has no leader.</source>
+      <translation>쿼럼에 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Remove controller</source>
+      <translation>컨트롤러 제거</translation>
+    </message>
+    <message>
+      <source>Remove {node}</source>
+      <translation>{node} 제거</translation>
+    </message>
+    <message>
+      <source>Elect preferred leaders</source>
+      <translation>선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Makes the first replica of each partition its leader, if it is in sync.</source>
+      <translation>각 파티션의 첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다.</translation>
+    </message>
+    <message>
+      <source>There are no partitions yet.</source>
+      <translation>아직 파티션이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Elect any leader (unclean)</source>
+      <translation>임의 리더 선출(언클린)</translation>
+    </message>
+    <message>
+      <source>Elect preferred leader</source>
+      <translation>선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Move replicas…</source>
+      <translation>복제본 이동…</translation>
+    </message>
+    <message>
+      <source>Move replicas of {partition}…</source>
+      <translation>{partition}의 복제본 이동…</translation>
+    </message>
+    <message>
+      <source>Cancel move</source>
+      <translation>이동 취소</translation>
+    </message>
+    <message>
+      <source>Removes the replicas that were being added, and keeps those that were being removed.</source>
+      <translation>추가 중이던 복제본은 제거하고 제거 중이던 복제본은 유지합니다.</translation>
+    </message>
+    <message>
+      <source>Isolate {node} from the controllers</source>
+      <translation>{node}을(를) 컨트롤러로부터 격리</translation>
+    </message>
+    <message>
+      <source>Isolate {node} from the other controllers</source>
+      <translation>{node}을(를) 다른 컨트롤러로부터 격리</translation>
+    </message>
+    <message>
+      <source>Isolate {node} from the brokers</source>
+      <translation>{node}을(를) 브로커로부터 격리</translation>
+    </message>
+    <message>
+      <source>Isolate {node} from the other brokers</source>
+      <translation>{node}을(를) 다른 브로커로부터 격리</translation>
+    </message>
+    <message>
+      <source>{node} is not running.</source>
+      <translation>{node}이(가) 실행 중이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>Select a controller first.</source>
+      <translation>먼저 컨트롤러를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>{node} is also a broker.</source>
+      <translation>{node}은(는) 브로커이기도 합니다.</translation>
+    </message>
+    <message>
+      <source>It is the only controller.</source>
+      <translation>유일한 컨트롤러입니다.</translation>
+    </message>
+    <message>
+      <source>a node</source>
+      <translation>노드</translation>
+    </message>
+    <message>
+      <source>The links of {node} have no faults.</source>
+      <translation>{node}의 링크에는 장애가 없습니다.</translation>
+    </message>
+    <message>
+      <source>This link has no fault.</source>
+      <translation>이 링크에는 장애가 없습니다.</translation>
+    </message>
+    <message>
+      <source>a partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Elect any leader of {partition} (unclean)</source>
+      <translation>{partition}의 임의 리더 선출(언클린)</translation>
+    </message>
+    <message>
+      <source>Elect preferred leader of {partition}</source>
+      <translation>{partition}의 선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Makes any live replica the leader. Records that it lacks are lost.</source>
+      <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
+    </message>
+    <message>
+      <source>Makes the first replica the leader, if it is in sync.</source>
+      <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다.</translation>
+    </message>
+    <message>
+      <source>Broker {id} leads. Unclean elections are for partitions without a leader.</source>
+      <translation>브로커 {id}이(가) 리더입니다. 언클린 선출은 리더가 없는 파티션에만 사용합니다.</translation>
+    </message>
+    <message>
+      <source>Broker {id}, the preferred leader, already leads.</source>
+      <translation>선호 리더인 브로커 {id}이(가) 이미 리더입니다.</translation>
+    </message>
+    <message>
+      <source>The replicas of {partition} are not being moved.</source>
+      <translation>{partition}의 복제본은 이동 중이 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/help.py</name>
+    <message>
+      <source>Help on the selection</source>
+      <translation>선택 항목 도움말</translation>
+    </message>
+    <message>
+      <source>Manual</source>
+      <translation>설명서</translation>
+    </message>
+    <message>
+      <source>Open data folder</source>
+      <translation>데이터 폴더 열기</translation>
+    </message>
+    <message>
+      <source>The cluster has no data folder.</source>
+      <translation>클러스터에 데이터 폴더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Open log file</source>
+      <translation>로그 파일 열기</translation>
+    </message>
+    <message>
+      <source>The log goes to the terminal from which KafkaLab was started.</source>
+      <translation>로그는 KafkaLab을 시작한 터미널에 출력됩니다.</translation>
+    </message>
+    <message>
+      <source>About KafkaLab</source>
+      <translation>KafkaLab 정보</translation>
+    </message>
+    <message>
+      <source>This copy was installed without the manual.</source>
+      <translation>설명서 없이 설치되었습니다.</translation>
+    </message>
+    <message>
+      <source>Cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>Settings</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>Log</source>
+      <translation>로그</translation>
+    </message>
+    <message>
+      <source>standard error</source>
+      <translation>표준 오류</translation>
+    </message>
+    <message>
+      <source>A real Kafka cluster in a window.</source>
+      <translation>창 안의 진짜 Kafka 클러스터입니다.</translation>
+    </message>
+    <message>
+      <source>No program can open {path}.</source>
+      <translation>{path} 경로를 열 수 있는 프로그램이 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/inspector.py</name>
+    <message>
+      <source>Select a broker, partition, topic, group or client to see its facts and actions.</source>
+      <translation>정보와 동작을 보려면 브로커, 파티션, 토픽, 그룹 또는 클라이언트를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Can a write succeed now?</source>
+      <translation>지금 쓰기가 가능합니까?</translation>
+    </message>
+    <message>
+      <source>Facts</source>
+      <translation>정보</translation>
+    </message>
+    <message>
+      <source>{thing} has left, or has joined a group.</source>
+      <translation>{thing}: 연결을 끊었거나 그룹에 참여했습니다.</translation>
+    </message>
+    <message>
+      <source>{thing} no longer exists.</source>
+      <translation>{thing} 항목이 더 이상 없습니다.</translation>
+    </message>
+    <message>
+      <source>Copy all facts</source>
+      <translation>모든 정보 복사</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/layouts.py</name>
+    <message>
+      <source>Layout</source>
+      <translation>레이아웃</translation>
+    </message>
+    <message>
+      <source>Reset layout</source>
+      <translation>레이아웃 재설정</translation>
+    </message>
+    <message>
+      <source>Restores the original docks</source>
+      <translation>패널을 원래대로 되돌립니다</translation>
+    </message>
+    <message>
+      <source>Layout: browse</source>
+      <translation>레이아웃: 탐색</translation>
+    </message>
+    <message>
+      <source>Hides the timeline, so that tables show more rows</source>
+      <translation>타임라인을 숨겨 표에 더 많은 행을 표시합니다</translation>
+    </message>
+    <message>
+      <source>Layout: debug</source>
+      <translation>레이아웃: 디버그</translation>
+    </message>
+    <message>
+      <source>Gives the timeline more room</source>
+      <translation>타임라인을 넓힙니다</translation>
+    </message>
+    <message>
+      <source>Layout: present</source>
+      <translation>레이아웃: 발표</translation>
+    </message>
+    <message>
+      <source>Shows only the stage</source>
+      <translation>스테이지만 표시합니다</translation>
+    </message>
+    <message>
+      <source>Save layout as…</source>
+      <translation>레이아웃을 다른 이름으로 저장…</translation>
+    </message>
+    <message>
+      <source>Save layout</source>
+      <translation>레이아웃 저장</translation>
+    </message>
+    <message>
+      <source>Delete layout</source>
+      <translation>레이아웃 삭제</translation>
+    </message>
+    <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/leaving.py</name>
+    <message>
+      <source>This work is not finished:</source>
+      <translation>끝나지 않은 작업이 있습니다:</translation>
+    </message>
+    <message>
+      <source>If you leave now, the remaining records are not sent, and an export writes no file.</source>
+      <translation>지금 나가면 남은 레코드는 전송되지 않고, 내보내기 파일도 만들어지지 않습니다.</translation>
+    </message>
+    <message>
+      <source>These programs use the cluster: {programs}</source>
+      <translation>다음 프로그램이 클러스터를 사용하고 있습니다: {programs}</translation>
+    </message>
+    <message>
+      <source>Leaving stops the cluster, and the programs lose their connections. Its records are kept.</source>
+      <translation>나가면 클러스터가 중지되고 프로그램의 연결이 끊어집니다. 레코드는 유지됩니다.</translation>
+    </message>
+    <message>
+      <source>Leaving stops these programs. Their settings are kept.</source>
+      <translation>나가면 이 프로그램들이 중지됩니다. 설정은 유지됩니다.</translation>
+    </message>
+    <message>
+      <source>Stop and leave</source>
+      <translation>중지하고 나가기</translation>
+    </message>
+    <message>
+      <source>Keep working</source>
+      <translation>계속 작업</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/menus.py</name>
+    <message>
+      <source>File</source>
+      <translation>파일</translation>
+    </message>
+    <message>
+      <source>Edit</source>
+      <translation>편집</translation>
+    </message>
+    <message>
+      <source>View</source>
+      <translation>보기</translation>
+    </message>
+    <message>
+      <source>Cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>Faults</source>
+      <translation>장애</translation>
+    </message>
+    <message>
+      <source>Help</source>
+      <translation>도움말</translation>
+    </message>
+    <message>
+      <source>Go to</source>
+      <translation>이동</translation>
+    </message>
+    <message>
+      <source>Theme</source>
+      <translation>테마</translation>
+    </message>
+    <message>
+      <source>Example programs</source>
+      <translation>예제 프로그램</translation>
+    </message>
+    <message>
+      <source>Menu bar</source>
+      <translation>메뉴 모음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/navigation.py</name>
+    <message>
+      <source>Back</source>
+      <translation>뒤로</translation>
+    </message>
+    <message>
+      <source>There is no earlier selection.</source>
+      <translation>이전 선택이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Forward</source>
+      <translation>앞으로</translation>
+    </message>
+    <message>
+      <source>There is no later selection.</source>
+      <translation>다음 선택이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Cluster health</source>
+      <translation>클러스터 상태</translation>
+    </message>
+    <message>
+      <source>Next tab of the page</source>
+      <translation>페이지의 다음 탭</translation>
+    </message>
+    <message>
+      <source>Previous tab of the page</source>
+      <translation>페이지의 이전 탭</translation>
+    </message>
+    <message>
+      <source>Next pane</source>
+      <translation>다음 영역</translation>
+    </message>
+    <message>
+      <source>Previous pane</source>
+      <translation>이전 영역</translation>
+    </message>
+    <message>
+      <source>Find</source>
+      <translation>찾기</translation>
+    </message>
+    <message>
+      <source>Goes to the filter of the current pane</source>
+      <translation>현재 영역의 필터로 이동합니다</translation>
+    </message>
+    <message>
+      <source>Show node</source>
+      <translation>노드 보기</translation>
+    </message>
+    <message>
+      <source>Show topic</source>
+      <translation>토픽 보기</translation>
+    </message>
+    <message>
+      <source>Show group</source>
+      <translation>그룹 보기</translation>
+    </message>
+    <message>
+      <source>Show transactions</source>
+      <translation>트랜잭션 보기</translation>
+    </message>
+    <message>
+      <source>Show client</source>
+      <translation>클라이언트 보기</translation>
+    </message>
+    <message>
+      <source>Open</source>
+      <translation>열기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/page_head.py</name>
+    <message>
+      <source>More actions</source>
+      <translation>더 많은 작업</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/palette.py</name>
+    <message>
+      <source>Command palette</source>
+      <translation>명령 팔레트</translation>
+    </message>
+    <message>
+      <source>Run a command, or go to a broker, topic, partition, group or client</source>
+      <translation>명령 실행 또는 브로커, 토픽, 파티션, 그룹, 클라이언트로 이동</translation>
+    </message>
+    <message>
+      <source>Command, or name of a thing</source>
+      <translation>명령 또는 항목 이름</translation>
+    </message>
+    <message>
+      <source>Matches</source>
+      <translation>일치 항목</translation>
+    </message>
+    <message>
+      <source>No matches</source>
+      <translation>일치 항목 없음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/preferences.py</name>
+    <message>
+      <source>Action</source>
+      <translation>동작</translation>
+    </message>
+    <message>
+      <source>Keys</source>
+      <comment>of the keyboard</comment>
+      <translation>단축키</translation>
+    </message>
+    <message>
+      <source>Menu</source>
+      <translation>메뉴</translation>
+    </message>
+    <message>
+      <source>Keyboard shortcuts</source>
+      <translation>키보드 단축키</translation>
+    </message>
+    <message>
+      <source>New keys</source>
+      <translation>새 단축키</translation>
+    </message>
+    <message>
+      <source>Assign</source>
+      <translation>할당</translation>
+    </message>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
+    </message>
+    <message>
+      <source>Default</source>
+      <translation>기본값</translation>
+    </message>
+    <message>
+      <source>Select an action, press its new keys in the field, then choose Assign.</source>
+      <translation>동작을 선택하고 입력란에서 새 단축키를 누른 다음 할당을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>✕ These keys are needed for typing. Add Ctrl or Alt, or use a function key.</source>
+      <translation>✕ 입력에 필요한 키입니다. Ctrl 또는 Alt를 함께 누르거나 기능 키를 사용하세요.</translation>
+    </message>
+    <message>
+      <source>▲ “{action}” has these keys, and will lose them.</source>
+      <translation>▲ “{action}” 동작의 단축키이며, 할당하면 그 동작에서 해제됩니다.</translation>
+    </message>
+    <message>
+      <source>Preferences</source>
+      <translation>환경 설정</translation>
+    </message>
+    <message>
+      <source>Appearance</source>
+      <translation>모양</translation>
+    </message>
+    <message>
+      <source>Restore defaults</source>
+      <translation>기본값 복원</translation>
+    </message>
+    <message>
+      <source>Close</source>
+      <translation>닫기</translation>
+    </message>
+    <message>
+      <source>Language</source>
+      <translation>언어</translation>
+    </message>
+    <message>
+      <source>Scale</source>
+      <translation>배율</translation>
+    </message>
+    <message>
+      <source>Theme</source>
+      <translation>테마</translation>
+    </message>
+    <message>
+      <source>Reduce motion</source>
+      <translation>움직임 줄이기</translation>
+    </message>
+    <message>
+      <source>Language and scale take effect at the next start.</source>
+      <translation>언어와 배율은 다음에 시작할 때 적용됩니다.</translation>
+    </message>
+    <message>
+      <source>Saved in</source>
+      <translation>저장 위치</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/sample_traffic.py</name>
+    <message>
+      <source>Sample traffic…</source>
+      <translation>샘플 트래픽…</translation>
+    </message>
+    <message>
+      <source>Sets the rate and acks of the producer</source>
+      <translation>프로듀서의 속도와 acks를 설정합니다</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/showing.py</name>
+    <message>
+      <source>Inspector</source>
+      <translation>상세 정보</translation>
+    </message>
+    <message>
+      <source>The facts of what is selected</source>
+      <translation>선택한 항목의 정보</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/sidebar.py</name>
+    <message>
+      <source>Sidebar</source>
+      <translation>사이드바</translation>
+    </message>
+    <message>
+      <source>Matches names of topics, partitions, groups and clients: orders, orders-12, billing</source>
+      <translation>토픽, 파티션, 그룹, 클라이언트의 이름을 찾습니다: orders, orders-12, billing</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/stage.py</name>
+    <message>
+      <source>Tabs</source>
+      <translation>탭</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/table_panel.py</name>
+    <message numerus="yes">
+      <source>{n} rows</source>
+      <translation>
+        <numerusform>{n}행</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{shown} of {total} shown</source>
+      <translation>{total}개 중 {shown}개 표시</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/time_strip.py</name>
+    <message>
+      <source>Events that arrived faster than the window could take them. Rates and offsets are never dropped.</source>
+      <translation>창이 처리할 수 있는 것보다 빨리 도착한 이벤트입니다. 속도와 오프셋은 누락되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Frames per second while something moves, and the 99th percentile of the time that a frame takes.</source>
+      <translation>움직임이 있을 때의 초당 프레임 수와 프레임 시간의 99번째 백분위수입니다.</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
+      <source>Timeline</source>
+      <translation>타임라인</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} events dropped</source>
+      <translation>
+        <numerusform>누락된 이벤트 {n}개</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/timeline.py</name>
+    <message>
+      <source>Timeline</source>
+      <translation>타임라인</translation>
+    </message>
+    <message>
+      <source>Shows rows with all these words; !word hides rows</source>
+      <translation>모든 단어가 들어 있는 행을 표시합니다. !단어는 행을 숨깁니다</translation>
+    </message>
+    <message>
+      <source>Follow</source>
+      <translation>따라가기</translation>
+    </message>
+    <message>
+      <source>Keeps the newest row in view. Scrolling up turns it off.</source>
+      <translation>최신 행을 계속 보여 줍니다. 위로 스크롤하면 꺼집니다.</translation>
+    </message>
+    <message>
+      <source>Follow the newest row</source>
+      <translation>최신 행 따라가기</translation>
+    </message>
+    <message>
+      <source>Events appear here with their causes: elections, fencing, rebalances, kills.</source>
+      <translation>선출, 펜싱, 리밸런스, 강제 종료 같은 이벤트가 원인과 함께 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>{shown} of {total}</source>
+      <translation>{total}개 중 {shown}개</translation>
+    </message>
+    <message>
+      <source>None of {count} events matches “{text}”.</source>
+      <translation>이벤트 {count}개 중 “{text}” 필터에 맞는 것이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Go to {thing}</source>
+      <translation>이동: {thing}</translation>
+    </message>
+    <message>
+      <source>Show only {thing}</source>
+      <translation>{thing}만 표시</translation>
+    </message>
+    <message>
+      <source>Show only events of this kind</source>
+      <translation>이 종류의 이벤트만 표시</translation>
+    </message>
+    <message>
+      <source>Hide events of this kind</source>
+      <translation>이 종류의 이벤트 숨기기</translation>
+    </message>
+    <message>
+      <source>Clear filter</source>
+      <translation>필터 지우기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/top_bar.py</name>
+    <message>
+      <source>Starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>Cluster: {health}</source>
+      <translation>클러스터: {health}</translation>
+    </message>
+    <message>
+      <source>{health}. Click to see the cause.</source>
+      <translation>{health}. 원인을 보려면 클릭하세요.</translation>
+    </message>
+    <message>
+      <source>starting…</source>
+      <translation>시작 중…</translation>
+    </message>
+    <message>
+      <source>Bootstrap address {address}: copy</source>
+      <translation>부트스트랩 주소 {address}: 복사</translation>
+    </message>
+    <message>
+      <source>Bootstrap address: not known yet</source>
+      <translation>부트스트랩 주소: 아직 알 수 없음</translation>
+    </message>
+    <message>
+      <source>Click to copy</source>
+      <translation>클릭하여 복사</translation>
+    </message>
+    <message>
+      <source>The bootstrap address appears here when the brokers have started.</source>
+      <translation>브로커가 시작되면 부트스트랩 주소가 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Connect a client</source>
+      <translation>클라이언트 연결</translation>
+    </message>
+    <message>
+      <source>Addresses for clients on this machine, in containers and elsewhere</source>
+      <translation>이 컴퓨터, 컨테이너, 다른 곳의 클라이언트용 주소</translation>
+    </message>
+    <message>
+      <source>▲ open to other machines</source>
+      <translation>▲ 다른 컴퓨터에 열려 있음</translation>
+    </message>
+    <message>
+      <source>Find a thing or a command</source>
+      <translation>항목 또는 명령 찾기</translation>
+    </message>
+    <message>
+      <source>Run a command, or go to a thing, by part of its name</source>
+      <translation>이름 일부로 명령을 실행하거나 항목으로 이동합니다</translation>
+    </message>
+    <message>
+      <source>Command palette</source>
+      <translation>명령 팔레트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/window_actions.py</name>
+    <message>
+      <source>Quit</source>
+      <translation>종료</translation>
+    </message>
+    <message>
+      <source>Preferences…</source>
+      <translation>환경 설정…</translation>
+    </message>
+    <message>
+      <source>Keyboard shortcuts</source>
+      <translation>키보드 단축키</translation>
+    </message>
+    <message>
+      <source>Copies the selected row, or the facts about the selected thing</source>
+      <translation>선택한 행 또는 선택한 항목의 정보를 복사합니다</translation>
+    </message>
+    <message>
+      <source>Copy</source>
+      <translation>복사</translation>
+    </message>
+    <message>
+      <source>Full screen</source>
+      <translation>전체 화면</translation>
+    </message>
+    <message>
+      <source>The previous step is still in progress.</source>
+      <translation>이전 단계가 아직 진행 중입니다.</translation>
+    </message>
+    <message>
+      <source>Undo</source>
+      <translation>실행 취소</translation>
+    </message>
+    <message>
+      <source>Undo: {change}</source>
+      <translation>실행 취소: {change}</translation>
+    </message>
+    <message>
+      <source>There is nothing to undo.</source>
+      <translation>실행 취소할 것이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Redo</source>
+      <translation>다시 실행</translation>
+    </message>
+    <message>
+      <source>Redo: {change}</source>
+      <translation>다시 실행: {change}</translation>
+    </message>
+    <message>
+      <source>There is nothing to redo.</source>
+      <translation>다시 실행할 것이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Shows arrowheads instead of moving dots; changes are instant</source>
+      <translation>움직이는 점 대신 화살표를 표시하고 변화를 즉시 반영합니다</translation>
+    </message>
+    <message>
+      <source>Reduce motion</source>
+      <translation>움직임 줄이기</translation>
+    </message>
+    <message>
+      <source>Theme: {name}</source>
+      <translation>테마: {name}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/theme/formats.py</name>
+    <message>
+      <source>{seconds} s</source>
+      <translation>{seconds}초</translation>
+    </message>
+    <message>
+      <source>{minutes} min {seconds:02d} s</source>
+      <translation>{minutes}분 {seconds:02d}초</translation>
+    </message>
+    <message>
+      <source>{hours} h {minutes:02d} min</source>
+      <translation>{hours}시간 {minutes:02d}분</translation>
+    </message>
+    <message>
+      <source>{days} d {hours} h</source>
+      <translation>{days}일 {hours}시간</translation>
+    </message>
+    <message>
+      <source>{span} ago</source>
+      <translation>{span} 전</translation>
+    </message>
+    <message>
+      <source>{names} and {count} more</source>
+      <translation>{names} 외 {count}개</translation>
+    </message>
+    <message>
+      <source>{first} and {last}</source>
+      <translation>{first}, {last}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/theme/style.py</name>
+    <message>
+      <source>System</source>
+      <translation>시스템</translation>
+    </message>
+    <message>
+      <source>Light</source>
+      <translation>밝게</translation>
+    </message>
+    <message>
+      <source>Dark</source>
+      <translation>어둡게</translation>
+    </message>
+    <message>
+      <source>High contrast, light</source>
+      <translation>고대비, 밝게</translation>
+    </message>
+    <message>
+      <source>High contrast, dark</source>
+      <translation>고대비, 어둡게</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/basic.py</name>
+    <message>
+      <source>Copy</source>
+      <translation>복사</translation>
+    </message>
+    <message>
+      <source>Copy details</source>
+      <translation>세부 정보 복사</translation>
+    </message>
+    <message>
+      <source>Dismiss</source>
+      <translation>닫기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/code_view.py</name>
+    <message>
+      <source>Code</source>
+      <translation>코드</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/copy_box.py</name>
+    <message>
+      <source>✓ copied</source>
+      <translation>✓ 복사됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/file_field.py</name>
+    <message>
+      <source>All files</source>
+      <translation>모든 파일</translation>
+    </message>
+    <message>
+      <source>Browse…</source>
+      <translation>찾아보기…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/filter_field.py</name>
+    <message>
+      <source>Filter…</source>
+      <translation>필터…</translation>
+    </message>
+    <message>
+      <source>Filter: {table}</source>
+      <translation>필터: {table}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/format_chooser.py</name>
+    <message>
+      <source>Automatic</source>
+      <translation>자동</translation>
+    </message>
+    <message>
+      <source>Text</source>
+      <translation>텍스트</translation>
+    </message>
+    <message>
+      <source>Hex</source>
+      <translation>16진수</translation>
+    </message>
+    <message>
+      <source>Protobuf without schema</source>
+      <translation>스키마 없는 Protobuf</translation>
+    </message>
+    <message>
+      <source>Avro container</source>
+      <translation>Avro 컨테이너</translation>
+    </message>
+    <message>
+      <source>Format of keys</source>
+      <translation>키 형식</translation>
+    </message>
+    <message>
+      <source>Format of values</source>
+      <translation>값 형식</translation>
+    </message>
+    <message>
+      <source>Schema file…</source>
+      <translation>스키마 파일…</translation>
+    </message>
+    <message>
+      <source>Schema registry…</source>
+      <translation>스키마 레지스트리…</translation>
+    </message>
+    <message>
+      <source>Schema #{id}</source>
+      <translation>스키마 #{id}</translation>
+    </message>
+    <message>
+      <source>Registry</source>
+      <translation>레지스트리</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/pictures.py</name>
+    <message>
+      <source>{path} could not be written as an image</source>
+      <translation>이미지로 저장할 수 없습니다: {path}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/row_table.py</name>
+    <message>
+      <source>Shows rows with all these words. Also: !word, column:part, column=text, column!=text, column&gt;1.5k</source>
+      <translation>모든 단어가 들어 있는 행을 표시합니다. 그 밖에: !단어, 열:일부, 열=텍스트, 열!=텍스트, 열&gt;1.5k</translation>
+    </message>
+    <message>
+      <source>Clear filter</source>
+      <translation>필터 지우기</translation>
+    </message>
+    <message>
+      <source>Columns</source>
+      <translation>열</translation>
+    </message>
+    <message>
+      <source>Sort ascending</source>
+      <translation>오름차순 정렬</translation>
+    </message>
+    <message>
+      <source>Sort descending</source>
+      <translation>내림차순 정렬</translation>
+    </message>
+    <message>
+      <source>Fit columns to their content</source>
+      <translation>열 너비를 내용에 맞추기</translation>
+    </message>
+    <message>
+      <source>Reset columns</source>
+      <translation>열 재설정</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/saving.py</name>
+    <message>
+      <source>Export</source>
+      <translation>내보내기</translation>
+    </message>
+    <message>
+      <source>{path} exists already. Replace it?</source>
+      <translation>{path} 파일이 이미 있습니다. 바꾸시겠습니까?</translation>
+    </message>
+    <message>
+      <source>Replace</source>
+      <translation>바꾸기</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
+      <source>Could not write {path}.
+{error}
+Choose another folder, or free some disk space.</source>
+      <translation>{path} 파일을 쓸 수 없습니다.
+{error}
+다른 폴더를 선택하거나 디스크 공간을 확보하세요.</translation>
+    </message>
+    <message>
+      <source>Reading the rows…</source>
+      <translation>행을 읽는 중…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/schema_dialogs.py</name>
+    <message>
+      <source>Use</source>
+      <comment>a schema</comment>
+      <translation>사용</translation>
+    </message>
+    <message>
+      <source>Message type</source>
+      <translation>메시지 타입</translation>
+    </message>
+    <message>
+      <source>An example of the schema's records appears here.</source>
+      <translation>스키마에 맞는 레코드 예시가 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Preview</source>
+      <translation>미리 보기</translation>
+    </message>
+    <message>
+      <source>The schema is valid {language}.</source>
+      <translation>올바른 {language} 스키마입니다.</translation>
+    </message>
+    <message>
+      <source>Schema file</source>
+      <translation>스키마 파일</translation>
+    </message>
+    <message>
+      <source>Schemas</source>
+      <translation>스키마</translation>
+    </message>
+    <message>
+      <source>File</source>
+      <translation>파일</translation>
+    </message>
+    <message>
+      <source>Read again</source>
+      <translation>다시 읽기</translation>
+    </message>
+    <message>
+      <source>Avro (.avsc), Protobuf (.proto or a descriptor set), or JSON Schema (.json).</source>
+      <translation>Avro(.avsc), Protobuf(.proto 또는 디스크립터 세트), JSON Schema(.json)를 사용할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Reading…</source>
+      <translation>읽는 중…</translation>
+    </message>
+    <message>
+      <source>Schema registry</source>
+      <translation>스키마 레지스트리</translation>
+    </message>
+    <message>
+      <source>For basic authentication</source>
+      <translation>기본 인증용</translation>
+    </message>
+    <message>
+      <source>Kept until the window closes</source>
+      <translation>창을 닫을 때까지만 보관</translation>
+    </message>
+    <message>
+      <source>For writing; its latest version is used</source>
+      <translation>쓰기용, 최신 버전 사용</translation>
+    </message>
+    <message>
+      <source>Address</source>
+      <translation>주소</translation>
+    </message>
+    <message>
+      <source>User</source>
+      <translation>사용자</translation>
+    </message>
+    <message>
+      <source>Password</source>
+      <translation>비밀번호</translation>
+    </message>
+    <message>
+      <source>Subject</source>
+      <comment>of a registry</comment>
+      <translation>서브젝트</translation>
+    </message>
+    <message>
+      <source>Connect</source>
+      <translation>연결</translation>
+    </message>
+    <message>
+      <source>Forget registry</source>
+      <translation>레지스트리 제거</translation>
+    </message>
+    <message>
+      <source>The registry serves all topics of this cluster. KafkaLab only reads from it.</source>
+      <translation>이 클러스터의 모든 토픽에 사용됩니다. KafkaLab은 레지스트리를 읽기만 합니다.</translation>
+    </message>
+    <message>
+      <source>Connecting…</source>
+      <translation>연결 중…</translation>
+    </message>
+    <message>
+      <source>Connected. Type the subject to write with.</source>
+      <translation>연결되었습니다. 쓰기에 사용할 서브젝트를 입력하세요.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Connected: {n} subjects.</source>
+      <translation>
+        <numerusform>연결됨: 서브젝트 {n}개.</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/state_diagram.py</name>
+    <message>
+      <source>State diagram: now {state}</source>
+      <translation>상태 다이어그램: 현재 {state}</translation>
+    </message>
+    <message>
+      <source>State diagram</source>
+      <translation>상태 다이어그램</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/table_menu.py</name>
+    <message>
+      <source>Copy table as</source>
+      <translation>표 복사</translation>
+    </message>
+    <message>
+      <source>Copy cell</source>
+      <translation>셀 복사</translation>
+    </message>
+    <message>
+      <source>Copy row as</source>
+      <translation>행 복사</translation>
+    </message>
+    <message>
+      <source>Text</source>
+      <translation>텍스트</translation>
+    </message>
+    <message>
+      <source>Export table…</source>
+      <translation>표 내보내기…</translation>
+    </message>
+    <message>
+      <source>Open row in a window</source>
+      <translation>행을 새 창에서 열기</translation>
+    </message>
+    <message>
+      <source>Show only rows with this value</source>
+      <translation>이 값이 있는 행만 표시</translation>
+    </message>
+    <message>
+      <source>Hide rows with this value</source>
+      <translation>이 값이 있는 행 숨기기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/traffic.py</name>
+    <message>
+      <source>Records per second</source>
+      <translation>초당 레코드</translation>
+    </message>
+    <message>
+      <source>rate</source>
+      <translation>속도</translation>
+    </message>
+    <message>
+      <source>Real clients over TCP: one producer with keys and a group of three consumers, on topic orders.</source>
+      <translation>TCP로 연결된 실제 클라이언트입니다. orders 토픽에 키를 쓰는 프로듀서 하나와 컨슈머 세 개의 그룹이 있습니다.</translation>
+    </message>
+    <message>
+      <source>{done} acknowledged · {failed} failed · {read} read</source>
+      <translation>확인됨 {done} · 실패 {failed} · 읽음 {read}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/work_dialog.py</name>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+  </context>
+</TS>

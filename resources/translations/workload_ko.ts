@@ -1,0 +1,267 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/workload/programs/presets.py</name>
+    <message>
+      <source>Keys choose partitions</source>
+      <translation>키가 파티션을 결정</translation>
+    </message>
+    <message>
+      <source>Each key always goes to the same partition. The two producers use different hashes, so they disagree on which.</source>
+      <translation>같은 키는 항상 같은 파티션으로 갑니다. 두 프로듀서는 해시가 달라 서로 다른 파티션을 고릅니다.</translation>
+    </message>
+    <message>
+      <source>Sticky batches</source>
+      <translation>스티키 배치</translation>
+    </message>
+    <message>
+      <source>Without keys, sticky fills one partition's batch at a time. scattered spreads the same records over smaller batches.</source>
+      <translation>키가 없을 때 sticky는 한 번에 한 파티션의 배치를 채웁니다. scattered는 같은 레코드를 더 작은 배치로 흩뜨립니다.</translation>
+    </message>
+    <message>
+      <source>An idle consumer</source>
+      <translation>유휴 컨슈머</translation>
+    </message>
+    <message>
+      <source>Four members share three partitions, so one is idle. It takes over when another stops, or 10 s after a crash.</source>
+      <translation>멤버 네 개가 파티션 세 개를 나누므로 하나는 유휴 상태입니다. 다른 멤버가 중지되면 바로, 강제 종료되면 10초 뒤에 이어받습니다.</translation>
+    </message>
+    <message>
+      <source>A buffer at risk</source>
+      <translation>유실될 수 있는 버퍼</translation>
+    </message>
+    <message>
+      <source>Records linger in the buffer for 5 s. Stop sends them first; Crash loses them. Pause a broker to see the buffer fill up.</source>
+      <translation>레코드가 버퍼에 5초간 머뭅니다. 중지하면 먼저 전송되고 강제 종료하면 유실됩니다. 브로커를 일시 정지하면 버퍼가 차오릅니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/workload/programs/process.py</name>
+    <message>
+      <source>The cluster did not answer, so the program ended without closing its client.</source>
+      <translation>클러스터가 응답하지 않아 클라이언트를 닫지 못한 채 프로그램이 종료되었습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/workload/programs/program.py</name>
+    <message>
+      <source>The program's process could not be started: {reason}</source>
+      <translation>프로그램의 프로세스를 시작하지 못했습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>The program's process has ended with status {status}.</source>
+      <translation>프로그램의 프로세스가 상태 {status}(으)로 종료되었습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/workload/programs/settings.py</name>
+    <message>
+      <source>While the buffer is full, the program waits.</source>
+      <translation>버퍼가 가득 찬 동안에는 프로그램이 기다립니다.</translation>
+    </message>
+    <message>
+      <source>Records per second</source>
+      <translation>초당 레코드</translation>
+    </message>
+    <message>
+      <source>Each value is JSON with the record's number, padded to this size.</source>
+      <translation>각 값은 레코드 번호가 담긴 JSON이며 이 크기까지 채워집니다.</translation>
+    </message>
+    <message>
+      <source>Bytes per value</source>
+      <translation>값 크기(바이트)</translation>
+    </message>
+    <message>
+      <source>The keys are used in turn. With 0, records have no key.</source>
+      <translation>키를 차례로 사용합니다. 0이면 레코드에 키가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Different keys</source>
+      <translation>키 개수</translation>
+    </message>
+    <message>
+      <source>All records go to this partition. With -1, the partitioner chooses.</source>
+      <translation>모든 레코드가 이 파티션으로 갑니다. -1이면 파티셔너가 고릅니다.</translation>
+    </message>
+    <message>
+      <source>Fixed partition</source>
+      <translation>고정 파티션</translation>
+    </message>
+    <message>
+      <source>The hash of the key: murmur2 as in Java, consistent (CRC32) as in librdkafka, fnv1a as in Sarama. random ignores keys.</source>
+      <translation>키의 해시입니다. murmur2는 Java, consistent(CRC32)는 librdkafka, fnv1a는 Sarama와 같습니다. random은 키를 무시합니다.</translation>
+    </message>
+    <message>
+      <source>How long records without a key stay with one partition. With 0, each goes to a random one.</source>
+      <translation>키 없는 레코드를 한 파티션으로 계속 보내는 시간입니다. 0이면 매번 무작위로 고릅니다.</translation>
+    </message>
+    <message>
+      <source>A batch is sent when it has this many bytes.</source>
+      <translation>배치가 이 바이트 수에 이르면 전송합니다.</translation>
+    </message>
+    <message>
+      <source>A batch that is not full is sent after this time.</source>
+      <translation>가득 차지 않은 배치는 이 시간이 지나면 전송합니다.</translation>
+    </message>
+    <message>
+      <source>Each batch is compressed as a whole.</source>
+      <translation>배치 단위로 압축합니다.</translation>
+    </message>
+    <message>
+      <source>The buffer for records that are not acknowledged yet, in KiB. Java calls it buffer.memory.</source>
+      <translation>아직 확인되지 않은 레코드의 버퍼(KiB)입니다. Java의 buffer.memory에 해당합니다.</translation>
+    </message>
+    <message>
+      <source>A write waits for all in-sync replicas, for the leader alone (1), or for nothing (0).</source>
+      <translation>쓰기는 동기화된 모든 복제본(all) 또는 리더만(1) 기다리거나, 기다리지 않습니다(0).</translation>
+    </message>
+    <message>
+      <source>Batches are numbered, so that a retry neither repeats nor reorders records.</source>
+      <translation>배치에 번호를 붙여 재시도해도 레코드가 중복되거나 순서가 바뀌지 않습니다.</translation>
+    </message>
+    <message>
+      <source>How often a batch is sent again after a passing error.</source>
+      <translation>일시적 오류 후 배치를 다시 전송하는 횟수입니다.</translation>
+    </message>
+    <message>
+      <source>How many requests may be unanswered on one connection.</source>
+      <translation>한 연결에서 응답을 기다릴 수 있는 요청 수입니다.</translation>
+    </message>
+    <message>
+      <source>A record fails if it is not acknowledged within this time.</source>
+      <translation>이 시간 안에 확인되지 않은 레코드는 실패합니다.</translation>
+    </message>
+    <message>
+      <source>Consumers with the same group id share the partitions.</source>
+      <translation>그룹 ID가 같은 컨슈머끼리 파티션을 나눕니다.</translation>
+    </message>
+    <message>
+      <source>With classic a member assigns the partitions; with consumer the coordinator does (KIP-848).</source>
+      <translation>classic에서는 멤버가, consumer에서는 코디네이터가 파티션을 할당합니다(KIP-848).</translation>
+    </message>
+    <message>
+      <source>With cooperative-sticky, members keep their other partitions during a rebalance.</source>
+      <translation>cooperative-sticky에서는 리밸런스 중에도 멤버가 나머지 파티션을 유지합니다.</translation>
+    </message>
+    <message>
+      <source>The assignor that the coordinator uses.</source>
+      <translation>코디네이터가 사용하는 할당 전략입니다.</translation>
+    </message>
+    <message>
+      <source>A crashed member keeps its partitions for this long.</source>
+      <translation>강제 종료된 멤버는 이 시간 동안 파티션을 유지합니다.</translation>
+    </message>
+    <message>
+      <source>A member learns of a rebalance with its next heartbeat.</source>
+      <translation>멤버는 다음 하트비트에서 리밸런스를 알게 됩니다.</translation>
+    </message>
+    <message>
+      <source>The time that the program spends on each record. A slow consumer builds up lag.</source>
+      <translation>레코드 하나를 처리하는 시간입니다. 느린 컨슈머에는 랙이 쌓입니다.</translation>
+    </message>
+    <message>
+      <source>Work per record (ms)</source>
+      <translation>레코드당 처리 시간(ms)</translation>
+    </message>
+    <message>
+      <source>read_committed skips aborted transactions and waits for open ones.</source>
+      <translation>read_committed는 중단된 트랜잭션을 건너뛰고 진행 중인 트랜잭션을 기다립니다.</translation>
+    </message>
+    <message>
+      <source>The broker holds back its response until it has this many bytes.</source>
+      <translation>브로커는 이 바이트 수가 모일 때까지 응답을 미룹니다.</translation>
+    </message>
+    <message>
+      <source>The longest wait for fetch.min.bytes. Java calls it fetch.max.wait.ms.</source>
+      <translation>fetch.min.bytes를 기다리는 최대 시간입니다. Java의 fetch.max.wait.ms에 해당합니다.</translation>
+    </message>
+    <message>
+      <source>The most bytes in one response. The first batch is returned even if it is larger.</source>
+      <translation>응답 하나의 최대 바이트 수입니다. 첫 배치는 더 커도 반환됩니다.</translation>
+    </message>
+    <message>
+      <source>The most bytes of one partition in one response.</source>
+      <translation>응답 하나에 담기는 파티션당 최대 바이트 수입니다.</translation>
+    </message>
+    <message>
+      <source>Fetching pauses while this many KiB wait for the program.</source>
+      <translation>처리를 기다리는 데이터가 이 크기(KiB)에 이르면 페치를 멈춥니다.</translation>
+    </message>
+    <message>
+      <source>With false, the program commits each time it has handled the records of a poll.</source>
+      <translation>false이면 poll로 받은 레코드를 처리할 때마다 프로그램이 커밋합니다.</translation>
+    </message>
+    <message>
+      <source>After a crash, the records since the last commit are read again.</source>
+      <translation>강제 종료되면 마지막 커밋 이후의 레코드를 다시 읽습니다.</translation>
+    </message>
+    <message>
+      <source>Where reading begins if the group has no valid offset.</source>
+      <translation>그룹에 유효한 오프셋이 없을 때 읽기 시작하는 위치입니다.</translation>
+    </message>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Batches and buffer</source>
+      <translation>배치와 버퍼</translation>
+    </message>
+    <message>
+      <source>Choice of partition</source>
+      <translation>파티션 선택</translation>
+    </message>
+    <message>
+      <source>Delivery</source>
+      <translation>전달</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Fetching</source>
+      <translation>페치</translation>
+    </message>
+    <message>
+      <source>Handling</source>
+      <translation>처리</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/workload/programs/spec.py</name>
+    <message>
+      <source>Enter up to 249 Latin letters, digits, dots, hyphens and underscores.</source>
+      <translation>영문자, 숫자, 마침표, 하이픈, 밑줄로 249자까지 입력하세요.</translation>
+    </message>
+    <message>
+      <source>Enter a whole number from {low} to {high}.</source>
+      <translation>{low}부터 {high}까지의 정수를 입력하세요.</translation>
+    </message>
+    <message>
+      <source>Choose one of {choices}.</source>
+      <translation>{choices} 중 하나를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Enter a name of up to 249 printable characters.</source>
+      <translation>표시 가능한 문자로 249자 이내의 이름을 입력하세요.</translation>
+    </message>
+    <message>
+      <source>Idempotence needs {condition}. Change this, or set enable.idempotence to false.</source>
+      <translation>멱등성에는 {condition} 조건이 필요합니다. 이 값을 바꾸거나 enable.idempotence를 false로 설정하세요.</translation>
+    </message>
+    <message>
+      <source>Not even one value fits. Enlarge the buffer, or make the values smaller.</source>
+      <translation>값 하나도 들어가지 않습니다. 버퍼를 늘리거나 값을 줄이세요.</translation>
+    </message>
+    <message>
+      <source>Enter less than {setting}, which is {value}.</source>
+      <translation>{setting}({value})보다 작은 값을 입력하세요.</translation>
+    </message>
+  </context>
+</TS>
