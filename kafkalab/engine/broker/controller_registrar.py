@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import SUPPORTED_FEATURES
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE
 from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
@@ -47,13 +47,12 @@ class ControllerRegistrar:
         self._incarnation_id = incarnation_id
         self._listeners = listeners
         self._protocol = protocol
-        self._clock = clock
         self._channel = channel
         self._is_registered = False
         self._is_under_way = False
         self._is_closed = False
         self._failures = 0
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Register if the image does not contain this incarnation. This is possible once the metadata.version is known."""
@@ -61,11 +60,10 @@ class ControllerRegistrar:
             return  # The response to the registration may arrive before its record.
         registered = image.controllers.get(self._node_id)
         self._is_registered = registered is not None and registered.incarnation_id == self._incarnation_id
-        if image.features.get(METADATA_VERSION_FEATURE, 0) >= CONTROLLERS_REGISTER_SINCE and self._timer is None:
+        if image.features.get(METADATA_VERSION_FEATURE, 0) >= CONTROLLERS_REGISTER_SINCE and not self._timer.is_set:
             self._register()
 
     def _register(self) -> None:
-        self._timer = None
         if self._is_registered or self._is_under_way or self._is_closed:
             return
         self._is_under_way = True
@@ -95,11 +93,9 @@ class ControllerRegistrar:
             log.warning("controller %d: its registration was answered with %s", self._node_id, Errors.name_of(response.error_code))
         delay_ms = min(RETRY_BACKOFF_MS * 2**self._failures, RETRY_BACKOFF_MAX_MS)
         self._failures = min(self._failures + 1, 20)
-        self._timer = self._clock.call_later(delay_ms, self._register)
+        self._timer.set(delay_ms, self._register)
 
     def close(self) -> None:
         """Stop registering."""
         self._is_closed = True
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()

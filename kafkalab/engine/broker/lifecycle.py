@@ -18,7 +18,7 @@ from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE, METADATA_VERSION_FEATURE, SUPPORTED_FEATURES
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock, Timer
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.security.protocols import protocol_of
@@ -111,8 +111,8 @@ class BrokerLifecycle:
         session_ms = config.get_int("broker.session.timeout.ms")
         # If a controller disappears, there must be time left in the session to reach another one (KAFKA-14392).
         self._answer_within_ms = session_ms / 2
-        self._timer: Timer | None = None
-        self._silence_timer: Timer | None = None
+        self._timer = Alarm(clock)
+        self._silence_timer = Alarm(clock)
         # One for each directory failure: the deadline for reporting it to the controller.
         self._told_timers: list[Timer] = []
         self._told_offline: set[uuid.UUID] = set()
@@ -260,9 +260,7 @@ class BrokerLifecycle:
         self._on_running()
 
     def _schedule(self, delay_ms: float) -> None:
-        if self._timer is not None:
-            self._timer.cancel()
-        self._timer = self._clock.call_later(delay_ms, self._heartbeat)
+        self._timer.set(delay_ms, self._heartbeat)
 
     def _heartbeat(self) -> None:
         if self.state not in (BrokerState.RECOVERY, BrokerState.RUNNING, BrokerState.PENDING_CONTROLLED_SHUTDOWN):
@@ -348,9 +346,7 @@ class BrokerLifecycle:
         self._heartbeat()
 
     def _await_word(self) -> None:
-        if self._silence_timer is not None:
-            self._silence_timer.cancel()
-        self._silence_timer = self._clock.call_later(SHUTDOWN_SILENCE_MS, self._stopped)
+        self._silence_timer.set(SHUTDOWN_SILENCE_MS, self._stopped)
 
     def _stopped(self) -> None:
         self.close()
@@ -361,10 +357,10 @@ class BrokerLifecycle:
     def close(self) -> None:
         """Stop sending heartbeats."""
         self.state = BrokerState.SHUTTING_DOWN
-        for timer in (self._timer, self._silence_timer, *self._told_timers):
-            if timer is not None:
-                timer.cancel()
-        self._timer = self._silence_timer = None
+        self._timer.cancel()
+        self._silence_timer.cancel()
+        for timer in self._told_timers:
+            timer.cancel()
         self._told_timers.clear()
 
 

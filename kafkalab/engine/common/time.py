@@ -32,6 +32,31 @@ class Clock(Protocol):
         """Run the callback once after the delay, in the thread of the clock's owner."""
 
 
+class Alarm:
+    """At most one pending callback: a new one replaces it."""
+
+    __slots__ = ("_clock", "_timer", "is_set")
+
+    def __init__(self, clock: Clock) -> None:
+        self._clock = clock
+        self._timer: Timer | None = None
+        self.is_set = False
+        """False again when the callback begins, so the callback can set the next one."""
+
+    def set(self, delay_ms: float, callback: Callable[[], None]) -> None:
+        def ring() -> None:
+            self._timer, self.is_set = None, False
+            callback()
+
+        self.cancel()
+        self._timer, self.is_set = self._clock.call_later(delay_ms, ring), True
+
+    def cancel(self) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+            self._timer, self.is_set = None, False
+
+
 class _ManualTimer:
     __slots__ = ("callback",)
 

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Final, Protocol
 
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataDelta, MetadataImage
 from kafkalab.engine.metadata.image_writer import image_records
 from kafkalab.engine.metadata.loader import MetadataLoader
@@ -66,7 +66,7 @@ class SnapshotGenerator:
         self._partition_changes = 0
         self._partition_changed_ms = self._last_ms
         self._writer: SnapshotWriter | None = None
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
 
     @property
     def is_writing(self) -> bool:
@@ -82,9 +82,7 @@ class SnapshotGenerator:
 
     def abandon(self) -> None:
         """Stop writing, and leave the files as they are."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
         self._writer = None
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
@@ -130,12 +128,11 @@ class SnapshotGenerator:
             self._later(image_records(frozen), frozen.features[METADATA_VERSION_FEATURE])
 
     def _later(self, records: Iterator[MetadataRecord], metadata_version: int) -> None:
-        self._timer = self._clock.call_later(0.0, lambda: self._write_some(records, metadata_version))
+        self._timer.set(0.0, lambda: self._write_some(records, metadata_version))
 
     def _write_some(self, records: Iterator[MetadataRecord], metadata_version: int) -> None:
         writer = self._writer
         assert writer is not None, "the timer runs only while a snapshot is written"
-        self._timer = None
         if not writer.file.is_open:
             # A newer snapshot was fetched from the leader meanwhile.
             self._writer = None

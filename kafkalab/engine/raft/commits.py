@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.raft.listener import RaftListener
 from kafkalab.engine.raft.metadata_log import committed_batches
 from kafkalab.engine.raft.snapshot_records import CorruptMetadataSnapshot, SnapshotReader
@@ -44,7 +44,6 @@ class CommitFeed:
         self._on_fatal = on_fatal
         self._log = log
         self._listener = listener
-        self._clock = clock
         self._is_running = False
         self._is_stopped = False
         self._has_begun = False
@@ -53,7 +52,7 @@ class CommitFeed:
         # A snapshot that the listener has applied in part, and the iterator that applies the rest.
         self._loading: tuple[SnapshotReader, Iterator[int]] | None = None
         # Set while another turn is scheduled.
-        self._next_turn: Timer | None = None
+        self._next_turn = Alarm(clock)
         self.next_offset = 0
         """All records before this offset have been delivered."""
 
@@ -66,25 +65,22 @@ class CommitFeed:
         """More is committed. If a turn is running or scheduled, it will deliver the new records too."""
         assert high_watermark >= self._high_watermark, "what is committed stays committed"
         self._high_watermark = high_watermark
-        if not self._is_running and self._next_turn is None:
+        if not self._is_running and not self._next_turn.is_set:
             self._take_turn()
 
     def stop(self) -> None:
         """Stop delivering; a partly applied snapshot is dropped."""
         self._is_stopped = True
         self._loading = None
-        if self._next_turn is not None:
-            self._next_turn.cancel()
-            self._next_turn = None
+        self._next_turn.cancel()
 
     def _take_turn(self) -> None:
-        self._next_turn = None
         self._is_running = True
         records = 0
         try:
             while not self._is_stopped and self.next_offset < self._high_watermark:
                 if records >= RECORDS_PER_TURN_MAX:
-                    self._next_turn = self._clock.call_later(0.0, self._take_turn)
+                    self._next_turn.set(0.0, self._take_turn)
                     break
                 records += self._deliver_some()
         finally:

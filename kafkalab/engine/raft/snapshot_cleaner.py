@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.raft.snapshot_records import CorruptMetadataSnapshot, SnapshotReader
 from kafkalab.engine.raft.snapshot_store import SnapshotId
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
@@ -30,18 +30,16 @@ class SnapshotCleaner:
         self._clock = clock
         self._retention_bytes = retention_bytes
         self._retention_ms = retention_ms
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
 
     def start(self) -> None:
         """Start the timer."""
         if self._log.snapshots is not None:
-            self._timer = self._clock.call_later(CLEAN_INTERVAL_MS, self._check)
+            self._timer.set(CLEAN_INTERVAL_MS, self._check)
 
     def stop(self) -> None:
         """Stop the timer."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
 
     def _check(self) -> None:
         self.start()

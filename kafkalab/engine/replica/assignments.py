@@ -14,10 +14,10 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import ZERO_UUID
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
-    from kafkalab.engine.common.time import Clock, Timer
     from kafkalab.engine.protocol.messages import AssignReplicasToDirsRequest, AssignReplicasToDirsResponse
     from kafkalab.engine.replica.controller_sender import ControllerSender
 
@@ -47,12 +47,11 @@ class DirectoryAssignments:
 
     def __init__(self, *, node_id: int, clock: Clock, channel: ControllerSender, broker_epoch: Callable[[], int]) -> None:
         self._node_id = node_id
-        self._clock = clock
         self._channel = channel
         self._broker_epoch = broker_epoch
         self._waiting: dict[Replica, _Assignment] = {}
         self._in_flight: dict[Replica, _Assignment] = {}
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         self._is_closed = False
 
     def report(self, replica: Replica, directory: uuid.UUID, on_recorded: Callable[[], None] | None = None) -> None:
@@ -64,8 +63,8 @@ class DirectoryAssignments:
         if on_recorded is None and under_way is not None and under_way.directory == directory and replica not in self._waiting:
             return
         self._waiting[replica] = _Assignment(directory, on_recorded)
-        if not self._in_flight and self._timer is None:
-            self._arm(0.0)
+        if not self._in_flight and not self._timer.is_set:
+            self._timer.set(0.0, self._send)
 
     def forget(self, replica: Replica) -> None:
         """Drop the report about a replica."""
@@ -75,15 +74,9 @@ class DirectoryAssignments:
     def close(self) -> None:
         """Send no more requests and ignore responses."""
         self._is_closed = True
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
-
-    def _arm(self, delay_ms: float) -> None:
-        self._timer = self._clock.call_later(delay_ms, self._send)
+        self._timer.cancel()
 
     def _send(self) -> None:
-        self._timer = None
         if self._is_closed or not self._waiting:
             return
         batch = dict(islice(self._waiting.items(), ASSIGNMENTS_PER_REQUEST_MAX))
@@ -131,5 +124,5 @@ class DirectoryAssignments:
         for assignment in recorded:
             if assignment.on_recorded is not None:
                 assignment.on_recorded()
-        if self._waiting and self._timer is None and not self._in_flight:
-            self._arm(RETRY_BACKOFF_MS if batch else 0.0)
+        if self._waiting and not self._timer.is_set and not self._in_flight:
+            self._timer.set(RETRY_BACKOFF_MS if batch else 0.0, self._send)

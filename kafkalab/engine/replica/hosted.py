@@ -14,6 +14,7 @@ from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE, METADATA_VERSION_FEATURE
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.metadata.image import CONFIG_TOPIC, MetadataDelta, MetadataImage
@@ -31,7 +32,6 @@ if TYPE_CHECKING:
     import uuid
     from pathlib import Path
 
-    from kafkalab.engine.common.time import Clock, Timer
     from kafkalab.engine.log.manager.manager import LogManager
     from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
     from kafkalab.engine.replica.high_watermarks import HighWatermarkCheckpoint
@@ -113,7 +113,7 @@ class HostedReplicas:
         self._reopening = Reopening(clock, self._reopen)
         # Replicas that the metadata assigns to this broker and whose logs are not open yet.
         self._unopened: dict[tuple[uuid.UUID, int], None] = {}
-        self._next_turn: Timer | None = None
+        self._next_turn = Alarm(clock)
         self.on_opened: Callable[[], None] | None = None
         """Called when all assigned replicas are open."""
         self._listeners: list[LeadershipListener] = []
@@ -133,9 +133,7 @@ class HostedReplicas:
     def close(self) -> None:
         """Open no more replicas."""
         self._reopening.close()
-        if self._next_turn is not None:
-            self._next_turn.cancel()
-            self._next_turn = None
+        self._next_turn.cancel()
 
     def stop(self) -> None:
         """Close all partitions. Requests are answered with NOT_LEADER_OR_FOLLOWER from now on."""
@@ -201,11 +199,10 @@ class HostedReplicas:
             registration = None if topic is None else topic.partitions.get(index)
             if topic is not None and registration is not None and self.node_id in registration.replicas:
                 self._place_replica(topic, index, registration, self._clock.now_ms(), led, [])
-        if self._unopened and self._next_turn is None:
-            self._next_turn = self._clock.call_later(0.0, self._take_turn)
+        if self._unopened and not self._next_turn.is_set:
+            self._next_turn.set(0.0, self._take_turn)
 
     def _take_turn(self) -> None:
-        self._next_turn = None
         led: list[HostedPartition] = []
         self._open_some(led)
         self._tell_listeners(led, ())

@@ -13,10 +13,10 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import ZERO_UUID
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
-    from kafkalab.engine.common.time import Clock, Timer
     from kafkalab.engine.protocol.messages import AlterPartitionRequest, AlterPartitionResponse
     from kafkalab.engine.replica.controller_sender import ControllerSender
     from kafkalab.engine.replica.isr import IsrProposal
@@ -52,28 +52,22 @@ class IsrChanges:
         self._broker_epoch = broker_epoch
         self._waiting: dict[HostedPartition, IsrProposal] = {}
         self._in_flight: dict[HostedPartition, IsrProposal] = {}
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         self._is_closed = False
 
     def propose(self, partition: HostedPartition, proposal: IsrProposal) -> None:
         """Send a proposal with the next request."""
         self._waiting[partition] = proposal
         # Sent in the next turn of the event loop, together with what else is proposed in this one.
-        if not self._in_flight and self._timer is None:
-            self._arm(0.0)
+        if not self._in_flight and not self._timer.is_set:
+            self._timer.set(0.0, self._send)
 
     def close(self) -> None:
         """Send no more requests and ignore responses."""
         self._is_closed = True
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
-
-    def _arm(self, delay_ms: float) -> None:
-        self._timer = self._clock.call_later(delay_ms, self._send)
+        self._timer.cancel()
 
     def _send(self) -> None:
-        self._timer = None
         if self._is_closed:
             return
         # Without the proposals that their partitions have dropped meanwhile.
@@ -133,5 +127,5 @@ class IsrChanges:
         for partition, proposal in again.items():
             if partition.isr.pending is proposal:
                 self._waiting.setdefault(partition, proposal)
-        if self._waiting and self._timer is None:
-            self._arm(RETRY_BACKOFF_MS if again else 0.0)
+        if self._waiting and not self._timer.is_set:
+            self._timer.set(RETRY_BACKOFF_MS if again else 0.0, self._send)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from types import MappingProxyType
 from typing import TYPE_CHECKING
 
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.replica.record_counts import RecordCounts
 from kafkalab.engine.telemetry.levels import (
     SEGMENTS_INTERVAL_MS,
@@ -21,7 +22,6 @@ from kafkalab.engine.telemetry.levels import (
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from kafkalab.engine.common.time import Clock, Timer
     from kafkalab.engine.log.partition.log import Log
     from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.telemetry.hub import TelemetrySink
@@ -35,9 +35,9 @@ class ReplicaLevels:
         self._clock = clock
         self._sink = sink
         self._changed: list[HostedPartition] = []
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         self._segments_changed: dict[HostedPartition, None] = {}
-        self._segments_timer: Timer | None = None
+        self._segments_timer = Alarm(clock)
         self._counts = RecordCounts()
 
     def mark(self, partition: HostedPartition) -> None:
@@ -46,19 +46,13 @@ class ReplicaLevels:
             return
         partition.is_changed = True
         self._changed.append(partition)
-        if self._timer is None and self._sink.keeps_levels:
-            self._timer = self._clock.call_later(until_sample_ms(self._clock.now_ms()), self._sample)
-
-    def _sample(self) -> None:
-        self._timer = None
-        self._tell_offsets()
+        if not self._timer.is_set and self._sink.keeps_levels:
+            self._timer.set(until_sample_ms(self._clock.now_ms()), self._tell_offsets)
 
     def _tell_offsets(self) -> None:
         changed, self._changed = self._changed, []
-        if self._segments_timer is None and changed:
-            self._segments_timer = self._clock.call_later(
-                until_sample_ms(self._clock.now_ms(), SEGMENTS_INTERVAL_MS), self._sample_segments
-            )
+        if not self._segments_timer.is_set and changed:
+            self._segments_timer.set(until_sample_ms(self._clock.now_ms(), SEGMENTS_INTERVAL_MS), self._sample_segments)
         for partition in changed:
             partition.is_changed = False
             self._segments_changed[partition] = None
@@ -83,7 +77,7 @@ class ReplicaLevels:
     def _sample_segments(self) -> None:
         # Offsets and segments must be of the same time, because the active segment ends at the log end offset.
         self._tell_offsets()
-        self._segments_timer = None
+        self._segments_timer.cancel()
         changed, self._segments_changed = self._segments_changed, {}
         self._counts.begin_sample()
         for partition in changed:
@@ -108,12 +102,8 @@ class ReplicaLevels:
 
     def close(self) -> None:
         """Cancel the timers."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
-        if self._segments_timer is not None:
-            self._segments_timer.cancel()
-            self._segments_timer = None
+        self._timer.cancel()
+        self._segments_timer.cancel()
 
 
 def segments_level(log: Log, empty: Mapping[int, int] | None = MappingProxyType({})) -> SegmentsLevel:

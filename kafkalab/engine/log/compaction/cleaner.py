@@ -18,7 +18,7 @@ from typing import Final, Self
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.log.compaction.cleanable import LogToClean, log_to_clean
 from kafkalab.engine.log.compaction.cleaner_pace import CleanerPace
 from kafkalab.engine.log.compaction.cleaning import READ_BYTES, Cleaning, CleaningAborted, SyncFiles
@@ -88,7 +88,7 @@ class LogCleaner:
         self._seen_activity = -1
         self._cleaning: Cleaning | None = None
         self._steps: Iterator[int | SyncFiles] = iter(())
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         self._began_ms = 0.0
         self._pace = CleanerPace()
         # Counts compactions, so that the callback of a sync is ignored when its compaction was aborted.
@@ -110,20 +110,16 @@ class LogCleaner:
         self._last_stable_offset = last_stable_offset
         self._delete_old = delete_old
         self._activity = activity
-        self._later(self.config.backoff_ms, self._look_for_work)
+        self._timer.set(self.config.backoff_ms, self._look_for_work)
 
     def stop(self) -> None:
         """Abort the running compaction and remove its files."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
         self._abort()
 
     def abandon(self) -> None:
         """Stop as a killed process does, and leave the files."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
         self._cleaning = None
         self._steps = iter(())
         self._run += 1
@@ -137,7 +133,7 @@ class LogCleaner:
         """A log must not change any more: abort its compaction."""
         if self._cleaning is not None and self._cleaning.log.topic_partition == tp:
             self._abort()
-            self._later(0.0, self._look_for_work)
+            self._timer.set(0.0, self._look_for_work)
 
     @property
     def is_cleaning(self) -> TopicPartition | None:
@@ -146,13 +142,7 @@ class LogCleaner:
 
     # --- selection -------------------------------------------------------------------------------------
 
-    def _later(self, delay_ms: float, action: Callable[[], None]) -> None:
-        if self._timer is not None:
-            self._timer.cancel()
-        self._timer = self._clock.call_later(delay_ms, action)
-
     def _look_for_work(self) -> None:
-        self._timer = None
         dirtiest = self._dirtiest() if self.config.enabled else None
         if self.config.enabled:
             for log in [log for tp, log in self._logs.items() if self._may_touch(tp, log)]:
@@ -161,7 +151,7 @@ class LogCleaner:
                     with contextlib.suppress(ApiError):
                         self._delete_old(log)
         if dirtiest is None:
-            self._later(self.config.backoff_ms, self._look_for_work)
+            self._timer.set(self.config.backoff_ms, self._look_for_work)
             return
         log = dirtiest.log
         _log.debug(
@@ -181,7 +171,7 @@ class LogCleaner:
         self._run += 1
         self._began_ms = self._clock.now_ms()
         self._pace.begin(self._began_ms)
-        self._later(0.0, self._work)
+        self._timer.set(0.0, self._work)
 
     def _may_touch(self, tp: TopicPartition, log: Log) -> bool:
         return log.config.compacted and tp not in self.uncleanable and tp not in self._moving
@@ -208,7 +198,6 @@ class LogCleaner:
 
     def _work(self) -> None:
         """Take steps until the slice is over, the work is done, or files must be synced."""
-        self._timer = None
         cleaning = self._cleaning
         if cleaning is None:
             return
@@ -255,7 +244,7 @@ class LogCleaner:
             bytes_per_second=self.config.io_max_bytes_per_second,
             is_busy=is_busy,
         )
-        self._later(pause_ms, self._work)
+        self._timer.set(pause_ms, self._work)
 
     def _wait_for(self, step: SyncFiles) -> None:
         run = self._run
@@ -267,7 +256,7 @@ class LogCleaner:
                 self._disk_failed(self._cleaning.log, error)
                 self._finish()
             else:
-                self._later(0.0, self._work)
+                self._timer.set(0.0, self._work)
 
         self._storage.sync_later(step.files, (step.directory,), synced)
 
@@ -281,12 +270,12 @@ class LogCleaner:
         if self.on_compacted is not None:
             self.on_compacted(log, stats)
         # There may be more dirty logs, and old segments to delete.
-        self._later(0.0, self._look_for_work)
+        self._timer.set(0.0, self._look_for_work)
 
     def _finish(self) -> None:
         """The compaction was aborted or failed: look for work again after the backoff."""
         self._abort()
-        self._later(self.config.backoff_ms, self._look_for_work)
+        self._timer.set(self.config.backoff_ms, self._look_for_work)
 
     def _abort(self) -> None:
         self._run += 1

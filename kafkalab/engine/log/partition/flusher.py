@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Protocol
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.log.config import LONG_MAX, LogConfig
 from kafkalab.engine.log.disk.storage import Storage
 from kafkalab.engine.log.partition.epoch_file import LeaderEpochFile
@@ -86,7 +86,7 @@ class LogFlusher:
         self._failed = failed
         self._names_synced = 0
         self._flushed_at_ms = clock.now_ms()
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         # Segments that are being synced, with the value of ``truncations`` at the beginning.
         self._syncing: dict[Segment, int] = {}
         self.is_closed = False
@@ -136,11 +136,10 @@ class LogFlusher:
     def flush_in_time(self) -> None:
         """Flush within ``flush.ms``, after an append."""
         flush_ms = self._log.config.flush_ms
-        if flush_ms != LONG_MAX and self._timer is None:
-            self._timer = self._clock.call_later(flush_ms, self._flush_now)
+        if flush_ms != LONG_MAX and not self._timer.is_set:
+            self._timer.set(flush_ms, self._flush_now)
 
     def _flush_now(self) -> None:
-        self._timer = None
         self.flush(_ignore)
 
     def maybe_flush(self) -> None:
@@ -201,9 +200,7 @@ class LogFlusher:
     def abandon(self) -> None:
         """The log is closed: ignore the results of running syncs."""
         self.is_closed = True
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
 
 
 def _ignore(_refusal: ApiError | None) -> None:

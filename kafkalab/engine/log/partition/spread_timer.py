@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from zlib import crc32
 
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 
 
 class SpreadTimer:
@@ -19,24 +19,15 @@ class SpreadTimer:
     __slots__ = ("_clock", "_delay_ms", "_spread_ms", "_timer")
 
     def __init__(self, clock: Clock, *, delay_ms: int, spread_ms: int) -> None:
-        self._clock = clock
         self._delay_ms = delay_ms
         self._spread_ms = spread_ms
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
 
     def start(self, log_name: str, action: Callable[[], None]) -> None:
         """Call ``action`` later. Does nothing while the timer runs."""
-        if self._timer is not None:
-            return
-
-        def act() -> None:
-            self._timer = None
-            action()
-
-        self._timer = self._clock.call_later(self._delay_ms + crc32(log_name.encode()) % self._spread_ms, act)
+        if not self._timer.is_set:
+            self._timer.set(self._delay_ms + crc32(log_name.encode()) % self._spread_ms, action)
 
     def cancel(self) -> None:
         """Stop the timer if it runs."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
