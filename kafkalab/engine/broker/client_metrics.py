@@ -13,6 +13,7 @@ import logging
 import uuid
 from collections import OrderedDict
 from collections.abc import Mapping
+from dataclasses import dataclass
 from functools import partial
 from math import inf
 from typing import TYPE_CHECKING, Final
@@ -49,34 +50,21 @@ _ASKS_AT_ONCE: Final = frozenset({Errors.UNKNOWN_SUBSCRIPTION_ID, Errors.UNSUPPO
 """After these errors a client need not wait before it asks for its subscription."""
 
 
+@dataclass(slots=True, eq=False)
 class _Instance:
     """A client instance with its current subscription."""
 
-    __slots__ = (
-        "client",
-        "expires_at_ms",
-        "interval_ms",
-        "is_terminating",
-        "last_asked_ms",
-        "last_error",
-        "last_pushed_ms",
-        "metrics",
-        "subscription_id",
-        "version",
-    )
-
-    def __init__(self, client: Mapping[str, str], version: int, metrics: tuple[str, ...], interval_ms: int, subscription_id: int) -> None:
-        self.client = client
-        """Its properties, by the names that ``match`` uses."""
-        self.version = version
-        self.metrics = metrics
-        self.interval_ms = interval_ms
-        self.subscription_id = subscription_id
-        self.last_asked_ms = -inf
-        self.last_pushed_ms = -inf
-        self.last_error = Errors.NONE
-        self.is_terminating = False
-        self.expires_at_ms = inf
+    client: Mapping[str, str]
+    """Its properties, by the names that ``match`` uses."""
+    version: int
+    metrics: tuple[str, ...]
+    interval_ms: int
+    subscription_id: int
+    last_asked_ms: float = -inf
+    last_pushed_ms: float = -inf
+    last_error: Errors = Errors.NONE
+    is_terminating: bool = False
+    expires_at_ms: float = inf
 
     def may_ask(self, now_ms: float) -> bool:
         """Whether the interval since the last request is over; if so, the request is noted."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import uuid
+from dataclasses import dataclass, field
 
 from kafkalab.engine.common.ids import TopicIdPartition
 from kafkalab.engine.metadata.registrations import (
@@ -15,6 +16,7 @@ from kafkalab.engine.metadata.registrations import (
 )
 
 
+@dataclass(slots=True, eq=False)
 class MetadataDelta:
     """What a sequence of replayed records changed, with the previous values.
 
@@ -22,37 +24,21 @@ class MetadataDelta:
     that was created and deleted within the sequence is in no attribute.
     """
 
-    __slots__ = (
-        "changed_acls",
-        "changed_brokers",
-        "changed_configs",
-        "changed_controllers",
-        "changed_features",
-        "changed_partitions",
-        "changed_quotas",
-        "changed_scram_credentials",
-        "changed_tokens",
-        "created_topics",
-        "deleted_topics",
-        "producer_ids_changed",
-    )
-
-    def __init__(self) -> None:
-        self.created_topics: dict[uuid.UUID, TopicImage] = {}
-        self.deleted_topics: dict[uuid.UUID, TopicImage] = {}
-        """The deleted topics with their last partitions."""
-        self.changed_partitions: dict[TopicIdPartition, PartitionRegistration | None] = {}
-        """The previous values; None for a new partition."""
-        self.changed_brokers: dict[int, BrokerRegistration | None] = {}
-        """The previous values; None for a new broker."""
-        self.changed_controllers: set[int] = set()
-        self.changed_configs: set[ConfigResource] = set()
-        self.changed_features: set[str] = set()
-        self.changed_quotas: set[QuotaEntityKey] = set()
-        self.changed_acls: set[uuid.UUID] = set()
-        self.changed_scram_credentials: set[ScramKey] = set()
-        self.changed_tokens: set[str] = set()
-        self.producer_ids_changed = False
+    created_topics: dict[uuid.UUID, TopicImage] = field(default_factory=dict)
+    deleted_topics: dict[uuid.UUID, TopicImage] = field(default_factory=dict)
+    """The deleted topics with their last partitions."""
+    changed_partitions: dict[TopicIdPartition, PartitionRegistration | None] = field(default_factory=dict)
+    """The previous values; None for a new partition."""
+    changed_brokers: dict[int, BrokerRegistration | None] = field(default_factory=dict)
+    """The previous values; None for a new broker."""
+    changed_controllers: set[int] = field(default_factory=set)
+    changed_configs: set[ConfigResource] = field(default_factory=set)
+    changed_features: set[str] = field(default_factory=set)
+    changed_quotas: set[QuotaEntityKey] = field(default_factory=set)
+    changed_acls: set[uuid.UUID] = field(default_factory=set)
+    changed_scram_credentials: set[ScramKey] = field(default_factory=set)
+    changed_tokens: set[str] = field(default_factory=set)
+    producer_ids_changed: bool = False
 
     @property
     def is_empty(self) -> bool:

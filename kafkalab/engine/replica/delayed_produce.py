@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors
@@ -16,32 +17,22 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.time import Timer
 
 
+@dataclass(slots=True, eq=False)
 class ProduceResult:
     """The result for one partition of a produce request."""
 
-    __slots__ = ("append_time_ms", "base_offset", "error", "log_start_offset", "message", "operation", "record_errors", "required_offset")
-
-    def __init__(
-        self,
-        error: int = 0,
-        base_offset: int = -1,
-        append_time_ms: int = -1,
-        log_start_offset: int = -1,
-        message: str | None = None,
-        record_errors: Sequence[tuple[int, str]] = (),
-    ) -> None:
-        self.error = error
-        self.base_offset = base_offset
-        self.append_time_ms = append_time_ms
-        """The log append time, -1 if the records keep their own timestamps."""
-        self.log_start_offset = log_start_offset
-        self.message = message
-        self.record_errors = record_errors
-        """The invalid records: index in the batch and message."""
-        self.required_offset = -1
-        """The high watermark that acks=all waits for."""
-        self.operation: DelayedProduce | None = None
-        """Set while the result is open."""
+    error: int = 0
+    base_offset: int = -1
+    append_time_ms: int = -1
+    """The log append time, -1 if the records keep their own timestamps."""
+    log_start_offset: int = -1
+    message: str | None = None
+    record_errors: Sequence[tuple[int, str]] = ()
+    """The invalid records: index in the batch and message."""
+    required_offset: int = -1
+    """The high watermark that acks=all waits for."""
+    operation: DelayedProduce | None = None
+    """Set while the result is open."""
 
 
 class DelayedProduce:

@@ -7,6 +7,7 @@ to it still (KIP-497). So nothing is acknowledged that would be lost with either
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.replica.remote import NEVER_FETCHED, UNKNOWN_BROKER_EPOCH, RemoteReplica
@@ -15,21 +16,17 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.registered_brokers import RegisteredBrokers
 
 
+@dataclass(slots=True, eq=False)
 class IsrProposal:
     """An ISR that was proposed to the controller and has not been decided on."""
 
-    __slots__ = ("broker_epochs", "isr", "joining", "leader_epoch", "partition_epoch")
-
-    def __init__(
-        self, isr: tuple[int, ...], broker_epochs: tuple[int, ...], joining: int | None, leader_epoch: int, partition_epoch: int
-    ) -> None:
-        self.isr = isr
-        self.broker_epochs = broker_epochs
-        """Parallel to the ISR; -1 where the replica's epoch is not known."""
-        self.joining = joining
-        """The broker that is to join; None if members are to leave."""
-        self.leader_epoch = leader_epoch
-        self.partition_epoch = partition_epoch
+    isr: tuple[int, ...]
+    broker_epochs: tuple[int, ...]
+    """Parallel to the ISR; -1 where the replica's epoch is not known."""
+    joining: int | None
+    """The broker that is to join; None if members are to leave."""
+    leader_epoch: int
+    partition_epoch: int
 
 
 class Isr:

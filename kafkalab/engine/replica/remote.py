@@ -7,6 +7,7 @@ previous fetch, if it now fetches from where the leader's log ended then (KAFKA-
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
@@ -19,34 +20,22 @@ NEVER_FETCHED: Final = -2
 """In place of the broker epoch while a follower has not fetched in this leader epoch."""
 
 
+@dataclass(slots=True, eq=False)
 class RemoteReplica:
     """A follower's position, as of its fetches in this leader epoch."""
 
-    __slots__ = (
-        "broker_epoch",
-        "broker_id",
-        "in_maximal_isr",
-        "last_caught_up_ms",
-        "last_fetch_leader_end",
-        "last_fetch_ms",
-        "log_end_offset",
-        "log_start_offset",
-        "tracker",
-    )
-
-    def __init__(self, broker_id: int) -> None:
-        self.broker_id = broker_id
-        self.broker_epoch = NEVER_FETCHED
-        """As of its last fetch (KIP-903)."""
-        self.log_end_offset = UNKNOWN_OFFSET
-        self.log_start_offset = UNKNOWN_OFFSET
-        self.last_fetch_ms = float("-inf")
-        self.last_fetch_leader_end = UNKNOWN_OFFSET
-        self.last_caught_up_ms = float("-inf")
-        """Without the session's later fetches; see :meth:`caught_up_at`."""
-        self.in_maximal_isr = False
-        self.tracker: FollowerTracker | None = None
-        """Of its fetch session. While the follower is at the leader's log end, every fetch of the session confirms that."""
+    broker_id: int
+    broker_epoch: int = NEVER_FETCHED
+    """As of its last fetch (KIP-903)."""
+    log_end_offset: int = UNKNOWN_OFFSET
+    log_start_offset: int = UNKNOWN_OFFSET
+    last_fetch_ms: float = float("-inf")
+    last_fetch_leader_end: int = UNKNOWN_OFFSET
+    last_caught_up_ms: float = float("-inf")
+    """Without the session's later fetches; see :meth:`caught_up_at`."""
+    in_maximal_isr: bool = False
+    tracker: FollowerTracker | None = None
+    """Of its fetch session. While the follower is at the leader's log end, every fetch of the session confirms that."""
 
     def reset(self, now_ms: float, leader_end_offset: int, *, is_same_leader: bool, in_sync: bool) -> None:
         """Start a new leader epoch.
