@@ -198,8 +198,8 @@ def _session_forgets_partition() -> Sequence[Change]:
 def _producers_forgotten_on_restart() -> Sequence[Change]:
     right = recovery._load_producers
 
-    def load(storage: Any, directory: Any, loaded: Any) -> None:
-        right(storage, directory, loaded)
+    def load(loaded: Any) -> None:
+        right(loaded)
         loaded.producer_state.clear()
 
     return [(recovery, "_load_producers", load)]

@@ -174,7 +174,6 @@ def fetch_error(error: Errors) -> FetchResponse.Body:
 def describe_quorum_response(
     error: Errors,
     *,
-    message: str | None = None,
     leader_id: int = -1,
     epoch: int = -1,
     high_watermark: int = -1,
@@ -193,7 +192,7 @@ def describe_quorum_response(
                     {
                         "partition_index": 0,
                         "error_code": error,
-                        "error_message": message,
+                        "error_message": None,
                         "leader_id": leader_id,
                         "leader_epoch": epoch,
                         "high_watermark": high_watermark,

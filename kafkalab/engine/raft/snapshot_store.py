@@ -22,7 +22,6 @@ log = logging.getLogger(__name__)
 
 SNAPSHOT_SUFFIX: Final = ".checkpoint"
 PART_SUFFIX: Final = ".part"
-DELETED_SUFFIX: Final = ".deleted"
 CORRUPT_SUFFIX: Final = ".corrupt"
 _NAME: Final = re.compile(r"(\d{20})-(\d{10})\.checkpoint(\.part|\.deleted)?")
 

@@ -135,12 +135,12 @@ def read_header(buf: Buffer, pos: int = 0) -> BatchHeader:
     return _new_tuple(BatchHeader, _unpack_header(buf, pos))
 
 
-def iter_headers(buf: Buffer, pos: int = 0) -> Iterator[tuple[int, BatchHeader]]:
+def iter_headers(buf: Buffer) -> Iterator[tuple[int, BatchHeader]]:
     """Position and header of each complete batch, up to an incomplete tail.
 
     :raises ApiError: CORRUPT_MESSAGE when a batch length is shorter than a header.
     """
-    end = len(buf)
+    pos, end = 0, len(buf)
     while pos + HEADER_BYTES <= end:
         header: BatchHeader = _new_tuple(BatchHeader, _unpack_header(buf, pos))
         if header.batch_length < BATCH_LENGTH_MIN:

@@ -67,7 +67,6 @@ class SimClient:
         self.topic_names: dict[uuid.UUID, str] = {}
         self.topics: tuple[str, ...] = ()
         self._metadata_under_way = False
-        self._metadata_at_ms = float("-inf")
         self._metadata_waiters: list[Callable[[], None]] = []
         self.is_closed = False
         world.closers.append(self.close)
@@ -106,14 +105,14 @@ class SimClient:
 
     # --- metadata --------------------------------------------------------------------------------------
 
-    def refresh(self, then: Callable[[], None] | None = None, *, delay_ms: float = 0.0) -> None:
+    def refresh(self, then: Callable[[], None] | None = None) -> None:
         """Refresh the metadata; ``then`` is called afterwards."""
         if then is not None:
             self._metadata_waiters.append(then)
         if self._metadata_under_way:
             return
         self._metadata_under_way = True
-        self.later(delay_ms, self._ask_metadata)
+        self.later(0.0, self._ask_metadata)
 
     def _ask_metadata(self) -> None:
         body: MetadataRequest.Body = {
@@ -131,7 +130,6 @@ class SimClient:
             self.later(BACKOFF_MS * (0.5 + self.rng.random()), self._ask_metadata)
             return
         self._metadata_under_way = False
-        self._metadata_at_ms = self.clock.now_ms()
         self._brokers = {broker.node_id: (broker.host, broker.port) for broker in response.brokers}
         for topic in response.topics:
             if topic.error_code or topic.name is None or topic.topic_id is None:

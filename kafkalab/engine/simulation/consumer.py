@@ -60,7 +60,6 @@ class SimConsumer(SimClient):
         self.history = history
         self.is_committed = is_committed
         self.may_reset = may_reset
-        self.resets = 0
         self.positions: dict[TopicPartition, int] = dict.fromkeys(partitions, 0)
         self.high_watermarks: dict[TopicPartition, int] = {}
         self.topics = tuple(sorted({topic for topic, _ in partitions}))
@@ -212,7 +211,6 @@ class SimConsumer(SimClient):
             if found is not None and not found.error_code:
                 self.positions[tp] = found.offset
                 self.run_number += 1
-                self.resets += 1
             else:
                 self.forget_leader(tp)
             self._wait()

@@ -35,7 +35,7 @@ class SimEpochMember(SimMember):
         self._ownerships: dict[TopicPartition, Ownership] = {}
 
     def _join(self) -> None:
-        if self._coordinator is not None and not self.is_leaving:
+        if self._coordinator is not None:
             self._member_id = self.name
             self.epoch = 0
             self.owned = set()
@@ -88,7 +88,6 @@ class SimEpochMember(SimMember):
         if not lost and not gained:
             return
         self.run_number += 1
-        self.rebalances += 1
         final = {tp: self.positions[tp] for tp in sorted(lost) if tp in self.positions}
         self.positions = {tp: position for tp, position in self.positions.items() if tp not in lost}
         self.owned |= gained

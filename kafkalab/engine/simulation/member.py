@@ -34,7 +34,6 @@ if TYPE_CHECKING:
         HeartbeatResponse,
         JoinGroupRequest,
         JoinGroupResponse,
-        LeaveGroupRequest,
         OffsetCommitRequest,
         OffsetCommitResponse,
         OffsetFetchRequest,
@@ -85,8 +84,6 @@ class SimMember(SimConsumer):
         self.topics = tuple(sorted({topic for topic, _ in partitions}))
         self.is_assigned = False
         self.generation = -1
-        self.rebalances = 0
-        self.is_leaving = False
         self.unexpected: list[str] = []
         self.is_hasty = is_hasty
         self._left_behind: tuple[int, dict[TopicPartition, int]] = (-1, {})
@@ -103,20 +100,6 @@ class SimMember(SimConsumer):
     def start(self) -> None:
         self.loop.run(lambda: self.refresh(self._join_anew))
 
-    def leave(self) -> None:
-        """Leave the group and stop."""
-        self.loop.run(self._leave)
-
-    def _leave(self) -> None:
-        self.is_leaving = True
-        self._stop_working()
-        if self._coordinator is not None and self._member_id:
-            body: LeaveGroupRequest.Body = {
-                "group_id": self.group,
-                "members": [{"member_id": self._member_id, "group_instance_id": None, "reason": "done"}],
-            }
-            self._ask(ApiKey.LEAVE_GROUP, body, lambda response: None)
-
     # --- joining ---------------------------------------------------------------------------------------
 
     def _stop_working(self) -> None:
@@ -132,8 +115,6 @@ class SimMember(SimConsumer):
 
     def _join_anew(self, delay_ms: float = 0.0) -> None:
         self._stop_working()
-        if self.is_leaving:
-            return
         attempt = self._attempt
 
         def go() -> None:
@@ -185,7 +166,7 @@ class SimMember(SimConsumer):
         self.network.send(self.some_broker(), ApiKey.FIND_COORDINATOR, body, answered, timeout_ms=REQUEST_TIMEOUT_MS, version=version)
 
     def _join(self) -> None:
-        if self._coordinator is None or self.is_leaving:
+        if self._coordinator is None:
             return
         body: JoinGroupRequest.Body = {
             "group_id": self.group,
@@ -239,7 +220,6 @@ class SimMember(SimConsumer):
         if error:
             self._refused(error, "syncing")
             return
-        self.rebalances += 1
         self._fetch_offsets([TopicPartition(*pair) for pair in assigned_partitions(response.assignment) if pair[0] in self.topics])
         if self.is_hasty and self._left_behind[0] not in (-1, self.generation):
             self.later(COMMIT_MS, self._commit_late)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -24,8 +23,6 @@ from kafkalab.engine.simulation.scheduler import Scheduler
 from kafkalab.engine.simulation.storage import MemoryStorage
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetrySink
-
-log = logging.getLogger(__name__)
 
 CAUSE: Final = "simulation"
 
@@ -80,11 +77,6 @@ class SimNode:
     def is_alive(self) -> bool:
         """Whether the node is up, paused or not."""
         return self.loop is not None
-
-    @property
-    def is_paused(self) -> bool:
-        """Whether the node is paused."""
-        return self.loop is not None and self.loop.is_paused
 
     @property
     def is_running(self) -> bool:

@@ -278,11 +278,7 @@ class MemoryStorage:
         name = str(path)
         if name not in self._directories:
             raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), name)
-        prefix = f"{name}{os.sep}"
-        for one in [one for one in self.files if one.startswith(prefix)]:
-            del self.files[one]
-        for one in [one for one in self._directories if one == name or one.startswith(prefix)]:
-            del self._directories[one]
+        self._drop_directory(name)
 
     def sync_dir(self, path: Path) -> None:
         self._check_read(path)
@@ -396,7 +392,7 @@ class MemoryStorage:
             inode.is_name_synced = True
         for name in [name for name, is_synced in self._directories.items() if not is_synced]:
             if self._is_name_lost(torn_tail_bytes):
-                self._lose_directory(name)
+                self._drop_directory(name)
             elif name in self._directories:
                 self._directories[name] = True
 
@@ -406,7 +402,7 @@ class MemoryStorage:
     def _is_name_lost(self, torn_tail_bytes: int | None) -> bool:
         return torn_tail_bytes == 0 or (torn_tail_bytes is None and self._rng.random() < 0.5)
 
-    def _lose_directory(self, name: str) -> None:
+    def _drop_directory(self, name: str) -> None:
         prefix = f"{name}{os.sep}"
         for one in [one for one in self.files if one.startswith(prefix)]:
             del self.files[one]

@@ -114,10 +114,6 @@ class Survey:
     def is_table(self) -> bool:
         return bool(self.delimiter)
 
-    @property
-    def title_lines(self) -> int:
-        return max(0, self.header_row - 1)
-
     def description(self) -> list[str]:
         """How the file is read, in sentences."""
         sentences = []

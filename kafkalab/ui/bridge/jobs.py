@@ -39,23 +39,10 @@ class Job:
         self._on_item = on_item
         self._lock = threading.Lock()
         self._progress: list[object] = []  # the newest value, while its delivery is pending
-        self._interrupts: list[Callable[[], object]] = []
 
     def cancel(self) -> None:
         """Ask the work to end. No further progress, item, result or error is delivered."""
-        with self._lock:
-            self.cancelled.set()
-            interrupts, self._interrupts = self._interrupts, []
-        for interrupt in interrupts:
-            interrupt()
-
-    def on_cancel(self, interrupt: Callable[[], object]) -> None:
-        """Call ``interrupt`` when the job is cancelled, for example to wake a blocked socket. It must not block."""
-        with self._lock:
-            if not self.cancelled.is_set():
-                self._interrupts.append(interrupt)
-                return
-        interrupt()
+        self.cancelled.set()
 
     def check(self) -> None:
         """Raise :class:`JobCancelled` if the job is cancelled."""

@@ -33,15 +33,14 @@ def test_all_items_and_the_newest_progress_arrive_before_the_result(qtbot: QtBot
 
 @pytest.mark.parametrize(("how", "expected"), [("cancel", ["end"]), ("owner", []), ("close", [])])
 def test_a_cancelled_job_is_interrupted_and_delivers_nothing(qtbot: QtBot, how: str, expected: list[str]) -> None:
-    jobs, owner, woken = Jobs(), QObject(), threading.Event()
+    jobs, owner = Jobs(), QObject()
     seen: list[object] = []
-    job = jobs.start(lambda _: woken.wait(WAIT_S), owner=owner, on_result=seen.append, on_end=lambda: seen.append("end"))
-    job.on_cancel(woken.set)
+    job = jobs.start(lambda job: job.cancelled.wait(WAIT_S), owner=owner, on_result=seen.append, on_end=lambda: seen.append("end"))
     if how == "owner":
         shiboken6.delete(owner)
     else:
         (job.cancel if how == "cancel" else jobs.close)()
-    assert woken.is_set()
+    assert job.cancelled.is_set()
     qtbot.waitUntil(lambda: not job.is_running, timeout=WAIT_S * 1000)
     assert seen == expected
 

@@ -124,7 +124,6 @@ class BatchFilter:
                     looked_at = 0
             selection.starts = [*starts, stop]
         count = len(selection.chosen)
-        self._stats.records_kept += count
         self._stats.records_dropped += header.record_count - count
         needs_horizon = selection.has_tombstones and horizon is None
         if not count:

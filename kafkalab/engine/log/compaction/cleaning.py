@@ -156,7 +156,6 @@ class Cleaning:
                         starts.append(stop)
                         self._record_starts.put(header.base_offset, starts)
                     self._map.latest_offset = max(self._map.latest_offset, header.last_offset)
-                self.stats.map_bytes_read += size_bytes
                 yield size_bytes
             next_offset = dirty[number + 1].base_offset if number + 1 < len(dirty) else end
             self._map.latest_offset = max(self._map.latest_offset, next_offset - 1)

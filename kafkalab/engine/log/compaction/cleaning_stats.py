@@ -9,11 +9,9 @@ from dataclasses import dataclass
 class CleaningStats:
     """The statistics of one compaction."""
 
-    map_bytes_read: int = 0
     keys: int = 0
     bytes_before: int = 0
     bytes_after: int = 0
-    records_kept: int = 0
     records_dropped: int = 0
     records_without_key: int = 0
     duration_ms: float = 0.0

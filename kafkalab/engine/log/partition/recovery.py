@@ -114,7 +114,7 @@ def load_log(
         _find_epochs(loaded)
     loaded.epochs.truncate_from_end(loaded.end_offset)
     loaded.epochs.truncate_from_start(loaded.start_offset)
-    _load_producers(storage, directory, loaded)
+    _load_producers(loaded)
     return loaded
 
 
@@ -271,7 +271,7 @@ def _recover_segment(segment: Segment, epochs: LeaderEpochs, config: LogConfig, 
     return expected, has_producers
 
 
-def _load_producers(storage: Storage, directory: Path, loaded: LoadedLog) -> None:
+def _load_producers(loaded: LoadedLog) -> None:
     segments, snapshots = loaded.segments, loaded.snapshots
     bases = {segment.base_offset for segment in segments}
     newest = snapshots.newest(loaded.end_offset)
