@@ -9,12 +9,12 @@ from collections.abc import Callable
 from kafkalab.engine.broker.quotas.accounts import PRODUCE, QuotaAccounts
 from kafkalab.engine.common.acls import Acl, AclAction, AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.security.audit import Audit
 from kafkalab.engine.security.authorizer import Authorizer, Denial
-from kafkalab.engine.telemetry.hub import NullSink
 from kafkalab.engine.telemetry.levels import RefusalsKey
+from tests.support.fakes.manual_clock import ManualClock
+from tests.support.fakes.recording_sink import NullSink
 
 COUNT = 100_000
 

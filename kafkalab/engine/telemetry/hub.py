@@ -36,18 +36,6 @@ class TelemetrySink(Protocol):
         """Set the latest value of a level; None removes it."""
 
 
-class NullSink:
-    """A sink that discards everything, for cores under test."""
-
-    keeps_levels = False
-
-    def emit(self, event: Event) -> None:
-        """Discard it."""
-
-    def level(self, key: LevelKey, value: Level | None) -> None:
-        """Discard it."""
-
-
 class HubSubscription:
     """One consumer of the hub, with its own queue. It is drained by one thread."""
 

@@ -16,7 +16,6 @@ from confluent_kafka import Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.compaction.cleaner import CleanerConfig
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
@@ -24,8 +23,9 @@ from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import DELETE_HORIZON_BIT, BatchHeader, Record, iter_records
 from kafkalab.engine.record.compression import Codec
-from kafkalab.engine.telemetry.hub import NullSink
 from tests.support.apache import apache_kafka
+from tests.support.fakes.manual_clock import ManualClock
+from tests.support.fakes.recording_sink import NullSink
 
 CODECS = ("none", "gzip", "snappy", "lz4", "zstd")
 TRANSACTIONS = "transactions"

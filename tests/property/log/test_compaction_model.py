@@ -13,7 +13,6 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.compaction.cleanable import log_to_clean
 from kafkalab.engine.log.compaction.cleaning import Cleaning, SyncFiles
 from kafkalab.engine.log.compaction.offset_map import ENTRY_BYTES, OffsetMap
@@ -24,6 +23,7 @@ from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import Record, build_batch, iter_records, read_header, records_payload, validate
 from kafkalab.engine.record.control import ControlType, encode_end_transaction_marker, encode_key
 from kafkalab.engine.record.keys import add_starts, iter_stretches, timestamp_delta
+from tests.support.fakes.manual_clock import ManualClock
 
 TP = TopicPartition("compacted", 0)
 DELETE_RETENTION_MS = 1000

@@ -13,12 +13,12 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.open_files import OpenFilesBudget
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import Record, build_batch, iter_headers, iter_records, stamp
+from tests.support.fakes.manual_clock import ManualClock
 
 TP = TopicPartition("model", 0)
 NOW = 1_700_000_000_000

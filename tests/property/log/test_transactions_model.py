@@ -14,12 +14,12 @@ from hypothesis.stateful import RuleBasedStateMachine, invariant, rule
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import Record, build_batch, iter_headers, records_of
 from kafkalab.engine.record.control import ControlType, decode_key, end_transaction_batch
+from tests.support.fakes.manual_clock import ManualClock
 
 TP = TopicPartition("orders", 0)
 CONFIG = LogConfig(segment_bytes=600, index_interval_bytes=100)

@@ -1,4 +1,4 @@
-"""A telemetry sink that keeps everything it is told."""
+"""Telemetry sinks: one keeps everything it is told, the other nothing."""
 
 from __future__ import annotations
 
@@ -30,3 +30,15 @@ class RecordingSink:
     def of(self, kind: type[Kind]) -> list[Kind]:
         """The events of one kind."""
         return [event for event in self.events if isinstance(event, kind)]
+
+
+class NullSink:
+    """A sink that discards everything, for cores under test."""
+
+    keeps_levels = False
+
+    def emit(self, event: Event) -> None:
+        """Discard it."""
+
+    def level(self, key: LevelKey, value: Level | None) -> None:
+        """Discard it."""

@@ -12,7 +12,6 @@ from typer.testing import CliRunner
 
 from kafkalab.cli import commands
 from kafkalab.engine.common.ids import TopicPartition, random_uuid, uuid_to_text
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.partition.log import Log
@@ -21,6 +20,7 @@ from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.control import ControlType, LeaderChange, encode_leader_change
 from kafkalab.engine.record.quorum_records import control_batch
 from kafkalab.tools.dump_log.files import EXIT_BROKEN, EXIT_OK, DumpOptions, run
+from tests.support.fakes.manual_clock import ManualClock
 
 
 def written(directory: Path, *batches: bytes, client: bool = False, **settings: object) -> Path:

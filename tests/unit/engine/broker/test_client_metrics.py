@@ -16,7 +16,6 @@ from kafkalab.engine.broker.handlers import BROKER_HANDLERS
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.delta import MetadataDelta
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol import codec
@@ -25,6 +24,7 @@ from kafkalab.engine.protocol.metadata_records import CONFIG_CLIENT_METRICS, Con
 from kafkalab.engine.record.compression import Codec, compress
 from kafkalab.engine.telemetry.levels import ClientMetric, PushedMetrics
 from tests.support.clients.otlp_writer import metric, metrics_data
+from tests.support.fakes.manual_clock import ManualClock
 
 INTERVAL_MS = 10_000
 DEFAULT_INTERVAL_MS = 300_000

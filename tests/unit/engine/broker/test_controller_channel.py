@@ -11,9 +11,9 @@ import pytest
 
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.security.principal import ANONYMOUS
+from tests.support.fakes.manual_clock import ManualClock
 
 
 class Setting:

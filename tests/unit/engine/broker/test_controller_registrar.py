@@ -12,11 +12,11 @@ import pytest
 from kafkalab.engine.broker.apis import controller_registration
 from kafkalab.engine.broker.controller_registrar import ControllerRegistrar
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord
+from tests.support.fakes.manual_clock import ManualClock
 
 OWN = uuid.UUID(int=11)
 

@@ -12,9 +12,9 @@ import pytest
 from kafkalab.engine.broker.lifecycle import BrokerLifecycle, BrokerState
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import BrokerRegistration, MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
+from tests.support.fakes.manual_clock import ManualClock
 
 INCARNATION = uuid.UUID(int=7)
 

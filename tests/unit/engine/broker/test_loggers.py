@@ -12,9 +12,9 @@ from kafkalab.engine.broker.loggers import logger_levels
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 from tests.unit.engine.broker.asking import ask
 

@@ -13,10 +13,10 @@ from kafkalab.engine.broker.topic_creation import FAILURES_KEPT_MAX, TopicCreati
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, OFFSETS_TOPIC, TRANSACTIONS_TOPIC
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import TopicCreationFailed
 from tests.support.fakes.logged_events import LoggingSink
+from tests.support.fakes.manual_clock import ManualClock
 
 TOO_FEW = (Errors.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition 3 time(s).")
 

@@ -13,7 +13,6 @@ from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.common.topic_names import ANY_FILE_NAME, FileNames
 from kafkalab.engine.controller.activation import feature_records
 from kafkalab.engine.controller.controller import QuorumController
@@ -22,6 +21,7 @@ from kafkalab.engine.metadata.loader import MetadataLoader
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import MetadataRecord, decode_record
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk"

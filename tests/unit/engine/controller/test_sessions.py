@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.controller.sessions import STALL_GRACE_MS, BrokerSessions
+from tests.support.fakes.manual_clock import ManualClock
 
 
 def sessions() -> tuple[ManualClock, BrokerSessions, list[tuple[float, int, int]]]:

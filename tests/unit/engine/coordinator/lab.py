@@ -30,7 +30,6 @@ from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.group import GroupCoordinator
 from kafkalab.engine.metadata.image import (
     CONFIG_GROUP,
@@ -45,6 +44,7 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers, read_header, stamp
 from kafkalab.engine.telemetry.events import GroupStateChanged
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 from tests.support.message_types import own_fields
 

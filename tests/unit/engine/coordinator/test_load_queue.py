@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.load_queue import LoadQueue
+from tests.support.fakes.manual_clock import ManualClock
 
 
 class BusyClock(ManualClock):

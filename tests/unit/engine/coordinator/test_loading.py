@@ -8,13 +8,13 @@ from hypothesis import strategies as st
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TRANSACTIONS_TOPIC, TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.loading import SLICE_BYTES_MAX, LogReplay, decoder_of, entries_of
 from kafkalab.engine.protocol.primitives import DecodeError
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue, encode_key
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS, TransactionLogKey
 from kafkalab.engine.record.batch import Record, build_batch, iter_headers, records_of, stamp
 from kafkalab.engine.record.compression import Codec
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.coordinator.lab import FakeLog
 
 TP = TopicPartition(TRANSACTIONS_TOPIC, 0)

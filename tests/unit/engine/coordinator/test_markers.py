@@ -10,11 +10,11 @@ import pytest
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.transaction import transitions
 from kafkalab.engine.coordinator.transaction.markers import NO_LEADER, RETRY_MS, MarkerSender
 from kafkalab.engine.coordinator.transaction.transitions import ProducerIdAndEpoch
 from kafkalab.engine.protocol.transactions_topic import TransactionLogValue
+from tests.support.fakes.manual_clock import ManualClock
 
 A, B, C = (TopicPartition("orders", partition) for partition in range(3))
 

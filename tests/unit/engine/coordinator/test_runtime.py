@@ -9,14 +9,14 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TRANSACTIONS_TOPIC
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.loading import decoder_of
 from kafkalab.engine.coordinator.result import Result
 from kafkalab.engine.coordinator.runtime import CoordinatorRuntime
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS, TransactionLogKey
-from kafkalab.engine.telemetry.hub import NullSink
+from tests.support.fakes.manual_clock import ManualClock
+from tests.support.fakes.recording_sink import NullSink
 from tests.unit.engine.coordinator.lab import FakeLog
 
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.result import Result
 from kafkalab.engine.coordinator.timers import TimerTable
+from tests.support.fakes.manual_clock import ManualClock
 
 
 def test_scheduling_a_timer_again_replaces_it() -> None:

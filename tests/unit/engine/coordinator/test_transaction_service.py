@@ -12,7 +12,6 @@ import pytest
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC, TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.transaction import ProducerIdAndEpoch, TransactionCoordinator
 from kafkalab.engine.metadata.image import MetadataDelta
 from kafkalab.engine.protocol import codec
@@ -22,6 +21,7 @@ from kafkalab.engine.protocol.transactions_topic import TransactionLogKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.events import TransactionTimedOut
 from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS, TransactionKey, TransactionLevel
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 from tests.unit.engine.broker.asking import ask
 from tests.unit.engine.coordinator.lab import FakeLog

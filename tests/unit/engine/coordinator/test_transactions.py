@@ -10,7 +10,6 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TRANSACTIONS_TOPIC, TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.loading import decoder_of
 from kafkalab.engine.coordinator.result import Result
 from kafkalab.engine.coordinator.runtime import CoordinatorRuntime
@@ -20,8 +19,8 @@ from kafkalab.engine.coordinator.transaction.states import VALID_PREVIOUS, Trans
 from kafkalab.engine.coordinator.transaction.transitions import EPOCH_MAX, ProducerIdAndEpoch, partitions_of, producer_of
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS, TransactionLogKey, TransactionLogValue
-from kafkalab.engine.telemetry.hub import NullSink
-from tests.support.fakes.recording_sink import RecordingSink
+from tests.support.fakes.manual_clock import ManualClock
+from tests.support.fakes.recording_sink import NullSink, RecordingSink
 from tests.unit.engine.coordinator.lab import FakeLog
 
 ORDERS = TopicPartition("orders", 0)

@@ -6,11 +6,11 @@ from collections.abc import Callable
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TRANSACTIONS_TOPIC, TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.coordinator.result import Result
 from kafkalab.engine.coordinator.writes import BATCH_BYTES_MAX, PendingWrites
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 from kafkalab.engine.protocol.transactions_topic import TransactionLogKey
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.coordinator.lab import FakeLog
 
 TP = TopicPartition(TRANSACTIONS_TOPIC, 0)

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.partition.log import Log
+from tests.support.fakes.manual_clock import ManualClock
 
 TP = TopicPartition("orders", 0)
 OpenLog = Callable[..., Log]

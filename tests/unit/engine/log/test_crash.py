@@ -12,11 +12,11 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import Record, build_batch, iter_headers, iter_records, validate
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.thorough import thorough
 
 NOW = 1_700_000_000_000

@@ -12,15 +12,15 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition, uuid_to_text
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.files.meta_properties import MetaProperties
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import iter_records
-from kafkalab.engine.telemetry.hub import NullSink
 from tests.support.archives import unpack
+from tests.support.fakes.manual_clock import ManualClock
+from tests.support.fakes.recording_sink import NullSink
 
 ORACLE = Path(os.environ.get("KAFKALAB_ORACLE", Path(__file__).parents[5] / "shared" / "oracle"))
 ARCHIVES = {kind: ORACLE / "golden" / f"kafka-4.3.1-{kind}.tar.gz" for kind in ("clean", "killed")}

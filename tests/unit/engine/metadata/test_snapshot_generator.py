@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.disk.storage import DataFile, FileStorage
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.metadata.image_writer import image_records
@@ -28,6 +27,7 @@ from kafkalab.engine.protocol.metadata_records import (
 from kafkalab.engine.raft.listener import CommittedBatch
 from kafkalab.engine.raft.snapshot_records import RECORDS_PER_BATCH_MAX, SnapshotReader, SnapshotWriter
 from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore
+from tests.support.fakes.manual_clock import ManualClock
 
 BATCH_BYTES = 100
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from random import Random
 from typing import Any
 
-from kafkalab.engine.common.time import Clock, ManualClock
+from kafkalab.engine.common.time import Clock
 from kafkalab.engine.raft import QuorumStateStore, RaftConfig
 from kafkalab.engine.raft.addresses import AddressBook
 from kafkalab.engine.raft.election_timeouts import ElectionTimeouts
@@ -14,6 +14,7 @@ from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import State
 from kafkalab.engine.raft.voter_history import VoterHistory
 from kafkalab.engine.raft.voters import Voter, VoterKey, VoterSet
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.raft.simulation import FakeLog, MemoryQuorumStateStore
 
 LISTENER = "CONTROLLER"

@@ -12,7 +12,6 @@ from random import Random
 from typing import Any, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.raft import (
@@ -26,6 +25,7 @@ from kafkalab.engine.raft import (
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import LeaderState
 from kafkalab.engine.record.batch import STAMP_BYTES, iter_headers, stamp
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk"

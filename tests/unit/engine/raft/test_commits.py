@@ -9,7 +9,6 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
@@ -19,6 +18,7 @@ from kafkalab.engine.raft.commits import READ_BYTES_MAX, RECORDS_PER_TURN_MAX, C
 from kafkalab.engine.raft.metadata_log import values_batch
 from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.raft.turns import Turns
 
 EPOCH = 3

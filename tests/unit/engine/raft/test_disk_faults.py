@@ -9,7 +9,6 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
@@ -21,6 +20,7 @@ from kafkalab.engine.raft.quorum_state_store import QUORUM_STATE_FILE
 from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from tests.support.clusters.quorum_requests import partition_request
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.raft.simulation import CLUSTER_ID, World
 
 # Disk failures are logged.

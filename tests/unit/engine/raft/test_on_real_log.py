@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import iter_headers
 from kafkalab.engine.telemetry.events import LogTruncated
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.raft.simulation import World
 
 

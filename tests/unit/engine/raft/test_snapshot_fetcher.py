@@ -12,7 +12,6 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
@@ -24,6 +23,7 @@ from kafkalab.engine.raft.snapshot_records import RECORDS_PER_BATCH_MAX, Snapsho
 from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import FollowerState
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.raft.lone_member import LoneMember
 from tests.unit.engine.raft.turns import Turns
 

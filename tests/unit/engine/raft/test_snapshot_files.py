@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC_ID
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.log.partition.log import Log
@@ -24,6 +23,7 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore, parse
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.record.control import ControlType
 from kafkalab.engine.record.quorum_records import control_batch
+from tests.support.fakes.manual_clock import ManualClock
 
 ID = SnapshotId(epoch=3, end_offset=120)
 DATA = Path(__file__).parent / "data"

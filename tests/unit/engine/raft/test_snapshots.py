@@ -9,7 +9,6 @@ import pytest
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_PARTITION, METADATA_TOPIC, METADATA_TOPIC_ID
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.partition.log import Log
@@ -18,6 +17,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.raft import RaftConfig, RaftNode
 from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.raft.simulation import CLUSTER_ID, World
 
 

@@ -6,7 +6,6 @@ from types import SimpleNamespace
 from typing import cast
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.producers.producer_state import ProducerState
 from kafkalab.engine.log.segments.segment import SegmentInfo
@@ -25,6 +24,7 @@ from kafkalab.engine.telemetry.levels import (
     SegmentsKey,
     SegmentsLevel,
 )
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.replica.world import World
 
 

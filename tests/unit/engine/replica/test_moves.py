@@ -12,7 +12,6 @@ import pytest
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.manager.manager import LogManager
@@ -21,7 +20,8 @@ from kafkalab.engine.replica.assignments import ASSIGNMENTS_PER_REQUEST_MAX, Dir
 from kafkalab.engine.replica.moves import SLICE_BYTES, LogDirMoves
 from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.replica.quota import ReplicationQuota
-from kafkalab.engine.telemetry.hub import NullSink
+from tests.support.fakes.manual_clock import ManualClock
+from tests.support.fakes.recording_sink import NullSink
 
 NOW = 1_700_000_000_000
 TP = TopicPartition("t", 0)

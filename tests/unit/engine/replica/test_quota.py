@@ -7,8 +7,8 @@ from collections.abc import Callable
 import pytest
 
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.replica.quota import FOLLOWER_REPLICAS, LEADER_REPLICAS, ReplicationQuota, ReplicationQuotas
+from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.replica.world import World
 
 TOPIC = "orders"

@@ -7,8 +7,8 @@ import logging
 import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.replica.refusals import INTERVAL_MS, RefusalLog
+from tests.support.fakes.manual_clock import ManualClock
 
 
 def test_refusals_are_logged_with_their_reason_at_most_once_a_second(caplog: pytest.LogCaptureFixture) -> None:

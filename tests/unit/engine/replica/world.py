@@ -27,7 +27,6 @@ from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.transaction_verifier import TransactionVerifier
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import Done, FileStorage
 from kafkalab.engine.log.manager.manager import LogManager
@@ -49,6 +48,7 @@ from kafkalab.engine.protocol.metadata_records import (
 from kafkalab.engine.record.batch import Record, build_batch, iter_records
 from kafkalab.engine.replica.manager import ReplicaManager
 from kafkalab.engine.replica.partition import HostedPartition
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 
 LISTENER = "PLAINTEXT"

@@ -10,7 +10,6 @@ import pytest
 from kafkalab.engine.common.acl_input import checked
 from kafkalab.engine.common.acls import Acl, AclAction, AclOperation, ResourceType, acl_host
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.metadata_records import AccessControlEntryRecord
 from kafkalab.engine.security.audit import LINES_PER_REPORT_MAX, REFUSALS_KEPT_MAX, REPORT_INTERVAL_MS, STUCK_AFTER_MS, Audit
@@ -19,6 +18,7 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import RefusalsKey, RefusalsLevel
 from kafkalab.engine.telemetry.refusals import NAME_KEPT_MAX
 from tests.support.clusters.guarded_cluster import acl
+from tests.support.fakes.manual_clock import ManualClock
 
 DESCRIBE = AclAction("User:alice", "127.0.0.1", AclOperation.DESCRIBE, ResourceType.TOPIC, "orders")
 EVERYTHING = acl("*", "All", "Topic", "*")

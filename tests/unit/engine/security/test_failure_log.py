@@ -6,11 +6,11 @@ import logging
 
 import pytest
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.security.failure_log import DISTINCT_MAX, INTERVAL_MS, FailureLog
 from kafkalab.engine.security.failures import HandshakeError, Reason
 from kafkalab.engine.telemetry.events import HandshakeFailed
 from tests.support.fakes.logged_events import LoggingSink
+from tests.support.fakes.manual_clock import ManualClock
 
 
 @pytest.mark.parametrize(("users", "lines_max"), [(1, 7), (10_000, 7 * (DISTINCT_MAX + 2))])

@@ -8,7 +8,6 @@ import pytest
 from joserfc import jwk, jwt
 
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.security.jwt import SignedTokens, UnsecuredTokens, read_key_set
 from kafkalab.engine.security.oauthbearer import TokenRefused
 from kafkalab.engine.security.sasl_client import unsecured_token
@@ -17,6 +16,7 @@ from tests.support.clusters.secured_listeners import (
     key_set,
     signed_token,
 )
+from tests.support.fakes.manual_clock import ManualClock
 
 NOW_S = 1_700_000_000
 CLOCK = ManualClock(wall_ms=NOW_S * 1000)

@@ -14,12 +14,12 @@ from typing import Any
 
 import pytest
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.connection import TURN_REQUESTS_MAX, WAITING_BYTES_MAX, ServerConnection
 from kafkalab.engine.server.listener import IDLE_LOOK_MIN_MS
 from kafkalab.engine.telemetry.events import BadInput, HandshakeFailed, RequestFailed
+from tests.support.fakes.manual_clock import ManualClock
 
 from .conftest import MAX_IDLE_MS, MAX_REQUEST_BYTES, Served, serving
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.connection_levels import CONNECTION_INTERVAL_MS, LevelSampler
 from kafkalab.engine.server.node_network import NodeNetwork
 from kafkalab.engine.telemetry.levels import NodeKey, NodeLevel
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 
 from .conftest import Served

@@ -11,9 +11,9 @@ import pytest
 
 from kafkalab.engine.broker.context import ConnectionInfo
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.server.connection_quotas import ConnectionQuotas, ConnectionRate, Gate
+from tests.support.fakes.manual_clock import ManualClock
 
 from .conftest import serving
 from .test_connection import answer, metadata, until

@@ -13,13 +13,13 @@ from typing import Any, cast
 import psutil
 import pytest
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.listener import IDLE_LOOK_MIN_MS
 from kafkalab.engine.server.node_runner import new_event_loop
+from tests.support.fakes.manual_clock import ManualClock
 
 from .conftest import MAX_IDLE_MS, Served, serving
 from .test_connection import BAD, metadata

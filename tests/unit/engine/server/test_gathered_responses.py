@@ -9,11 +9,11 @@ from unittest.mock import Mock
 import pytest
 
 from kafkalab.engine.broker.router import Router
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.server.connection import GATHERED_REQUEST_BYTES_MAX, ServerConnection
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from tests.support.fakes.manual_clock import ManualClock
 
 
 def request(number: int, client_id: str = "", api_key: ApiKey = ApiKey.PRODUCE) -> bytes:

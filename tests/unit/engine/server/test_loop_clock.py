@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.server import loop_clock
 from kafkalab.engine.server.loop_clock import CANCELLED_MIN, TRAFFIC_DEADLINES, LoopClock
+from tests.support.fakes.manual_clock import ManualClock
 
 
 class ManualLoop:

@@ -8,7 +8,6 @@ import pytest
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.ids import METADATA_PARTITION
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.raft.quorum_state_store import ElectionState, FileQuorumStateStore
 from kafkalab.engine.raft.snapshot_records import snapshot_bytes
@@ -18,6 +17,7 @@ from kafkalab.engine.server.metadata_log import open_metadata_log
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from tests.support.fakes.manual_clock import ManualClock
 
 ID = SnapshotId(epoch=2, end_offset=500)
 

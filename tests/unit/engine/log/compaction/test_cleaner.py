@@ -14,7 +14,6 @@ import pytest
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.log.compaction.cleanable import log_to_clean
 from kafkalab.engine.log.compaction.cleaner import CleanerConfig
@@ -41,6 +40,7 @@ from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.record.control import ControlType, encode_end_transaction_marker, encode_key
 from kafkalab.engine.simulation.storage import MemoryStorage
 from kafkalab.engine.telemetry.events import LogCompacted, LogUncleanable, SegmentsDeleted
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 from tests.support.windows import changes_files_during_sync
 

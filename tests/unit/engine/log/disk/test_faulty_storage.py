@@ -11,7 +11,6 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind, DiskFaults
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
@@ -19,6 +18,7 @@ from kafkalab.engine.log.disk.storage import Done, StorageError
 from kafkalab.engine.log.partition.epoch_file import EPOCHS_DELAY_MS, EPOCHS_SPREAD_MS
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import Record, build_batch, iter_records
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.windows import changes_files_during_sync, needs_syncs_of_names
 
 NOW = 1_700_000_000_000

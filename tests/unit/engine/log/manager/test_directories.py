@@ -12,7 +12,6 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
@@ -21,7 +20,8 @@ from kafkalab.engine.log.manager.loading import DuplicateReplica
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.protocol.metadata_records import DIRECTORY_UNASSIGNED
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.engine.telemetry.hub import NullSink
+from tests.support.fakes.manual_clock import ManualClock
+from tests.support.fakes.recording_sink import NullSink
 
 NOW = 1_700_000_000_000
 TOPIC_ID = uuid.UUID(int=5)

@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.log.files.checkpoint import read_offsets
@@ -17,6 +16,7 @@ from kafkalab.engine.log.files.meta_properties import MetaProperties
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.events import LogRecovered
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 
 ORDERS, PAYMENTS = TopicPartition("orders", 0), TopicPartition("pay-ments", 11)

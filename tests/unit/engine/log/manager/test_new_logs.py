@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.log.manager.new_logs import SYNCING_MAX
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.record.batch import Record, build_batch
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 from tests.support.fakes.slow_storage import SlowStorage
 from tests.support.windows import needs_syncs_of_names

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.telemetry.levels import LOGS_INTERVAL_MS, Level, LevelKey, LogsKey, LogsLevel
+from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 
 NODE = 4

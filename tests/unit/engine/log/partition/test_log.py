@@ -12,7 +12,6 @@ import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LONG_MAX, LogConfig
 from kafkalab.engine.log.disk import storage as storage_module
 from kafkalab.engine.log.disk.open_files import OpenFilesBudget
@@ -24,6 +23,7 @@ from kafkalab.engine.record.batch import Record, build_batch, iter_headers, iter
 from kafkalab.engine.record.compression import CODEC_BY_NAME, Codec
 from kafkalab.engine.record.control import ControlType, LeaderChange, encode_leader_change
 from kafkalab.engine.record.quorum_records import control_batch
+from tests.support.fakes.manual_clock import ManualClock
 
 NOW = 1_700_000_000_000
 OpenLog = Callable[..., Log]

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.log.partition.retention import Cause
 from kafkalab.engine.log.segments.segment import SegmentInfo
 from kafkalab.engine.record.batch import Record, build_batch
+from tests.support.fakes.manual_clock import ManualClock
 
 NOW = 1_700_000_000_000
 FOREVER = {"retention_ms": -1, "retention_bytes": -1}

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.partition.spread_timer import SpreadTimer
+from tests.support.fakes.manual_clock import ManualClock
 
 
 def test_timers_that_are_started_together_are_spread() -> None:

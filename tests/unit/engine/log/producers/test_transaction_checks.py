@@ -7,11 +7,11 @@ from collections.abc import Callable
 import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.time import ManualClock
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.log.producers.transaction_checks import EPOCH_MAX, Verification
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.control import end_transaction_batch
+from tests.support.fakes.manual_clock import ManualClock
 
 OpenLog = Callable[..., Log]
 NOW = 1_700_000_000_000
