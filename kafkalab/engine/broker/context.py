@@ -12,6 +12,7 @@ from kafkalab.engine.security.principal import ANONYMOUS, Principal
 from kafkalab.engine.security.protocols import SecurityProtocol
 from kafkalab.engine.telemetry.levels import NEVER_THROTTLED, AppliedQuota, PushedMetrics
 from kafkalab.engine.telemetry.requests import RequestTrail
+from kafkalab.engine.telemetry.rules import AppliedRule
 
 if TYPE_CHECKING:
     from kafkalab.engine.replica.fetch_item import FetchItem
@@ -176,6 +177,7 @@ class RequestContext(Generic[BodyT]):
         "quota",
         "request",
         "response",
+        "rule",
         "version",
     )
 
@@ -211,6 +213,8 @@ class RequestContext(Generic[BodyT]):
         """The decoded body, from which errors are explained."""
         self.response: Any = None
         """The encoded response, until those to earlier requests are sent."""
+        self.rule: AppliedRule | None = None
+        """What a rule has done to it."""
 
     @property
     def principal(self) -> Principal:

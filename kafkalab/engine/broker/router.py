@@ -45,6 +45,8 @@ class Router:
         self.errors: Final = ErrorRecorder(clock, sink, explain)
         self.meter: Callable[[RequestContext, Callable[[RequestContext], None]], None] | None = None
         """Set while client quotas exist: gets each request and the function that handles it."""
+        self.intercept: Callable[[RequestContext, Callable[[RequestContext], None]], None] | None = None
+        """Set while a rule can hit: gets each request before the meter, and may pass it on later or never."""
         self._services = services
         self._specs: Final = {int(spec.key): spec for spec in specs}
         self._handlers = handlers
@@ -90,6 +92,14 @@ class Router:
 
     def run(self, ctx: RequestContext) -> None:
         """Decode the body and call the handler."""
+        if self.intercept is not None:
+            self.intercept(ctx, self._meter)
+        elif self.meter is None:
+            self._handle(ctx)
+        else:
+            self._meter(ctx)
+
+    def _meter(self, ctx: RequestContext) -> None:
         if self.meter is None:
             self._handle(ctx)
         else:

@@ -15,7 +15,7 @@ import asyncio
 import logging
 import socket
 import struct
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final, Protocol, cast
 
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
@@ -32,6 +32,8 @@ log = logging.getLogger(__name__)
 
 WAITING_BYTES_MAX: Final = 65_536
 """While a request is in progress, reading pauses when this much has been received behind it."""
+WATCHED_BYTES_MAX: Final = 16 << 20
+"""The same while a rule holds the request: the end of the connection is behind everything that the client has sent."""
 TURN_REQUESTS_MAX: Final = 64
 """After this many requests in a row, the event loop serves other connections."""
 SMALL_PIECE_BYTES: Final = 1_024
@@ -114,6 +116,8 @@ class ServerConnection(asyncio.Protocol):
         self._throttle_timer: Timer | None = None
         self._is_over = False
         """Closed by this node: no further request begins."""
+        self._is_silent = False
+        self._on_gone: Callable[[], None] | None = None
         self.held_ms = 0.0
         """How long the connection quotas made it wait."""
         self._accepted_ms = 0.0
@@ -215,10 +219,14 @@ class ServerConnection(asyncio.Protocol):
             self._files.discard()
             self._files = None
         self._listener.disconnected(self)
+        if self._on_gone is not None:
+            self._on_gone()
 
     def data_received(self, data: bytes) -> None:
         self.info.stats.bytes_in += len(data)
         self._listener.active(self)
+        if self._is_silent:
+            return
         if self._have or self._is_muted:
             self._keep(data)
             if self._have < self._need or self._is_muted:
@@ -285,6 +293,21 @@ class ServerConnection(asyncio.Protocol):
         if self._have:
             self.held_ms = self._listener.clock.now_ms() - self._accepted_ms
         self._go_on_soon()
+
+    def silence(self) -> None:
+        """Send nothing more and discard what arrives, as if the network had lost both. The connection stays open."""
+        self._send_gathered()
+        self._forget_waiting()
+        self._is_silent = True
+        self._regulate_reading()
+
+    def watch(self, on_gone: Callable[[], None] | None) -> None:
+        """Call back when the connection is closed, at once if it is already; None ends the watch."""
+        self._on_gone = on_gone
+        if self._transport is not None:
+            self._regulate_reading()
+        elif on_gone is not None:
+            on_gone()
 
     def _keep(self, data: bytes) -> None:
         """Keep bytes that cannot be handled yet."""
@@ -380,7 +403,7 @@ class ServerConnection(asyncio.Protocol):
 
     def _regulate_reading(self) -> None:
         """Pause reading while enough is kept, unless an incomplete frame needs more."""
-        pause = self._have >= max(WAITING_BYTES_MAX, self._need)
+        pause = self._have >= max(WAITING_BYTES_MAX if self._on_gone is None else WATCHED_BYTES_MAX, self._need)
         if pause is not self._reading_paused and self._transport is not None:
             self._reading_paused = pause
             if pause:
@@ -408,7 +431,7 @@ class ServerConnection(asyncio.Protocol):
         stats = self.info.stats
         size = error_code = 0
         # connection_lost comes one turn after the transport began to close.
-        if transport is not None and chunks and not transport.is_closing():
+        if transport is not None and chunks and not self._is_silent and not transport.is_closing():
             size = len(chunks[0]) if len(chunks) == 1 else codec.frame_size(chunks)
             stats.bytes_out += size
             if self._gathered is None:

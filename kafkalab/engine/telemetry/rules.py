@@ -1,0 +1,189 @@
+"""Rules that break requests on purpose, as plain values: what they say, how often they have hit, and the requests that they hold."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, fields
+from enum import StrEnum
+from typing import Any, Literal, NamedTuple
+
+from kafkalab.engine.telemetry.events import Event
+
+
+class Effect(StrEnum):
+    """What a rule does to a request."""
+
+    ERROR = "error"
+    DELAY = "delay"
+    THROTTLE = "throttle"
+    DROP_REQUEST = "drop_request"
+    DROP_RESPONSE = "drop_response"
+    CLOSE = "close"
+    CORRUPT = "corrupt"
+    HOLD = "hold"
+    EXPIRE = "expire"
+    FENCE = "fence"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rule:
+    """Which requests to break, and how. The fields are the arguments of ``Lab.add_rule``, which explains them."""
+
+    api: str | None = None
+    client: str | None = None
+    node: int | None = None
+    topic: str | None = None
+    partition: int | None = None
+    group: str | None = None
+    transactional_id: str | None = None
+    from_nodes: bool = False
+
+    error: str | None = None
+    delay_ms: float = 0.0
+    throttle_ms: int = 0
+    drop: str | None = None
+    close: bool = False
+    corrupt: bool = False
+    hold: bool = False
+    expire: bool = False
+    fence: bool = False
+    after_work: bool = False
+
+    after: int = 0
+    times: int | None = None
+    probability: float = 1.0
+    seed: int | None = None
+
+    @property
+    def effects(self) -> list[Effect]:
+        """The effects that are asked for. A valid rule has one."""
+        asked = {
+            Effect.ERROR: self.error is not None,
+            Effect.DELAY: self.delay_ms,
+            Effect.THROTTLE: self.throttle_ms,
+            Effect.DROP_REQUEST: self.drop == "request",
+            Effect.DROP_RESPONSE: self.drop == "response",
+            Effect.CLOSE: self.close,
+            Effect.CORRUPT: self.corrupt,
+            Effect.HOLD: self.hold,
+            Effect.EXPIRE: self.expire,
+            Effect.FENCE: self.fence,
+        }
+        return [effect for effect, is_asked in asked.items() if is_asked]
+
+    @property
+    def effect(self) -> Effect:
+        """The effect of a valid rule."""
+        return self.effects[0]
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The fields that differ from their defaults."""
+        return {one.name: getattr(self, one.name) for one in fields(self) if getattr(self, one.name) != one.default}
+
+
+@dataclass(frozen=True, slots=True)
+class RuleState:
+    """A rule of a cluster, and its counts."""
+
+    id: int
+    rule: Rule
+    is_on: bool = True
+    seen: int = 0
+    """Requests that have matched, including those that ``after`` or ``probability`` let pass."""
+    hits: int = 0
+
+    @property
+    def is_spent(self) -> bool:
+        """Whether it has hit as often as it may."""
+        return self.rule.times is not None and self.hits >= self.rule.times
+
+    @property
+    def is_live(self) -> bool:
+        """Whether it can hit the next request."""
+        return self.is_on and not self.is_spent
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RulesLevel:
+    """All rules in the order in which they are tried, reported by the cluster host. The level exists only while there are any."""
+
+    rules: tuple[RuleState, ...]
+
+
+class AppliedRule(NamedTuple):
+    """What a rule has done to one request."""
+
+    rule_id: int
+    effect: str
+    """The value of an :class:`Effect`."""
+    detail: str = ""
+    """The error's name, the duration, or the edits of a held request."""
+    waited_ms: float = 0.0
+    """How long it was held or delayed."""
+
+
+FieldValue = int | float | bool | str | None
+
+
+class HeldField(NamedTuple):
+    """A field of a held request that can be edited."""
+
+    path: str
+    """Such as ``topics[0].partitions[0].committed_offset``."""
+    kafka_type: str
+    value: FieldValue
+    nullable: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeldRequest:
+    """A request that waits until it is released, reported as a level by the node that holds it."""
+
+    id: int
+    rule_id: int
+    node_id: int
+    connection_id: int
+    correlation_id: int
+    api: str
+    version: int
+    client_id: str
+    subject: str
+    """The partitions, topics, group or transactional id that the rule has matched."""
+    since_ms: float
+    gives_up_ms: float
+    """When the client will time out, by the wall clock. An estimate: most timeouts are not sent, so defaults are assumed."""
+    timeout_setting: str
+    """The client's setting behind ``gives_up_ms``."""
+    fields: tuple[HeldField, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RuleChanged(Event):
+    """A rule was added, removed or switched."""
+
+    rule_id: int
+    rule: Rule
+    change: Literal["added", "removed", "on", "off"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RuleHit(Event):
+    """A rule has hit a request. Of a rule that hits often, only some hits are reported."""
+
+    applied: AppliedRule
+    hits: int
+    api: str
+    client_id: str
+    subject: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeldEnded(Event):
+    """A request is no longer held: it was released, was answered with an error, or its client has closed the connection."""
+
+    rule_id: int
+    api: str
+    client_id: str
+    outcome: Literal["released", "failed", "abandoned"]
+    detail: str  # the edits, or the error
+    held_ms: float
