@@ -122,6 +122,7 @@ class AppliedRule(NamedTuple):
     """How long it was held or delayed."""
 
 
+Outcome = Literal["released", "failed", "abandoned"]
 FieldValue = int | float | bool | str | None
 
 
@@ -184,6 +185,6 @@ class HeldEnded(Event):
     rule_id: int
     api: str
     client_id: str
-    outcome: Literal["released", "failed", "abandoned"]
+    outcome: Outcome
     detail: str  # the edits, or the error
     held_ms: float

@@ -1,0 +1,50 @@
+"""APIs and errors by the names that users type."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Iterable
+
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+
+
+class UnknownName(ValueError):
+    """There is no such API or error; the message names the nearest."""
+
+
+def api_named(name: str | int) -> ApiKey:
+    """The API with this key or name. ``OffsetCommit``, ``offset-commit`` and ``OFFSET_COMMIT`` are the same.
+
+    :raises UnknownName: when there is none.
+    """
+    for spec in API_SPECS.values():
+        if _plain(name) in (_plain(spec.name), str(int(spec.key))):
+            return spec.key
+    near = nearest(name, (spec.name for spec in API_SPECS.values()))
+    raise UnknownName(translatable("There is no API '{name}'. The nearest is {nearest}.").format(name=name, nearest=near))
+
+
+def error_named(name: str | int, usual: Iterable[Errors] = Errors) -> Errors:
+    """The error with this code or name.
+
+    :param usual: the errors among which the nearest is sought.
+    :raises UnknownName: when there is none.
+    """
+    for error in Errors:
+        if _plain(name) in (_plain(error.name), str(int(error))):
+            return error
+    near = nearest(name, (error.name for error in usual))
+    raise UnknownName(translatable("There is no error '{name}'. The nearest is {nearest}.").format(name=name, nearest=near))
+
+
+def nearest(name: object, choices: Iterable[str]) -> str:
+    """The choice that is most like a name; of equals the first."""
+    typed = _plain(name)
+    return max(choices, key=lambda choice: difflib.SequenceMatcher(None, typed, _plain(choice)).ratio())
+
+
+def _plain(name: object) -> str:
+    text = str(name).strip().lower()
+    return text if text.removeprefix("-").isdecimal() else text.translate(str.maketrans("", "", "_- "))
