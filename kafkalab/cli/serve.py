@@ -40,8 +40,7 @@ def run(options: ClusterOptions, *, takes_orders: bool = False) -> int:
     :param takes_orders: whether to read commands for the cluster from standard input.
     """
     started_at = time.monotonic() - _process_age_s()
-    host = ClusterHost(options)
-    host.has_own_process = True
+    host = ClusterHost(options, has_own_process=True)
     collect_rarely()
     ends: queue.SimpleQueue[int | None] = queue.SimpleQueue()
     signals: list[int] = []

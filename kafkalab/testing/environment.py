@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
-    from kafkalab.engine.cluster.host import ClusterHost
+    from kafkalab.engine.cluster.host import LocalCluster
 
 BOOTSTRAP: Final = "{bootstrap}"
 
@@ -26,7 +26,7 @@ def parse_variables(texts: Iterable[str]) -> dict[str, str]:
     return templates
 
 
-def variables_of(cluster: ClusterHost, templates: Mapping[str, str]) -> dict[str, str]:
+def variables_of(cluster: LocalCluster, templates: Mapping[str, str]) -> dict[str, str]:
     """The variables for a running cluster. Braces around other words stay, so a template may be JSON."""
     host, _, port = cluster.bootstrap_servers.split(",")[0].rpartition(":")
     variables = cluster.client_environment()

@@ -22,8 +22,8 @@ class Execution:
     """One run. The cluster stays up until the command has ended, also after a signal, so that clients can close in order."""
 
     def __init__(self, options: ClusterOptions) -> None:
-        self._host = ClusterHost(options)
-        self._host.has_own_process = True
+        self._host = ClusterHost(options, has_own_process=True)
+        self._is_temporary = options.data_dir is None
         self._lock = threading.Lock()
         self._signals: list[int] = []
         self._tree: ProcessTree | None = None
@@ -37,7 +37,7 @@ class Execution:
         host = self._host
         with heard_signals(end_signals(), self._heard), closing(ChildProcess("kafkalab.testing.reaper")) as reaper, closing(host):
             host.start()
-            if host.options.data_dir is None:
+            if self._is_temporary:
                 reaper.call("watch", folder=host.data_dir)
             host.wait_until_ready()
             words = [word.replace(BOOTSTRAP, host.bootstrap_servers) for word in command]

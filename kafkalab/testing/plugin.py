@@ -60,7 +60,10 @@ def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterato
         # A reset would delete the records in a given folder, and an idle cluster would keep a given port from other tests.
         is_fresh = options.pop("fresh", request.config.getini("kafkalab_fresh")) or options.get("data_dir") or options.get("port")
         lab = start_lab(options) if is_fresh else _kafkalab_pool.take(options)
-    request.addfinalizer(lambda: discard(lab) if is_fresh else _kafkalab_pool.give_back(options, lab))
+    if options.get("data_dir") is not None:
+        request.addfinalizer(lab.close)
+    else:
+        request.addfinalizer(lambda: discard(lab) if is_fresh else _kafkalab_pool.give_back(options, lab))
     with _variables(request.config, lab):
         yield lab
 

@@ -66,7 +66,6 @@ class LabPool:
 
 
 def discard(lab: Lab) -> None:
-    """End a cluster. With temporary files it needs no controlled shutdown, which faults could delay."""
-    if lab.options.data_dir is None and not lab.is_closing:
-        lab.kill_all()
+    """End a cluster whose files are temporary. It needs no controlled shutdown, which faults could delay."""
+    lab.kill_all()
     lab.close()

@@ -49,7 +49,7 @@ class ReusableLab(Lab):
 
     def reset(self) -> bool:
         """Return to the state after :meth:`prepare`. False if that is not possible, and the caller needs a new cluster."""
-        if self.is_closing or self._has_faults():
+        if self._closing.is_set() or self._has_faults():
             return False
         try:
             usages = self._visit_all(partial(read_usage, list(self._baseline.topics)))

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab import Lab
+from kafkalab import DataDirInUse, Lab
 from kafkalab.engine.log import reader
 
 NAMES = [line for line in (Path(__file__).parent / "api-0.1.0.txt").read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
@@ -34,3 +34,17 @@ def test_the_transaction_index_has_aborted_transactions(tmp_path: Path) -> None:
     index = tmp_path / "00000000000000000000.txnindex"
     index.write_bytes(bytes(34))
     assert [type(entry) for entry in reader.read_transaction_index(index)] == [reader.AbortedTransaction]
+
+
+def test_the_undocumented_members_of_a_lab_still_work() -> None:
+    lab = Lab(brokers=1, controllers=1)
+    assert (lab.options.brokers, lab.has_own_process, lab.has_window) == (1, False, False)
+    lab.has_window = True
+    with lab:
+        with pytest.raises(DataDirInUse, match="KafkaLab window"):
+            Lab(data_dir=lab.data_dir).start()
+        assert lab.own_bootstrap_servers == lab.access.bootstrap_servers == lab.reach[0].bootstrap_servers == lab.bootstrap_servers
+        assert lab.wait_for_levels(bool, 60) and not lab.wait_until_all_gone(0) and not lab.is_closing
+    assert lab.is_closing
+    with pytest.raises(AttributeError, match="'Lab' object has no attribute 'kil'"):
+        lab.kil(1)

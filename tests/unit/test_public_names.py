@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import re
 import sys
 from pathlib import Path
 
@@ -28,3 +29,9 @@ def test_a_lab_returns_and_raises_the_public_classes_and_restores_the_interprete
             lab.delete_topic("absent")
     assert isinstance(refusal.value, RequestRefused) and refusal.value.error is Errors.UNKNOWN_TOPIC_OR_PARTITION
     assert (sys.getswitchinterval(), gc.get_threshold()) == before
+
+
+def test_a_lab_offers_only_what_the_manual_documents() -> None:
+    text = "".join(MANUAL.with_name(page).read_text(encoding="utf-8") for page in ("python.md", "faults.md"))
+    offered = {name for name in dir(Lab()) if not name.startswith("_")}
+    assert "kill" in offered and offered - set(re.findall(r"`(?:lab\.)?(\w+)[(`]", text)) == set()

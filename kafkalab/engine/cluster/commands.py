@@ -119,7 +119,7 @@ class ClientCommands(WireCommands, AclCommands):
         """A snapshot of the cluster."""
         raise NotImplementedError
 
-    def wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
+    def _wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
         """Wait until the hub's levels meet a condition; False after the timeout."""
         raise NotImplementedError
 
@@ -141,7 +141,7 @@ class ClientCommands(WireCommands, AclCommands):
             topic = levels.get(TopicKey(name))
             return isinstance(topic, TopicLevel) and all(_is_led(levels, name, number) for number in range(topic.partitions))
 
-        if not self.wait_for_levels(led, timeout):
+        if not self._wait_for_levels(led, timeout):
             raise HostError(
                 translatable("Topic {topic!r} was created, but some of its partitions had no leader after {seconds:g} s.").format(
                     topic=name, seconds=timeout
@@ -159,7 +159,7 @@ class ClientCommands(WireCommands, AclCommands):
     def delete_topic(self, name: str, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Delete a topic, and wait until the controller has deleted it."""
         self._admin.delete_topic(name, timeout_s=timeout)
-        if not self.wait_for_levels(lambda levels: TopicKey(name) not in levels, timeout):
+        if not self._wait_for_levels(lambda levels: TopicKey(name) not in levels, timeout):
             raise HostError(
                 translatable("Deleting topic {topic!r} was accepted, but it was still there after {seconds:g} s.").format(
                     topic=name, seconds=timeout
@@ -197,7 +197,7 @@ class ClientCommands(WireCommands, AclCommands):
                 return False
             return replicas is None or level.replicas == tuple(replicas)
 
-        if not self.wait_for_levels(settled, timeout):
+        if not self._wait_for_levels(settled, timeout):
             raise HostError(
                 translatable("Moving {topic}-{partition} was accepted, but it was not done after {seconds:g} s.").format(
                     topic=topic, partition=partition, seconds=timeout

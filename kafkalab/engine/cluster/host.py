@@ -100,28 +100,34 @@ HOST_LOCK_FILE: Final = ".kafkalab.lock"
 """The host's lock in the folder of a node of Apache Kafka, which ignores this file."""
 
 
-class ClusterHost(ClusterCommands):
-    """A cluster on this machine.
+class LocalCluster(ClusterCommands):
+    """A cluster on this machine. Each name without an underscore is public API, as a member of :class:`kafkalab.Lab`.
 
+    :param has_own_process: the process runs nothing but the cluster.
+    :param has_window: a window shows this cluster. The lock on the data folder tells other processes.
     :raises HostError: when an option is not allowed.
     :raises ConfigError: when a setting is unknown or its value not allowed.
     """
 
     def __init__(
-        self, options: ClusterOptions | None = None, *, runner_factory: RunnerFactory | None = None, rng: Random | None = None
+        self,
+        options: ClusterOptions | None = None,
+        *,
+        has_own_process: bool = False,
+        has_window: bool = False,
+        runner_factory: RunnerFactory | None = None,
+        rng: Random | None = None,
     ) -> None:
         options = options if options is not None else ClusterOptions()
-        self.options: Final = options
+        self._options: Final = options
         self._listeners = options.check()
         self._settings = node_settings(options.config, options.brokers)
         self.hub: Final = TelemetryHub()
         """The telemetry of all nodes."""
         self._event_log = EventLog(Voice(self._name_of))
         self.hub.on_event = self._event_log.write
-        self.has_own_process = False
-        """Whether the process runs nothing but the cluster. Set before the start."""
-        self.has_window = False
-        """Whether a window shows this cluster. The lock on the data folder tells other processes."""
+        self._has_own_process = has_own_process
+        self._has_window = has_window
         self._rng = rng or SystemRandom()
         self._data_dir: Path | None = None
         self._dir_lock: DirLock | None = None
@@ -165,12 +171,12 @@ class ClusterHost(ClusterCommands):
                 self.hub.emit(BrokersAbsent(at_ms=wall_ms(), node_id=-1, broker_ids=absent.broker_ids, cost=absent.cost))
             controllers = [node.node_id for node in cluster.controllers]
             others = [node_id for node_id in self._supervisor.nodes if node_id not in controllers]
-        if self.has_own_process:
+        if self._has_own_process:
             watch_for_starvation(self.hub, self._closing)
         failures: dict[int, str] = {}
         for node_id in controllers:
             self._supervisor.launch(node_id)
-        if self.options.isolation == "thread":
+        if self._options.isolation == "thread":
             # If the controllers run first, brokers find them at once and need no retry.
             failures.update(self._supervisor.await_started(controllers))
             controllers = []
@@ -262,7 +268,7 @@ class ClusterHost(ClusterCommands):
         self._event_log.close()
         if self._dir_lock is not None:
             self._dir_lock.release()
-        if self.options.data_dir is None and self._data_dir is not None:
+        if self._options.data_dir is None and self._data_dir is not None:
             shutil.rmtree(self._data_dir, ignore_errors=True)
         if self._temporary_keys is not None:
             shutil.rmtree(self._temporary_keys, ignore_errors=True)
@@ -276,11 +282,6 @@ class ClusterHost(ClusterCommands):
                 self.kill(node_id)
 
     @property
-    def is_closing(self) -> bool:
-        """Whether :meth:`close` was called."""
-        return self._closing.is_set()
-
-    @property
     def bootstrap_servers(self) -> str:
         """The addresses of all brokers, as clients on this machine want them."""
         return ",".join(node.address for node in self._planned().brokers)
@@ -288,22 +289,7 @@ class ClusterHost(ClusterCommands):
     @property
     def listeners(self) -> dict[str, str]:
         """The addresses of all brokers that each listener advertises, by the listener's name."""
-        return {one.name: one.bootstrap_servers for one in self.reach}
-
-    @property
-    def reach(self) -> tuple[ListenerReach, ...]:
-        """For each listener, which machines can connect and which addresses it advertises."""
-        return reach_of(self._planned(), self._listeners.protocols)
-
-    @property
-    def own_bootstrap_servers(self) -> str:
-        """The loopback addresses of all brokers for KafkaLab's own clients, which do not depend on the network."""
-        return ",".join(address_text(*node.own_address) for node in self._planned().brokers if node.own_address is not None)
-
-    @property
-    def access(self) -> ClusterAccess:
-        """How KafkaLab's own clients connect, and which files the user's need."""
-        return ClusterAccess(self.bootstrap_servers) if self._security is None else self._security.access(self.own_bootstrap_servers)
+        return {one.name: one.bootstrap_servers for one in reach_of(self._planned(), self._listeners.protocols)}
 
     def client_config(self, user: str = ADMIN) -> dict[str, str]:
         """The settings for a client on librdkafka, such as confluent-kafka: the address and, in a secure cluster, a user's login.
@@ -312,7 +298,7 @@ class ClusterHost(ClusterCommands):
         """
         if self._security is None:
             return {"bootstrap.servers": self.bootstrap_servers}
-        servers = self.bootstrap_servers if self._listeners.is_secure else self.own_bootstrap_servers
+        servers = self.bootstrap_servers if self._listeners.is_secure else self._own_bootstrap_servers
         return {"bootstrap.servers": servers, **self._security.client_config(user)}
 
     def client_environment(self) -> dict[str, str]:
@@ -355,10 +341,6 @@ class ClusterHost(ClusterCommands):
             levels=self.hub.levels(),
         )
 
-    def wait_until_all_gone(self, timeout: float | None = None) -> bool:
-        """Wait until no node is alive; False after the timeout."""
-        return self._supervisor.wait_until_all_gone(timeout)
-
     # --- brokers -----------------------------------------------------------------------------------------
 
     def _add_broker(self, rack: str | None, timeout: float) -> int:
@@ -367,7 +349,7 @@ class ClusterHost(ClusterCommands):
         racks = [rack] if rack else self._racks
         node_id = self._start_added(lambda cluster: with_broker(self.data_dir, cluster, self._listeners, racks, self._rng)).node_id
         facts = next(node for node in self._supervisor.facts() if node.node_id == node_id)
-        if not self.wait_for_levels(lambda levels: not why_out_of_service(facts, levels), seconds_left(deadline)):
+        if not self._wait_for_levels(lambda levels: not why_out_of_service(facts, levels), seconds_left(deadline)):
             text = translatable("Broker {node} was started, but is not in service yet. It needs a quorum with a leader.")
             raise HostError(text.format(node=node_id))
         self._wait_until_listening(deadline, only=node_id)
@@ -375,7 +357,7 @@ class ClusterHost(ClusterCommands):
 
     def _remove_broker(self, node_id: int, timeout: float) -> None:
         with self._removing:
-            removal = BrokerRemoval(node_id, self._supervisor, self._admin, self.hub, self.wait_for_levels, timeout)
+            removal = BrokerRemoval(node_id, self._supervisor, self._admin, self.hub, self._wait_for_levels, timeout)
             removal.check(self._settings)
             removal.run()
             folder = self._supervisor.node(node_id).spec.data_dir
@@ -410,7 +392,7 @@ class ClusterHost(ClusterCommands):
 
     @property
     def _racks(self) -> Sequence[str]:
-        return self.options.racks or [rack for name, rack in self._settings.items() if name == RACK]
+        return self._options.racks or [rack for name, rack in self._settings.items() if name == RACK]
 
     def _set_rack(self, node_id: int, rack: str | None) -> None:
         """Store the rack of a broker, which reports it at its next registration."""
@@ -464,7 +446,7 @@ class ClusterHost(ClusterCommands):
         if (runner := self._supervisor.live_runner(self._supervisor.node(node_id))) is not None:
             runner.set_link_faults(self._links.of(node_id))
 
-    def wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
+    def _wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
         """Wait until the hub's levels meet a condition; False after the timeout."""
         with self._levels_until(time.monotonic() + timeout) as versions:
             return any(settled(levels) for levels in versions)
@@ -476,11 +458,15 @@ class ClusterHost(ClusterCommands):
             raise HostError(translatable("The cluster was not started."))
         return self._plan
 
+    @property
+    def _own_bootstrap_servers(self) -> str:
+        return ",".join(address_text(*node.own_address) for node in self._planned().brokers if node.own_address is not None)
+
     def _prepare(self) -> ClusterPlan:
         """Lock the folder, plan ids and ports: everything that can fail before a node runs."""
-        data_dir = self.options.data_dir or Path(tempfile.mkdtemp(prefix="kafkalab-"))
+        data_dir = self._options.data_dir or Path(tempfile.mkdtemp(prefix="kafkalab-"))
         self._data_dir = data_dir
-        note = WINDOW if self.has_window else ""
+        note = WINDOW if self._has_window else ""
         try:
             data_dir.mkdir(parents=True, exist_ok=True)
             self._dir_lock = DirLock(data_dir, note)
@@ -490,7 +476,7 @@ class ClusterHost(ClusterCommands):
                 # The node itself needs the lock on the folder.
                 node_lock, self._dir_lock = self._dir_lock, DirLock(data_dir, note, HOST_LOCK_FILE)
                 node_lock.release()
-                self._settings = node_settings(keeping_records(self.options.config), 1)
+                self._settings = node_settings(keeping_records(self._options.config), 1)
         except DirLocked as e:
             raise DataDirInUse(str(data_dir), e.pid, has_window=e.note == WINDOW) from e
         except OSError as e:
@@ -503,7 +489,7 @@ class ClusterHost(ClusterCommands):
             ) from e
         if (free_bytes := shutil.disk_usage(data_dir).free) < FREE_BYTES_MIN:
             raise _disk_is_full(data_dir, free_bytes)
-        options = self.options
+        options = self._options
         self._plan = cluster = plan(
             data_dir,
             brokers=options.brokers,
@@ -519,8 +505,8 @@ class ClusterHost(ClusterCommands):
         self._prepare_security(data_dir, cluster)
         for node_plan in cluster.nodes:
             self._supervisor.add(node_plan, self._spec_of(cluster, node_plan))
-        interval_s = OWN_PROCESS_SWITCH_INTERVAL_S if self.has_own_process else SWITCH_INTERVAL_S
-        if self.options.isolation == "thread" and sys.getswitchinterval() > interval_s:
+        interval_s = OWN_PROCESS_SWITCH_INTERVAL_S if self._has_own_process else SWITCH_INTERVAL_S
+        if self._options.isolation == "thread" and sys.getswitchinterval() > interval_s:
             self._old_switch_interval = sys.getswitchinterval()
             sys.setswitchinterval(interval_s)
         return cluster
@@ -528,7 +514,7 @@ class ClusterHost(ClusterCommands):
     def _prepare_security(self, data_dir: Path, cluster: ClusterPlan) -> None:
         folder = data_dir.absolute() / FOLDER_NAME
         try:
-            if self.options.secure is False:
+            if self._options.secure is False:
                 unmark_secure(data_dir)
             if not self._listeners.protocols:
                 return
@@ -566,7 +552,7 @@ class ClusterHost(ClusterCommands):
             voters={} if finds_voters else cluster.voters,
             bootstrap_servers=cluster.controller_addresses if finds_voters else (),
             config=self._settings_of(node_plan),
-            log_dirs=self.options.log_dirs,
+            log_dirs=self._options.log_dirs,
             listeners=node_plan.listeners,
             inter_broker_listener=cluster.inter_broker_listener,
             peers=cluster.peers,
@@ -645,6 +631,34 @@ class ClusterHost(ClusterCommands):
             yield versions()
         finally:
             reader.close()
+
+
+class ClusterHost(LocalCluster):
+    """The cluster of the command line and of the window, which need more of it than the public API has."""
+
+    @property
+    def is_closing(self) -> bool:
+        """Whether :meth:`close` was called."""
+        return self._closing.is_set()
+
+    @property
+    def reach(self) -> tuple[ListenerReach, ...]:
+        """For each listener, which machines can connect and which addresses it advertises."""
+        return reach_of(self._planned(), self._listeners.protocols)
+
+    @property
+    def own_bootstrap_servers(self) -> str:
+        """The loopback addresses of all brokers for KafkaLab's own clients, which do not depend on the network."""
+        return self._own_bootstrap_servers
+
+    @property
+    def access(self) -> ClusterAccess:
+        """How KafkaLab's own clients connect, and which files the user's need."""
+        return ClusterAccess(self.bootstrap_servers) if self._security is None else self._security.access(self._own_bootstrap_servers)
+
+    def wait_until_all_gone(self, timeout: float | None = None) -> bool:
+        """Wait until no node is alive; False after the timeout."""
+        return self._supervisor.wait_until_all_gone(timeout)
 
 
 def _disk_is_full(data_dir: Path, free_bytes: int) -> HostError:

@@ -5,14 +5,18 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Self
+from typing import TYPE_CHECKING, Final, Self
 
 from kafkalab.engine.cluster.commands import setting_text
-from kafkalab.engine.cluster.host import READY_TIMEOUT_S, ClusterHost
+from kafkalab.engine.cluster.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
 from kafkalab.engine.cluster.options import ClusterOptions, Isolation
 
+# The undocumented members of version 0.1.0, by where they are now.
+_OF_HOST: Final = ("access", "is_closing", "own_bootstrap_servers", "reach", "wait_until_all_gone")
+_PRIVATE: Final = ("has_own_process", "has_window", "options", "wait_for_levels")
 
-class Lab(ClusterHost):
+
+class Lab(LocalCluster):
     """A Kafka cluster on this machine, for as long as the ``with`` block lasts.
 
     >>> with Lab(brokers=3) as lab:  # doctest: +SKIP
@@ -90,3 +94,13 @@ class Lab(ClusterHost):
         except BaseException:
             self.close()
             raise
+
+    if not TYPE_CHECKING:
+        # Older programs still reach the undocumented members, which dir(), help() and editors do not offer.
+        def __getattr__(self, name: str) -> object:
+            if name in _OF_HOST:
+                return getattr(ClusterHost, name).__get__(self)
+            return super().__getattribute__(f"_{name}" if name in _PRIVATE else name)
+
+        def __setattr__(self, name: str, value: object) -> None:
+            super().__setattr__(f"_{name}" if name in _PRIVATE else name, value)

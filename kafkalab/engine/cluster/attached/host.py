@@ -90,7 +90,7 @@ class AttachedCluster(ClientCommands):
         cluster_id = "" if metadata is None else metadata.cluster_id or ""
         return build_snapshot(cluster_id=cluster_id, bootstrap_servers=self.bootstrap_servers, nodes=(), levels=self._hub.levels())
 
-    def wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
+    def _wait_for_levels(self, settled: Callable[[Mapping[LevelKey, Level]], bool], timeout: float) -> bool:
         """Wait until a poll meets a condition; False after the timeout."""
         deadline = time.monotonic() + timeout
         self._poller.hurry()

@@ -44,8 +44,7 @@ class HostProcess:
         :raises HostError: when no such cluster can be.
         :raises ConfigError: when a setting is unknown or its value not allowed.
         """
-        host = self._host = ClusterHost(options)
-        host.has_window = host.has_own_process = True
+        host = self._host = ClusterHost(options, has_own_process=True, has_window=True)
         self._link.report(host.hub.open_reader(), interval_s=TELEMETRY_INTERVAL_S, status=self._workload_status)
         collect_rarely()
 

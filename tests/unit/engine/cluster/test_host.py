@@ -217,8 +217,7 @@ def test_orders_that_make_no_sense_are_refused_with_the_reason(host: ClusterHost
 
 
 def test_a_folder_that_is_open_in_a_window_is_refused_with_the_way_there(cluster: FakeCluster, tmp_path: Path) -> None:
-    first, second = (ClusterHost(ClusterOptions(data_dir=tmp_path), runner_factory=cluster) for _ in range(2))
-    first.has_window = True
+    first, second = (ClusterHost(ClusterOptions(data_dir=tmp_path), has_window=shown, runner_factory=cluster) for shown in (True, False))
     first.start()
     with pytest.raises(DataDirInUse, match=r"open in a KafkaLab window .* kafkalab app --data-dir"):
         second.start()
@@ -345,7 +344,7 @@ def test_a_level_that_was_taken_away_is_not_waited_on(host: ClusterHost) -> None
             host.hub.level(key, None)
         return key not in levels
 
-    assert host.wait_for_levels(is_gone, timeout=30)
+    assert host._wait_for_levels(is_gone, timeout=30)
     assert looks == 2
 
 
