@@ -60,6 +60,7 @@ class Session(QObject):
         install_switching(self.window.context, switcher)
         keep_programs(self.window.context, switcher.current.key)
         self.pump.changed.connect(self.window.apply)
+        self.window.programs_in_use = self.programs_in_use
         self.window.closing.connect(self._begin_closing)
         self.window.quit_now.connect(self._quit_now)
         switcher.switch_asked.connect(self._ask_to_switch)
@@ -119,7 +120,7 @@ class Session(QObject):
         ask_to_leave(self.window.context, partial(self._switch_to, switch), self.programs_in_use())
 
     def programs_in_use(self) -> list[str]:
-        """The names of the programs that a switch would stop, or leave without their cluster. The sample traffic is not among them."""
+        """The names of the programs that leaving would stop, or leave without their cluster. The sample traffic is not among them."""
         programs, traffic = self.window.context.services["programs"], self.gateway.workload_status()
         assert isinstance(programs, Programs)
         samples = traffic.client_ids if isinstance(traffic, WorkloadStatus) and traffic.running else ()

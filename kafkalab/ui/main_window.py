@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -90,6 +91,8 @@ class MainWindow(QMainWindow):
         """The cluster's files; None until the folder is known."""
         self.log_file: Path | None = None
         """None if the log goes to a terminal."""
+        self.programs_in_use: Callable[[], Sequence[str]] = tuple
+        """The programs that would lose their cluster; closing asks first if there are any."""
         self._meter = meter or FrameMeter()
         self._pending = ChangeSet()
         self._may_close = False
@@ -390,12 +393,15 @@ class MainWindow(QMainWindow):
         self.settings.save()
 
     def closeEvent(self, event: QCloseEvent) -> None:
-        """Stop the cluster first. The window closes when that is done."""
+        """Stop the cluster first. The window closes when that is done. The end of the user's session is not held up by a question."""
         if self._may_close:
             event.accept()
             return
         event.ignore()
-        ask_to_leave(self.context, self.leave)
+        if self._is_closing or (isinstance(app := QApplication.instance(), QApplication) and app.isSavingSession()):
+            self.leave()
+        else:
+            ask_to_leave(self.context, self.leave, self.programs_in_use())
 
     def finish_closing(self) -> None:
         """The cluster has stopped: close the window."""

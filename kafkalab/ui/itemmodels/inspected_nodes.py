@@ -176,7 +176,7 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
     ]
     for one in quorum.voters:
         behind = _behind(quorum.lag_of(one.node_id))
-        words = tr("{state} · end {end} · hw {watermark}").format(
+        words = tr("{state} · log end {end} · high watermark {watermark}").format(
             state=raft_state(one.state), end=format_offset(one.log_end_offset) + behind, watermark=format_offset(one.high_watermark)
         )
         shown.facts.append(

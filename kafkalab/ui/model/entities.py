@@ -236,11 +236,6 @@ class Partition:
         return self.serving_leader < 0
 
     @property
-    def isr_words(self) -> str:
-        """The ISR, with a cross after each member that does not answer: ``2 3 1✕``."""
-        return " ".join(f"{node_id}✕" if node_id in self.silent else str(node_id) for node_id in self.isr)
-
-    @property
     def waits(self) -> bool:
         """Whether writes with acks=all are not acknowledged although there is a leader."""
         return self.serving_leader >= 0 and (bool(self.silent) or self.is_stalled)

@@ -253,7 +253,7 @@ def has_offsets(group: Group) -> bool:
 
 def group_words(group: Group) -> str:
     """The second line of a group's card."""
-    first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.standing
+    first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.sign.word
     if not has_offsets(group):
         return first
     return " · ".join((first, tr("lag {lag}").format(lag=format_count(group.lag)), group.lag_time_words))

@@ -17,7 +17,7 @@ _NAME: Final = "leaving"
 
 
 def ask_to_leave(context: WindowContext, leave: Callable[[], object], programs: Sequence[str] = ()) -> None:
-    """Call ``leave`` at once if the status bar shows no job and no programs are named, and otherwise when the user has agreed."""
+    """Call ``leave`` at once if the strip shows no job and no programs are named, and otherwise when the user has agreed."""
     for earlier in context.window.findChildren(QMessageBox, _NAME):
         earlier.reject()
     texts, details = [], []

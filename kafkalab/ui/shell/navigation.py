@@ -77,8 +77,10 @@ class Navigation:
         """Register an action for each tab, once all are on the stage."""
         add, stage = self._context.registry.add, self._context.stage
         for number, (name, key, tab) in enumerate(_KEYS, 1):
-            title = stage.pages[key].title if tab == next(iter(stage.tabs[key])) else stage.tabs[key][tab].title
-            add(Action(name, title, partial(self._go, key, tab), menu="Go", shortcut=f"Ctrl+{number}", in_palette=False))
+            is_first = tab == next(iter(stage.tabs[key]))
+            title = stage.pages[key].title if is_first else stage.tabs[key][tab].title
+            go = partial(self._go_to_first, key) if is_first else partial(self._go, key, tab)
+            add(Action(name, title, go, menu="Go", shortcut=f"Ctrl+{number}", in_palette=False))
         for key, page in stage.pages.items():
             for tab, shown in stage.tabs[key].items():
                 title = f"{page.title} ▸ {shown.title}" if len(stage.tabs[key]) > 1 else page.title
@@ -91,6 +93,10 @@ class Navigation:
     def _go(self, page: str, tab: str) -> None:
         self._context.show_page(page, tab)
         _focus_within(self._context.stage.tab)
+
+    def _go_to_first(self, page: str) -> None:
+        """An attached cluster does not have every tab."""
+        self._go(page, next((key for key, tab in self._context.stage.tabs[page].items() if not tab.why_not()), ""))
 
     def _step_tab(self, step: int) -> None:
         bar = self._context.stage.bar

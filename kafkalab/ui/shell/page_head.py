@@ -136,7 +136,7 @@ class DiagnosisBox(QWidget):
         row.addLayout(lines, 1)
         row.addLayout(self._buttons)
         around = QVBoxLayout(self)
-        around.setContentsMargins(DOCK_PADDING, 10, DOCK_PADDING, 4)
+        around.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 6)
         around.addWidget(self._box)
         self.hide()
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtCore import QObject
-from PySide6.QtGui import QKeySequence
+from PySide6.QtCore import QEvent, QObject, Qt
+from PySide6.QtGui import QKeyEvent, QKeySequence
+from PySide6.QtWidgets import QApplication, QWidget
 
 from kafkalab.ui.bridge.saved_items import SavedItems
 from kafkalab.ui.widgets.actions import Action, ActionRegistry
@@ -28,6 +29,20 @@ class Shortcuts(QObject):
         self._saved = saved
         self.defaults: dict[str, QKeySequence] = {}
         registry.added.connect(self._load)
+        app = QApplication.instance()
+        assert isinstance(app, QApplication)
+        app.focusChanged.connect(self._watch_focus)
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Keep a text field from taking the palette's keys: on X11 and macOS, Ctrl+K deletes the rest of its line."""
+        if event.type() == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
+            return QKeySequence(event.keyCombination()) == self._registry["go.palette"].shortcut()
+        return False
+
+    def _watch_focus(self, _old: QWidget | None, new: QWidget | None) -> None:
+        # Not a filter of the whole application, which would be called for every frame.
+        if new is not None and new.window() is self._registry.parent() and new.testAttribute(Qt.WidgetAttribute.WA_InputMethodEnabled):
+            new.installEventFilter(self)
 
     def holder(self, keys: QKeySequence, besides: str) -> Action | None:
         """Another action that has these keys."""

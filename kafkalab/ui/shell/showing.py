@@ -60,7 +60,7 @@ class Showing(QObject):
         if (found := None if stage.tab.has_own_notice else heading.diagnosis) is not None:
             here = page.key, stage.tab.key
             found = replace(found, actions=tuple(one for one in found.actions if one.action != "show" or context.home_of(one.link) != here))
-        stage.diagnosis.show_diagnosis(found)
+        stage.show_diagnosis(found)
         offered = [name for name in (*page.buttons, page.primary) if name and not context.registry.restriction(name)]
         stage.head.show_buttons([context.registry[name] for name in offered], page.primary)
         link = context.selection.link

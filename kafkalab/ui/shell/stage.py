@@ -16,7 +16,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QScrollArea, QTabBar, QVBoxLa
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.shell.page_head import DiagnosisBox, Heading, PageHead
+from kafkalab.ui.shell.page_head import Diagnosis, DiagnosisBox, Heading, PageHead
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.basic import Banner, EmptyState, hairline
@@ -163,11 +163,17 @@ class Stage(QWidget):
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(0)
-        # What comes and goes stands below the tabs, which thus keep their place.
+        self._above = QWidget()
+        """The place of the diagnosis."""
+        self._above.setFixedHeight(0)
+        self._above_column = QVBoxLayout(self._above)
+        self._above_column.setContentsMargins(0, 0, 0, 0)
+        self._above_column.addWidget(self.diagnosis, 0, Qt.AlignmentFlag.AlignTop)
+        self._column = column
         column.addWidget(self.head)
+        column.addWidget(self._above)
         column.addLayout(self._tab_row)
         column.addWidget(hairline())
-        column.addWidget(self.diagnosis)
         column.addWidget(scroll, 1)
         column.addWidget(self.banner)
 
@@ -242,6 +248,23 @@ class Stage(QWidget):
             shown.show_content()
         shown.show()
         self.tab_changed.emit()
+
+    def show_diagnosis(self, found: Diagnosis | None) -> None:
+        """Show a diagnosis above the tabs, or none.
+
+        Nothing moves under the pointer: while that is below the head, the room above the tabs keeps its height, and a diagnosis that
+        does not fit there stands at the foot of the page.
+        """
+        box, room = self.diagnosis, self._above.height()
+        box.show_diagnosis(found)
+        is_pointed_at = self.underMouse() and not self.head.underMouse()
+        needed = 0 if found is None else max(box.heightForWidth(self.width()), box.minimumSizeHint().height())
+        self._above.setFixedHeight(room if is_pointed_at else needed)
+        fits = needed <= room or not is_pointed_at
+        if fits and box.parent() is self:
+            self._above_column.addWidget(box, 0, Qt.AlignmentFlag.AlignTop)
+        elif not fits and box.parent() is not self:
+            self._column.insertWidget(self._column.indexOf(self.banner), box)
 
     def _clicked(self, index: int) -> None:
         if (tab := self.tabs[self.current].get(self.bar.tabData(index))) is not None and tab.takes_focus:

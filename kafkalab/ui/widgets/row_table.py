@@ -23,8 +23,10 @@ from kafkalab.ui.widgets.table_menu import add_copy_entries, add_filter_entries,
 FILTER_WIDTH: Final = 200
 SPARE_WIDTH_MAX: Final = 240
 """What a column of names may gain, in pixels. More would only part the names from their figures."""
+NAMES_WIDTH_SURE: Final = 260
+"""In pixels. Up to this, long names may push the last columns out of view; beyond it they get only the room that is left."""
 NAMES_SHARE_MAX: Final = 0.5
-"""Of the table's width. Up to this, long names may push the last columns out of view."""
+"""Of the table's width. This limit applies instead where the last column takes all the room that is left."""
 NAMES_MEASURED_MAX: Final = 200
 
 
@@ -137,7 +139,8 @@ class RowTable(QTableView):
         if self._growing is not None and self.columnWidth(self._growing[0]) - self._spare == self._growing[1]:
             room = self.viewport().width() - self.horizontalHeader().length() + self._spare
             width = self._growing[1]
-            needed = min(self._names_width, max(width + room, int(NAMES_SHARE_MAX * self.viewport().width()))) - width
+            sure = int(NAMES_SHARE_MAX * self.viewport().width()) if self.horizontalHeader().stretchLastSection() else NAMES_WIDTH_SURE
+            needed = min(self._names_width, max(width + room, sure)) - width
             self._set_spare(max(0, needed, min(room, self._spare_max)))
 
     def _set_spare(self, spare: int) -> None:

@@ -263,7 +263,7 @@ def test_the_active_controllers_death_shows_and_its_successor_ends_the_gap() -> 
     assert model.failover.quorum[1].length_ms(0) == 700
     assert model.health.text == "Degraded · controller 102 down"
     assert model.notice is not None and model.notice.text == "Controller 102 is down. 2 of 3 controllers still form a quorum."
-    assert "no leader for 700 ms" in next(row.detail for row in reversed(model.timeline) if row.glyph == "♛")
+    assert "no leader for 700 ms" in next(row.detail for row in reversed(model.timeline) if row.glyph == "◆" and row.link.node_id > 100)
     cluster.run(model, 500)
     assert model.quorum.leader_id == 103
 

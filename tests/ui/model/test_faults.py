@@ -235,7 +235,7 @@ def test_a_change_of_the_elr_alone_has_a_row(model: ClusterModel, cluster: sampl
         cause="broker 3 stopped uncleanly", old_elr=(3,), new_elr=(),
     )  # fmt: skip
     model.apply([event], {}, 0, cluster.now_ms)
-    assert (model.timeline[-1].headline, model.timeline[-1].tone) == ("orders-0 ELR {3} → {}", Tone.WARN)
+    assert (model.timeline[-1].headline, model.timeline[-1].tone) == ("orders-0 eligible to lead 3 → none", Tone.WARN)
 
 
 def test_replicas_that_are_being_added_do_not_make_a_partition_under_replicated(model: ClusterModel) -> None:

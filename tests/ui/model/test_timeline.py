@@ -21,7 +21,7 @@ def test_a_failover_in_words() -> None:
     assert said[0] == ("broker 2 killed", "by you · 9 replicas offline")
     assert said[1] == ("broker 2 fenced", "by controller 102 · no heartbeat for 1 527 ms (broker.session.timeout.ms)")
     assert (
-        "orders-1 leader 2 → 3, epoch 4 → 5, ISR {2,3,1} → {3,1}",
+        "orders-1 leader 2 → 3, epoch 4 → 5, in sync 2, 3, 1 → 3, 1",
         "broker 2 was fenced · leaderless for 1\u2009540 ms · elected from the ISR",
     ) in said
     assert ("payments-0, payments-2, clicks-2: new leaders 3, 1, 3", "same cause · 3 elections") in said
@@ -137,7 +137,7 @@ def test_a_replica_that_joins_the_isr_after_a_truncation_is_shown_below_it() -> 
     assert [row.headline for row in model.timeline] == [
         "orders-1, orders-2: node 2 joined the ISR",
         "orders-0 on node 2: log truncated to offset 5",
-        "orders-0 ISR {1} → {1,2}",
+        "orders-0 in sync 1 → 1, 2",
     ]
 
 
@@ -207,7 +207,7 @@ def test_how_a_leader_was_elected_and_where_replicas_move() -> None:
         14_000.0,
     )
     said = [(row.headline, row.detail) for row in model.timeline]
-    assert said[0] == ("orders-0 ISR {1,2} → {1}", "broker 2 was fenced · still eligible to lead: {2}")
+    assert said[0] == ("orders-0 in sync 1, 2 → 1", "broker 2 was fenced · still eligible to lead: {2}")
     assert said[1][1].startswith("broker 2 was unfenced · elected from the ELR: no committed record lost")
     assert said[2][1].startswith("an operator asked · unclean: records may be lost")
     assert said[3:] == [

@@ -209,7 +209,7 @@ def test_the_tooltip_of_a_chip_lists_all_replicas(qtbot: QtBot) -> None:
     assert region is not None and region.tip is not None
     lines = region.tip().splitlines()
     assert lines[0] == "orders-1 · leader 3 · epoch 5"
-    assert any(line.startswith("✕ broker 2 offline · LEO ") for line in lines)
+    assert any(line.startswith("broker 2 offline · log end ") for line in lines)
     with qtbot.waitSignal(view.hovered):
         qtbot.mouseMove(view, region.rect.center().toPoint())
 

@@ -38,6 +38,16 @@ def test_a_column_of_names_grows_with_its_longest_name_until_the_user_sets_its_w
     assert table.columnWidth(0) == 130
 
 
+def test_long_names_leave_the_last_column_in_view(qtbot: QtBot) -> None:
+    source = TableModel((Column[str]("Topic", str, name=True), Column[str]("Last write", lambda _: "now")), str, lambda _: None)
+    table = RowTable(SortedTable(source, source), "Topics", widths=(100, 500))
+    qtbot.addWidget(table)
+    table.resize(800, 200)
+    table.show()
+    source.set_rows(["payments-received" * 9])
+    assert table.horizontalHeader().length() == table.viewport().width()
+
+
 @pytest.mark.parametrize("is_beside", [True, False])
 def test_a_click_beside_the_suggestions_presses_the_button_and_one_on_them_chooses(qtbot: QtBot, is_beside: bool) -> None:
     window, field, button = QWidget(), QLineEdit(), QPushButton("Apply")

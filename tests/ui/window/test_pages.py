@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QPoint, QSettings, QSize, Qt
+from PySide6.QtGui import QKeySequence
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
 from pytestqt.qtbot import QtBot
@@ -54,21 +55,82 @@ def test_the_page_has_most_of_the_window_and_a_part_opens_the_inspector(window: 
     assert window.timeline.isVisible()
 
 
-def test_a_diagnosis_has_the_button_that_mends_it_and_moves_no_tab(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
+def test_a_diagnosis_has_the_button_that_mends_it(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
     stage = window.stage
-    QApplication.processEvents()
-    tabs_at = stage.bar.mapTo(window, QPoint())
     click_in_sidebar(window, Link.topic("orders"))
-    window.tell("Saved")
     click_tab(window, "details")
     found = stage.diagnosis.shown
     assert found is not None and found.headline == "3 partitions are under-replicated: reads and writes continue."
-    assert found.cause.startswith("Broker 2 is down.") and stage.bar.mapTo(window, QPoint()) == tabs_at
+    assert found.cause.startswith("Broker 2 is down.")
     with qtbot.waitSignal(window.gateway.finished):
         next(one for one in stage.diagnosis.findChildren(QPushButton) if one.text() == "Restart broker 2").click()
     assert host.asked == [("restart", 2)]
     click_in_sidebar(window, Link.node(1))
     assert stage.diagnosis.isHidden()
+
+
+def test_a_diagnosis_stands_above_the_tabs_and_moves_nothing_under_the_pointer(window: MainWindow) -> None:
+    stage = window.stage
+
+    def tops(link: Link, *, is_pointed_at: bool) -> tuple[int, int]:
+        stage.setAttribute(Qt.WidgetAttribute.WA_UnderMouse, is_pointed_at)
+        window.show_link(link)
+        window.showing.refresh()
+        QApplication.processEvents()
+        return stage.diagnosis.mapTo(stage, QPoint()).y(), stage.body.mapTo(stage, QPoint()).y()
+
+    well, ill = Link.group("billing"), Link.topic("orders")
+    _, usual = tops(well, is_pointed_at=False)
+    window.tell("Saved")
+    box, body = tops(ill, is_pointed_at=True)
+    assert stage.diagnosis.isVisible() and usual == body < box
+    box, lower = tops(ill, is_pointed_at=False)
+    assert stage.diagnosis.isVisible() and box < stage.bar.y() and lower == usual + stage.diagnosis.height()
+    assert tops(well, is_pointed_at=True)[1] == lower and stage.diagnosis.isHidden()
+    assert tops(well, is_pointed_at=False)[1] == usual
+
+
+def test_the_offers_of_the_first_start_go_when_used_or_dismissed(
+    qtbot: QtBot, model: ClusterModel, make_window: MakeWindow, host: NotingHost
+) -> None:
+    samples.running(model)
+
+    def offers(window: MainWindow) -> dict[str, QPoint]:
+        map_of(window).grab()
+        return {one.name: one.rect.center().toPoint() for one in map_of(window).regions if one.action and "offers/" in one.action.action}
+
+    window = make_window()
+    assert list(offers(window)) == ["Connect your client", "Kill broker 2", "Dismiss"]
+    with qtbot.waitSignal(window.gateway.finished):
+        QTest.mouseClick(map_of(window), Qt.MouseButton.LeftButton, pos=offers(window)["Kill broker 2"])
+    assert host.asked == [("kill", 2)]
+    window = make_window()
+    assert list(offers(window)) == ["Connect your client", "Dismiss"]
+    QTest.mouseClick(map_of(window), Qt.MouseButton.LeftButton, pos=offers(window)["Dismiss"])
+    assert not offers(window) and not offers(make_window())
+
+
+def test_the_keys_of_the_palette_work_in_a_text_field(qtbot: QtBot, window: MainWindow) -> None:
+    window.activateWindow()
+    qtbot.waitUntil(window.isActiveWindow)
+    window.registry["view.timeline"].trigger()
+    field = window.timeline.filter
+    field.setFocus()
+    field.setText("orders")
+    field.home(False)
+    # Ctrl+K is a key of text fields only on some desktops; this one is on all.
+    window.context.shortcuts.assign("go.palette", QKeySequence("Ctrl+Del"))
+    QTest.keyClick(field, Qt.Key.Key_Delete, Qt.KeyboardModifier.ControlModifier)
+    assert window.palette_panel.isVisible() and field.text() == "orders"
+
+
+def test_partitions_without_a_commit_are_named_apart_from_the_records_that_wait(window: MainWindow) -> None:
+    group = window.cluster.groups["billing"]
+    group.members, group.lag = (), 7
+    group.partitions = {tp: place for tp, place in group.partitions.items() if tp == TopicPartition("orders", 0)}
+    found = window.context.diagnose(group.link)
+    assert found is not None and found.headline == "billing has no members, and 7 records wait."
+    assert "the records of orders-1, orders-2." in found.cause
 
 
 def test_a_page_lists_the_events_of_its_thing(window: MainWindow) -> None:

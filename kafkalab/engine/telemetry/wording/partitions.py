@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from collections.abc import Sequence
 from typing import Final
 
 from kafkalab.engine.common.texts import translatable
@@ -63,7 +64,12 @@ def _reassignment_changed(event: ev.ReassignmentChanged, say: Voice) -> Words:
 def partition_changed(event: ev.PartitionChanged, say: Voice, *, gap: str = "", loss: str | None = None) -> Words:
     """:param gap: how long the partition had no leader, and ``loss`` what an election has lost, where these were watched."""
     name, cause = f"{event.topic}-{event.partition}", say.message(event.cause)
-    isr = f"ISR {id_set(event.old_isr)} → {id_set(event.new_isr)}" if event.old_isr != event.new_isr else ""
+
+    def change(text: str, old: Sequence[int], new: Sequence[int]) -> str:
+        old_ids, new_ids = (", ".join(map(str, ids)) or say.tr("none") for ids in (old, new))
+        return text.format(old=old_ids, new=new_ids) if old != new else ""
+
+    isr = change(say.tr("in sync {old} → {new}"), event.old_isr, event.new_isr)
     has_new_elr = event.new_elr != event.old_elr
     eligible = say.tr("still eligible to lead: {ids}").format(ids=id_set(event.new_elr)) if event.new_elr and has_new_elr else ""
     epochs = say.tr("epoch {old_leader_epoch} → {new_leader_epoch}").format(
@@ -72,7 +78,7 @@ def partition_changed(event: ev.PartitionChanged, say: Voice, *, gap: str = "", 
     if event.old_leader == event.new_leader:
         if isr:
             return Words(f"{name} {isr}", cause, eligible)
-        return Words(f"{name} ELR {id_set(event.old_elr)} → {id_set(event.new_elr)}" if has_new_elr else f"{name} {epochs}", cause)
+        return Words(f"{name} {change(say.tr('eligible to lead {old} → {new}'), event.old_elr, event.new_elr) or epochs}", cause)
     text = (
         say.tr("{name} has no leader, {epochs}{isr}")
         if event.new_leader < 0

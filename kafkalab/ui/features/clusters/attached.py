@@ -16,6 +16,7 @@ from kafkalab.ui.theme.formats import format_clock
 
 _NO_PAGE: Final = {
     "failover": translatable("A client does not learn when and why leaders change. The timeline lists the changes that it sees."),
+    "metadata_log": translatable("Brokers do not serve the metadata log to clients."),
     CLIENTS: translatable("Brokers do not tell a client about other clients. The members of consumer groups are under Groups."),
 }
 _NEED_NODES: Final = ("node.", "link.", "disk.", "clock.", "quorum.", "broker.", "cluster.restart_down")

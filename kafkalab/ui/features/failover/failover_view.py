@@ -351,7 +351,7 @@ class FailoverView(TimeView):
             if band.is_gap:
                 sheet.add_gap(rect, band.length_ms(now))
             else:
-                texts = (tr("♛ {leader} · epoch {epoch}").format(leader=band.leader, epoch=band.epoch), str(band.leader))
+                texts = (tr("controller {leader} · epoch {epoch}").format(leader=band.leader, epoch=band.epoch), str(band.leader))
                 sheet.add_led(rect, self.theme.accent, self.theme.text, texts, is_quorum=True)
             self._note_band(rect, band, None)
 
@@ -401,7 +401,7 @@ class FailoverView(TimeView):
         if rect is not None:
             place = next((at for at, node in enumerate(self.model.brokers) if node.node_id == leader), 0)
             if part.wait is None:
-                sheet.add_led(rect, broker_colour(place), DARK_INK, (tr("★ broker {id}").format(id=leader), str(leader)))
+                sheet.add_led(rect, broker_colour(place), DARK_INK, (tr("broker {id}").format(id=leader), str(leader)))
             else:
                 length_ms = part.end_ms - part.start_ms
                 sheet.add_held(rect, broker_colour(place), length_ms, affected, is_over=part.wait.end_ms >= 0)

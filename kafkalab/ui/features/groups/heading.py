@@ -36,12 +36,7 @@ def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
         span = format_span(cluster.now_ms - group.rebalance_began_ms)
         return Diagnosis(tr("{group} has been rebalancing for {span}.").format(group=name, span=span), tr_message(group.cause), (why,))
     if not group.members:
-        if not group.lag:
-            return None
-        headline = trn(
-            "{group} has no members, and {n} record waits.", "{group} has no members, and {n} records wait.", group.lag, group=name
-        )
-        return Diagnosis(headline, tone=Tone.MUTED)
+        return _without_members(cluster, group)
     read = [(place, one) for tp, place in group.partitions.items() if (one := cluster.partition(*tp)) is not None]
     if offline := [str(one.topic_partition) for _, one in read if one.is_leaderless]:
         headline = tr("{group} cannot read {partitions}: there is no leader.").format(group=name, partitions=join_names(offline))
@@ -59,6 +54,27 @@ def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
             actions = () if holder is None else (NoticeAction(tr("Show transaction"), "show", holder.link),)
             return Diagnosis(tr("{group} waits for a transaction.").format(group=name), cause, actions)
     return None
+
+
+def _without_members(cluster: ClusterModel, group: Group) -> Diagnosis | None:
+    """The lag counts from committed offsets. The other partitions of the group's topics are named apart."""
+    topics = (cluster.topics[name] for name in {tp.topic for tp in group.partitions} if name in cluster.topics)
+    unread = [
+        one
+        for topic in topics
+        for one in topic.partitions.values()
+        if one.high_watermark > one.log_start_offset
+        and ((place := group.partitions.get(one.topic_partition)) is None or place.committed < 0)
+    ]
+    if not group.lag and not unread:
+        return None
+    name, cause = group.group_id, ""
+    headline = trn("{group} has no members, and {n} record waits.", "{group} has no members, and {n} records wait.", group.lag, group=name)
+    if unread:
+        cause = tr("Not counted, for lack of a committed offset: the records of {partitions}. There auto.offset.reset decides.").format(
+            partitions=join_names(sorted(str(one.topic_partition) for one in unread))
+        )
+    return Diagnosis(headline if group.lag else tr("{group} has no members.").format(group=name), cause, tone=Tone.MUTED)
 
 
 def group_line(group: Group, now_ms: float) -> str:

@@ -14,6 +14,7 @@ from PySide6.QtGui import QHideEvent, QPainter, QPaintEvent, QPixmap, QShowEvent
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.features.map.broker_cards import draw_card
+from kafkalab.ui.features.map.captions import LEGEND_FROM, LEGEND_HEIGHT, draw_legend, draw_row_names
 from kafkalab.ui.features.map.client_cards import draw_client, draw_more_clients, draw_no_clients
 from kafkalab.ui.features.map.cluster_facts import cluster_facts, cluster_summary
 from kafkalab.ui.features.map.cluster_regions import card_regions, client_region, fault_region, hexagon_region
@@ -27,6 +28,7 @@ from kafkalab.ui.features.map.controller_hexagons import (
 from kafkalab.ui.features.map.fault_lines import FaultLine, draw_fault_lines, lay_fault_lines
 from kafkalab.ui.features.map.layout import StageLayout, lay_out
 from kafkalab.ui.features.map.notice_card import draw_notice
+from kafkalab.ui.features.map.offers import Offers
 from kafkalab.ui.features.map.selection_ring import draw_selection_ring
 from kafkalab.ui.features.map.traffic_wires import TrafficWires, redraw_wires
 from kafkalab.ui.features.map.votes import draw_votes, has_fresh_votes
@@ -34,6 +36,7 @@ from kafkalab.ui.features.map.wires import DOT_PX, draw_arrows, draw_dots, draw_
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.notice import Notice, NoticeAction
 from kafkalab.ui.model.states import ReplicaRole
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import ui_font
@@ -73,8 +76,12 @@ class ClusterView(PaintedView):
     frame_due = Signal()
     """Something moves, and its next frame is due now; ``painted`` tells when it is done."""
 
-    def __init__(self, model: ClusterModel, parent: QWidget | None = None) -> None:
+    def __init__(self, model: ClusterModel, parent: QWidget | None = None, *, offers: Offers | None = None) -> None:
         super().__init__(model, parent)
+        self._offers = offers
+        self._offered: Notice | None = None
+        if offers is not None:
+            offers.changed.connect(self.invalidate)
         self.setAccessibleName(tr("Cluster"))
         self.setMinimumSize(420, 320)
         self.places = StageLayout((0, 0))
@@ -96,6 +103,12 @@ class ClusterView(PaintedView):
     def facts(self) -> tuple[list[str], list[list[str]]]:
         """Nodes, replicas and clients as a table."""
         return cluster_facts(self.model)
+
+    def _act(self, action: NoticeAction) -> None:
+        if self._offers is not None and self._offered is not None and action in self._offered.actions:
+            self._offers.take(action)
+        else:
+            super()._act(action)
 
     # --- changes -------------------------------------------------------------------------------
 
@@ -214,7 +227,8 @@ class ClusterView(PaintedView):
         painter.fillRect(self.rect(), colour(theme.bg))
         if self._chips is None or self._chips.ratio != ratio:
             self._chips = ChipPainter(theme, ratio)
-        self.places = places = lay_out(model, self.width(), self.height())
+        legend_height = LEGEND_HEIGHT if self.height() >= LEGEND_FROM else 0
+        self.places = places = lay_out(model, self.width(), self.height() - legend_height)
         self.regions.clear()
         self._stale = _Stale()
         self._figures = {hexagon.node.node_id: hexagon_figures(hexagon, model) for hexagon in places.hexes}
@@ -233,13 +247,17 @@ class ClusterView(PaintedView):
             for region in card_regions(card, model):
                 self.regions.add(region)
         self._draw_clients(painter)
+        draw_row_names(painter, places, theme)
         self._fault_lines = lay_fault_lines(places, model.faults)
         draw_fault_lines(painter, self._fault_lines, theme)
         for line in self._fault_lines:
             self.regions.add(fault_region(line, model))
-        if model.notice is not None:
-            for region in draw_notice(painter, places, model.notice, theme):
+        self._offered = None if self._offers is None else self._offers.notice()
+        if (notice := model.notice or self._offered) is not None:
+            for region in draw_notice(painter, places, notice, theme):
                 self.regions.add(region)
+        if notice is None or legend_height:
+            draw_legend(painter, places, QRectF(0, self.height() - LEGEND_HEIGHT - 2, self.width(), LEGEND_HEIGHT), theme)
 
     def _draw_empty(self, painter: QPainter) -> None:
         middle = QRectF(0, self.height() / 2 - 40, self.width(), 24)
@@ -270,6 +288,7 @@ class ClusterView(PaintedView):
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             if stale.wires:
                 redraw_wires(painter, places, self.traffic.wires, theme, has_peers=bool(model.peer_links))
+                draw_row_names(painter, places, theme)
             for place in places.clients:
                 if place.client.key in stale.clients:
                     draw_client(painter, place, theme)

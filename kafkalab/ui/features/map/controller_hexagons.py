@@ -65,7 +65,7 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
         sign = NODE_SIGNS[node.state]
         draw_text(painter, below, f"{sign.glyph} {sign.word}", small, theme.tone(sign.tone), CENTRE)
         return
-    words, tone = (tr("leader ♛ epoch {epoch}").format(epoch=model.quorum.epoch), Tone.ACCENT) if is_leader else _role_words(model, member)
+    words, tone = (tr("leader · epoch {epoch}").format(epoch=model.quorum.epoch), Tone.ACCENT) if is_leader else _role_words(model, member)
     if node.clock_offset_s:
         words, tone = tr("{words} · ▲ clock").format(words=words), Tone.WARN
     # At the edge of the view, move the text inwards so that it is not cut off.
@@ -111,11 +111,9 @@ def _draw_body(painter: QPainter, place: HexPlace, model: ClusterModel, theme: T
 
 
 def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMember, theme: Theme) -> None:
-    words = f"hw {format_offset(member.high_watermark)}"
+    # The legend and the tooltip name the number.
+    words = format_offset(member.high_watermark)
     font = mono_font(9 if len(words) <= 8 and place.radius > 30 else 8)
-    if text_width(words, font) > 1.6 * place.radius:
-        # The number alone fits between the sides; the tooltip names it.
-        words = words.removeprefix("hw ")
     rect = line_rect(place.centre.x() - 32, place.centre.y() + 11, 64, 14)
     draw_text(painter, rect, words, font, theme.muted, CENTRE, elide=False)
 

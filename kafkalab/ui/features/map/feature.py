@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from kafkalab.ui.features.map.cluster_view import ClusterView
+from kafkalab.ui.features.map.offers import Offers
 from kafkalab.ui.features.map.rates import Rates
 from kafkalab.ui.itemmodels.facts import text_table
 from kafkalab.ui.language import tr, trn
@@ -48,7 +49,7 @@ def install(context: WindowContext) -> None:
             help_page="window.md#cluster",
         )
     )
-    view = ClusterView(cluster)
+    view = ClusterView(cluster, offers=Offers(context))
     tab = context.add_tab(CLUSTER, "main", tr("Map"), lambda: view, order=10, shows=[LinkKind.LINK])
     tab.facts, tab.has_own_notice = lambda: text_table(*view.facts()), True
     tab.content()

@@ -97,8 +97,8 @@ def partition_tip(partition: Partition) -> str:
         waiting = partition.high_watermark - partition.last_stable_offset
         lines.append(
             trn(
-                "T {n} record above the last stable offset wait for an open transaction",
-                "T {n} records above the last stable offset wait for an open transaction",
+                "{n} record above the last stable offset waits for an open transaction",
+                "{n} records above the last stable offset wait for an open transaction",
                 waiting,
             )
         )
@@ -115,8 +115,8 @@ def partition_tip(partition: Partition) -> str:
             tr("{state}, but in the ISR").format(state=sign.word) if replica.role is ReplicaRole.OFFLINE and replica.in_isr else sign.word
         )
         parts = [
-            tr("{glyph} broker {id} {role}").format(glyph=sign.glyph, id=node_id, role=role),
-            f"LEO {format_offset(replica.log_end_offset)}",
+            tr("broker {id} {role}").format(id=node_id, role=role),
+            tr("log end {offset}").format(offset=format_offset(replica.log_end_offset)),
             tr("high watermark {high_watermark}").format(high_watermark=format_offset(replica.high_watermark)),
             tr("lag {count}").format(count=format_count(replica.lag) if replica.log_end_offset >= 0 else UNKNOWN),
             format_bytes(replica.size_bytes),

@@ -1,21 +1,23 @@
-"""Adds the Records tab of a topic, and its actions."""
+"""Adds the Records tab of a topic with its actions, and the cluster's tab for the metadata log."""
 
 from __future__ import annotations
+
+from functools import partial
 
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.shell.records_focus import pages_of, show_records, visible_page
-from kafkalab.ui.shell.stage import TOPIC
+from kafkalab.ui.shell.stage import CLUSTER, TOPIC
 from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
-    def build() -> QWidget:
+    def build(*, is_metadata_log: bool = False) -> QWidget:
         from kafkalab.ui.features.records.view import RecordsView
 
-        view = RecordsView(context)
+        view = RecordsView(context, is_metadata_log=is_metadata_log)
         pages_of(context).append(view)
         return view
 
@@ -28,6 +30,7 @@ def install(context: WindowContext) -> None:
             page.reload()
 
     context.add_tab(TOPIC, "records", tr("Records"), build, order=20, help_page="records.md")
+    context.add_tab(CLUSTER, "metadata_log", tr("Metadata log"), partial(build, is_metadata_log=True), order=32, help_page="records.md")
     context.registry.add(
         Action(
             "records.show",

@@ -7,7 +7,7 @@ import time
 from typing import Final
 
 from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QCheckBox, QComboBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QVBoxLayout, QWidget
 
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.records.reading.query import RecordQuery, Start
@@ -29,23 +29,20 @@ STARTS: Final = tuple(Start)
 
 
 class QueryBar(QWidget):
-    """Topic and partition follow the window's selection."""
+    """Topic and partition follow the window's selection, unless the bar is that of the metadata log."""
 
     changed = Signal()
 
-    def __init__(self, context: WindowContext) -> None:
+    def __init__(self, context: WindowContext, *, is_metadata_log: bool = False) -> None:
         super().__init__()
         self._context = context
-        self.topic = ""
+        self.topic = METADATA_TOPIC if is_metadata_log else ""
         self.partition: int | None = None
         self._typing = QTimer(self, singleShot=True, interval=TYPING_PAUSE_MS)
         self._typing.timeout.connect(self.changed)
         self.changed.connect(self._typing.stop)
 
-        self.topics, self.partitions, self.starts = Chooser(tr("Topic")), Chooser(tr("Partition")), Chooser(tr("Where to start"))
-        self.topics.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
-        self.topics.setMinimumContentsLength(9)
-        self.topics.view().setMinimumWidth(240)
+        self.partitions, self.starts = Chooser(tr("Partition")), Chooser(tr("Where to start"))
         self.starts.offer([tr("Newest first"), tr("Oldest first"), tr("From offset"), tr("From time")], "")
         self.position = self._field(tr("Offset or time to start from"), tr("offset, 13:50, -2h"))
         self.position.setToolTip(tr("An offset, -100 for the last 100 of each partition, or a time: 13:50, -2h, yesterday 9:00"))
@@ -58,7 +55,6 @@ class QueryBar(QWidget):
         self.filters = SavedFilters(context, self.search)
         self.key_format, self.value_format = FormatChooser(formats_of(context), "key"), FormatChooser(formats_of(context), "value")
 
-        self.topics.textActivated.connect(self._choose_topic)
         self.partitions.activated.connect(self._choose_partition)
         self.starts.activated.connect(lambda index: self.start_at(STARTS[index], ""))
         self.position.textEdited.connect(self._recognise_position)
@@ -67,11 +63,12 @@ class QueryBar(QWidget):
         for chooser in (self.key_format, self.value_format):
             chooser.chosen.connect(self.changed)
 
+        export, more = self._buttons()
         column = QVBoxLayout(self)
         column.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
         column.setSpacing(6)
         for widgets in (
-            (self.topics, self.partitions, self.starts, self.position, *self._buttons()),
+            (self.partitions, self.starts, self.position, export, more),
             (
                 self.search,
                 self.filters,
@@ -85,24 +82,22 @@ class QueryBar(QWidget):
             row = QHBoxLayout()
             column.addLayout(row)
             for widget in widgets:
-                row.addWidget(widget, int(isinstance(widget, QLineEdit) or widget is self.topics))
+                row.addWidget(widget, int(isinstance(widget, QLineEdit)))
+        for widget in (self.partitions, more):
+            widget.setHidden(is_metadata_log)
 
     @property
     def start(self) -> Start:
         return STARTS[self.starts.currentIndex()]
 
     def follow(self, link: Link | None) -> None:
-        if link is not None and link.kind in TOPIC_KINDS:
+        if link is not None and link.kind in TOPIC_KINDS and self.topic != METADATA_TOPIC:
             self.topic, self.partition = link.name, link.partition if link.partition >= 0 else None
 
     def refresh(self) -> None:
-        """Offer the cluster's present topics and partitions. A deleted topic stays chosen until another one is."""
+        """Offer the topic's present partitions. A deleted topic stays chosen until another one is."""
         cluster = self._context.cluster
         self.topic = self.topic or self._context.topic
-        names = sorted({*cluster.topics, self.topic, METADATA_TOPIC if cluster.attachment is None else ""} - {""}, key=_internal_last)
-        self.topics.offer(names, self.topic)
-        if not self.topic:
-            self.topics.setCurrentIndex(-1)
         count = len(cluster.topics[self.topic].partitions) if self.topic in cluster.topics else 0
         if self.partition is not None and self.partition >= count:
             self.partition = None
@@ -176,24 +171,10 @@ class QueryBar(QWidget):
         self._set_start(Start.NEWEST if not text.strip() else Start.TIME if offset is None or offset > max(end, 10**9) else Start.OFFSET)
         self._typing.start()
 
-    def _choose_topic(self, name: str) -> None:
-        self._choose(Link.topic(name))
-
     def _choose_partition(self, index: int) -> None:
-        self._choose(Link.of_partition(self.topic, index - 1) if index else Link.topic(self.topic))
-
-    def _choose(self, link: Link) -> None:
-        self._context.selection.select(Link.quorum() if link.name == METADATA_TOPIC else link)
-        if self.topic != link.name:
-            self.follow(link)
-            self.refresh()
-            self.changed.emit()
+        self._context.selection.select(Link.of_partition(self.topic, index - 1) if index else Link.topic(self.topic))
 
 
 def _offset(text: str) -> int | None:
     digits = re.sub(r"[\s,_]", "", text).replace("−", "-")
     return int(digits) if re.fullmatch(r"-?\d{1,19}", digits) else None
-
-
-def _internal_last(name: str) -> tuple[bool, str]:
-    return name.startswith("__"), name.lower()

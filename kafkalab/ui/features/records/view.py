@@ -36,12 +36,12 @@ PROGRESS_STEPS: Final = 1000
 
 
 class RecordsView(StageView):
-    """Serves as a view of the stage and as a tab of a topic."""
+    """A tab of a topic, or the cluster's tab for the metadata log."""
 
     PARTS = (Part.TOPICS, Part.PARTITIONS, Part.REPLICAS)
     export_action = "records.export"
 
-    def __init__(self, context: WindowContext) -> None:
+    def __init__(self, context: WindowContext, *, is_metadata_log: bool = False) -> None:
         super().__init__()
         self._context = context
         self._subject: object = None
@@ -51,7 +51,7 @@ class RecordsView(StageView):
         self._may_select = False
         reader = RecordReader.of(context)
         self.records = RecordsModel(reader, self)
-        self.bar = QueryBar(context)
+        self.bar = QueryBar(context, is_metadata_log=is_metadata_log)
         self.completer = FieldCompleter(self.bar.search, self.records)
         self.table = RecordsTable(self.records)
         self.table.filter_field = self.bar.search

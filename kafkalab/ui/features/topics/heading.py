@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.ui.itemmodels.inspected_partitions import topic_size
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
@@ -22,8 +21,6 @@ def all_topics_heading(context: WindowContext) -> Heading:
 
 def topic_heading(context: WindowContext) -> Heading:
     """The topic's shape, size and traffic."""
-    if context.selection.link == Link.quorum() and context.stage.tab.key == "records":
-        return Heading(METADATA_TOPIC, [tr("the metadata log of the controllers")])
     if (topic := context.cluster.topics.get(context.topic)) is None:
         return Heading(tr("Topic"))
     # An attached cluster does not tell what compaction has removed.

@@ -66,10 +66,7 @@ class TopicView(StageView):
         scroll.setProperty("role", "stage")
         self._bars.setProperty("role", "stage")
         legend = ElidedLabel(
-            tr(
-                "filled: leader · outlined: follower · dashed: offline · line across: high watermark · E: eligible to lead "
-                "· + −: being added or removed"
-            )
+            tr("line across: high watermark · E: eligible to lead · L: last leader · + −: being added or removed")
             + " · "
             + tr("T: held back by a transaction"),
             "small",

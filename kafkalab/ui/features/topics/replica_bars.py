@@ -15,24 +15,25 @@ from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QHelpEvent, QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from kafkalab.ui.language import tr
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Partition, Replica, Topic
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole, Tone
 from kafkalab.ui.theme.eliding import fit_name
-from kafkalab.ui.theme.fonts import mono_font, symbol_font, ui_font
+from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset, format_rate
 from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.tokens import DARK, Theme, ink_on, topic_colour
+from kafkalab.ui.widgets.painting import RIGHT, draw_text
 
 NAME_WIDTH: Final = 190
-FIGURES_WIDTH: Final = 210
+FIGURES_WIDTH: Final = 220
 REPLICA_HEIGHT: Final = 20
 BAR_HEIGHT: Final = 14
 ROW_GAP: Final = 14
 AXIS_HEIGHT: Final = 30
 MARGIN: Final = 16
-LABEL_WIDTH: Final = 44
+LABEL_WIDTH: Final = 72
 TAG_OVERHANG: Final = 10
 """A replica's tag reaches this far into the column of names."""
 FIGURES_HEIGHT: Final = 50
@@ -189,9 +190,7 @@ class ReplicaBars(QWidget):
         painter.drawText(QRectF(MARGIN, top, NAME_WIDTH - MARGIN, 18), int(Qt.AlignmentFlag.AlignVCenter), name)
         painter.setFont(ui_font(11))
         painter.setPen(QColor(theme.error if leader < 0 else theme.muted))
-        words = (
-            "✕ " + tr("no leader") if leader < 0 else tr("★ broker {id} · epoch {epoch}").format(id=leader, epoch=partition.leader_epoch)
-        )
+        words = "✕ " + tr("no leader") if leader < 0 else tr("leader {id} · epoch {epoch}").format(id=leader, epoch=partition.leader_epoch)
         painter.drawText(QRectF(MARGIN, top + 18, NAME_WIDTH - MARGIN, 16), int(Qt.AlignmentFlag.AlignVCenter), words)
         for at, (words, tone) in enumerate(_anomalies(partition)):
             painter.setPen(QColor(theme.tone(tone)))
@@ -215,15 +214,8 @@ class ReplicaBars(QWidget):
     ) -> None:
         theme = self._theme
         assert self._topic is not None
-        sign = REPLICA_SIGNS[replica.role]
         offline = replica.role is ReplicaRole.OFFLINE
-        painter.setFont(symbol_font(11))
-        painter.setPen(QColor(theme.error if offline else theme.warn if replica.role is ReplicaRole.BEHIND else theme.text))
-        painter.drawText(
-            QRectF(left - LABEL_WIDTH, y, LABEL_WIDTH - 8, BAR_HEIGHT),
-            Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight,
-            f"{sign.glyph} {replica.node_id}",
-        )
+        paint_replica_label(painter, QRectF(left - LABEL_WIDTH, y, LABEL_WIDTH - 8, BAR_HEIGHT), replica, theme)
         tag = partition.tag_of(replica.node_id)
         if tag:
             self._paint_tag(painter, tag, left - LABEL_WIDTH, y)
@@ -280,16 +272,17 @@ class ReplicaBars(QWidget):
         theme = self._theme
         held = partition.leader_replica
         area = QRectF(right + 16, top, FIGURES_WIDTH - 16 - MARGIN, 16)
-        painter.setFont(mono_font(11))
+        painter.setFont(ui_font(11))
         painter.setPen(QColor(theme.accent))
-        painter.drawText(area, int(Qt.AlignmentFlag.AlignVCenter), f"hw {format_offset(partition.high_watermark)}")
+        words = tr("high watermark {high_watermark}").format(high_watermark=format_offset(partition.high_watermark))
+        painter.drawText(area, int(Qt.AlignmentFlag.AlignVCenter), words)
         painter.setPen(QColor(theme.text))
         painter.drawText(area.translated(0, 17), int(Qt.AlignmentFlag.AlignVCenter), format_rate(partition.records.rate, tr("records")))
         if held is not None:
             painter.setPen(QColor(theme.muted))
             words = format_bytes(held.size_bytes) if held.size_bytes >= 0 else ""
             if held.segments >= 0:
-                words = tr("{count} seg · {size}").format(count=format_count(held.segments), size=words)
+                words = f"{trn('{n} segment', '{n} segments', held.segments)} · {words}"
             painter.drawText(area.translated(0, 34), int(Qt.AlignmentFlag.AlignVCenter), words)
 
     # --- pointing -----------------------------------------------------------------------------------
@@ -316,6 +309,13 @@ class ReplicaBars(QWidget):
         return super().event(event)
 
 
+def paint_replica_label(painter: QPainter, area: QRectF, replica: Replica, theme: Theme) -> None:
+    """A replica's role and broker, before its bar."""
+    tone = {ReplicaRole.OFFLINE: theme.error, ReplicaRole.BEHIND: theme.warn}.get(replica.role, theme.text)
+    font = ui_font(11, semibold=replica.role is ReplicaRole.LEADER)
+    draw_text(painter, area, f"{REPLICA_SIGNS[replica.role].word} {replica.node_id}", font, tone, RIGHT, elide=False)
+
+
 def _row_height(partition: Partition) -> int:
     """The height of the bars, or of the texts beside them."""
     words = 34 + 15 * len(_anomalies(partition))
@@ -326,13 +326,13 @@ def _anomalies(partition: Partition) -> list[tuple[str, Tone]]:
     """What is not as usual: the ISR, members that do not answer, eligible replicas, reassignments."""
     lines = []
     if partition.is_under_replicated:
-        lines.append((f"▲ ISR: {_ids(partition.isr)}", Tone.WARN))
+        lines.append(("▲ " + tr("in sync {brokers}").format(brokers=_ids(partition.isr)), Tone.WARN))
     if partition.silent:
-        lines.append((tr("✕ in ISR, no answer: {ids}").format(ids=_ids(partition.silent)), Tone.WARN))
+        lines.append(("▲ " + tr("not answering: {ids}").format(ids=_ids(partition.silent)), Tone.WARN))
     if partition.elr:
-        lines.append((tr("E eligible: {ids}").format(ids=_ids(partition.elr)), Tone.WARN))
+        lines.append((tr("eligible to lead {brokers}").format(brokers=_ids(partition.elr)), Tone.WARN))
     if partition.last_known_elr:
-        lines.append((tr("L last leader: {ids}").format(ids=_ids(partition.last_known_elr)), Tone.WARN))
+        lines.append((tr("last leader {ids}").format(ids=_ids(partition.last_known_elr)), Tone.WARN))
     if partition.is_moving:
         moves = [f"{sign}{node_id}" for sign, ids in (("+", partition.adding), ("−", partition.removing)) for node_id in ids]
         lines.append((tr("moving: {ids}").format(ids=" ".join(moves)), Tone.ACCENT))
@@ -340,7 +340,7 @@ def _anomalies(partition: Partition) -> list[tuple[str, Tone]]:
 
 
 def _ids(node_ids: Sequence[int]) -> str:
-    return ", ".join(map(str, node_ids)) or "none"
+    return ", ".join(map(str, node_ids)) or tr("none")
 
 
 def describe_partition(partition: Partition) -> str:

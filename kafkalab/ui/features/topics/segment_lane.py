@@ -13,10 +13,11 @@ from PySide6.QtGui import QBrush, QColor, QHelpEvent, QPainter, QPaintEvent, QPe
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from kafkalab.engine.telemetry.levels import SegmentFacts
+from kafkalab.ui.features.topics.replica_bars import paint_replica_label
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Partition, Replica
-from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole
-from kafkalab.ui.theme.fonts import mono_font, symbol_font
+from kafkalab.ui.model.states import ReplicaRole
+from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.formats import format_bytes, format_offset
 from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.tokens import DARK, Theme, topic_colour
@@ -24,7 +25,7 @@ from kafkalab.ui.theme.tokens import DARK, Theme, topic_colour
 LANE_HEIGHT: Final = 26
 LANE_GAP: Final = 6
 AXIS_HEIGHT: Final = 20
-LABEL_WIDTH: Final = 56
+LABEL_WIDTH: Final = 84
 MARGIN: Final = 14
 FILL_MIN: Final = 0.12
 """The least height of a segment, as a part of the lane's height."""
@@ -122,14 +123,8 @@ class SegmentLane(QWidget):
         painter.end()
 
     def _paint_label(self, painter: QPainter, lane: int, replica: Replica) -> None:
-        sign = REPLICA_SIGNS[replica.role]
-        theme = self._theme
-        painter.setFont(symbol_font(11))
-        painter.setPen(
-            QColor(theme.error if replica.role is ReplicaRole.OFFLINE else theme.warn if replica.role is ReplicaRole.BEHIND else theme.text)
-        )
         area = QRectF(0, lane * (LANE_HEIGHT + LANE_GAP), LABEL_WIDTH - 8, LANE_HEIGHT)
-        painter.drawText(area, Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight, f"{sign.glyph} {replica.node_id}")
+        paint_replica_label(painter, area, replica, self._theme)
 
     def _paint_segment(self, painter: QPainter, lane: int, replica: Replica, facts: SegmentFacts, densest: float) -> None:
         area = self.segment_rect(lane, facts).adjusted(0, 0, -1 if self.segment_rect(lane, facts).width() > WIDTH_MIN else 0, 0)

@@ -117,7 +117,7 @@ class NodeNarrator:
         """A controller won an election."""
         gap_ms = election.gap_ms
         gap = tr("no leader for {span}").format(span=format_ms(gap_ms)) if gap_ms >= 0 else ""
-        self._timeline.tell(replace(event, cause=election.cause), "♛", Tone.ACCENT, Link.node(event.node_id), gap)
+        self._timeline.tell(replace(event, cause=election.cause), "◆", Tone.ACCENT, Link.node(event.node_id), gap)
 
     def _bad_input(self, event: ev.BadInput) -> None:
         key: tuple[object, ...] = ("bad input", event.node_id, event.reason)

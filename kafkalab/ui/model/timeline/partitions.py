@@ -105,7 +105,7 @@ class PartitionNarrator:
         words = partition_changed(event, self._timeline.voice, gap=gap, loss=None if election is None else election.loss_words)
         tone = METHODS[event.election].tone if event.election in METHODS else Tone.TEXT
         link = Link.of_partition(event.topic, event.partition)
-        row = self._timeline.add(event, "✕" if lost else "★", Tone.ERROR if lost else tone, words, link)
+        row = self._timeline.add(event, "✕" if lost else "◆", Tone.ERROR if lost else tone, words, link)
         self._timeline.keep_joinable(key, row, name)
 
     def _more_leaders_changed(self, event: ev.PartitionChanged, name: str, first: JoinedRow) -> None:

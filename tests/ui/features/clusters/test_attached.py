@@ -90,6 +90,8 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         assert "own clusters" in user.why_not("traffic.toggle")
         window.context.show_page(CLIENTS)
         assert window.stage.tab.key == "groups"
+        window.registry["go.clients"].trigger()
+        assert window.stage.tab.key == "groups"
         window.context.show_page(CLIENTS, "all")
         assert any("about other clients" in one.text() for one in window.stage.findChildren(QLabel) if one.isVisible())
         lab.stop(2)

@@ -32,7 +32,7 @@ def press(user: User, text: str) -> None:
     next(button for button in user.dialog(QMessageBox).buttons() if button.text() == text).click()
 
 
-def test_a_switch_asks_under_connected_programs_and_keeps_those_of_the_user(qtbot: QtBot, tmp_path: Path) -> None:
+def test_leaving_asks_under_connected_programs_and_a_switch_keeps_those_of_the_user(qtbot: QtBot, tmp_path: Path) -> None:
     def script(user: User) -> Steps:
         yield user.sees("Default")
         first, switcher = user.session, user.session.switcher
@@ -47,6 +47,9 @@ def test_a_switch_asks_under_connected_programs_and_keeps_those_of_the_user(qtbo
             consumer.subscribe(["orders"])
             yield lambda: first.programs_in_use() == ["shop-app", "writer"]
             switcher.switch_asked.emit(Switch(other))
+            assert "shop-app, writer" in user.dialog(QMessageBox).text()
+            press(user, "Keep working")
+            first.window.close()
             assert "shop-app, writer" in user.dialog(QMessageBox).text()
             press(user, "Keep working")
             assert first.host.running().is_alive and programs_of(user).all[0].is_alive

@@ -285,8 +285,9 @@ def test_a_search_that_waits_for_a_broker_can_be_stopped_and_continued(live, vie
     assert texts(live, view) == ["order-5"]
 
 
-def test_the_metadata_log_is_decoded(live, view):
-    view.bar.topics.textActivated.emit("__cluster_metadata")
+def test_the_metadata_log_is_decoded(live):
+    live.context.show_page(CLUSTER, "metadata_log")
+    view = live.context.content(CLUSTER)
     enter(view.bar.search, "value.type = TOPIC_RECORD and value.name = orders or key = LEADER_CHANGE")
     values = texts(live, view, VALUE)
     assert '"name":"orders"' in values[0] and "control record" in values[-1] and "leaderId" in values[-1]

@@ -1,0 +1,70 @@
+"""Paints what explains the map: the names of its rows, and the legend at its foot."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from PySide6.QtCore import QRectF
+from PySide6.QtGui import QPainter
+
+from kafkalab.ui.features.map.layout import MARGIN, StageLayout
+from kafkalab.ui.features.map.wires import wire_colour
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.states import REPLICA_SIGNS
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painting import colour, draw_text, line_rect, text_width
+
+LEGEND_HEIGHT: Final = 22
+LEGEND_FROM: Final = 440
+"""In a lower view the legend shares its room with the notice."""
+LEGEND_GAP: Final = 16.0
+_TAGS: Final = {
+    "T": translatable("held back by a transaction"),
+    "+": translatable("being added"),
+    "−": translatable("being removed"),
+    "E": translatable("eligible to lead"),
+    "L": translatable("last leader"),
+}
+
+
+def draw_row_names(painter: QPainter, layout: StageLayout, theme: Theme) -> None:
+    """Name each row above its left end. They can be drawn again, as is needed after the wires."""
+    font = ui_font(tokens.FONT_SECONDARY_PX, semibold=True)
+    rows = [(tr("Controllers"), one.centre.y() - one.radius) for one in layout.hexes[:1]]
+    rows += [(tr("Brokers"), one.rect.top()) for one in layout.cards[:1]]
+    rows += [(tr("Clients"), one.rect.top()) for one in layout.clients[:1]]
+    for name, top in rows:
+        rect = line_rect(MARGIN, round(top) - 10, round(text_width(name, font)) + 2, 16)
+        painter.fillRect(rect, colour(theme.bg))
+        draw_text(painter, rect, name, font, theme.muted)
+
+
+def legend_entries(layout: StageLayout, theme: Theme) -> Iterator[tuple[str, str, str]]:
+    """Sign, its colour and its meaning, the most needed first. A tag is listed while a chip has it."""
+    for sign in REPLICA_SIGNS.values():
+        yield sign.glyph, theme.text, sign.word
+    tags = {partition.tag_of(card.node.node_id) for card in layout.cards for row in card.rows for partition, _ in row.chips}
+    for tag, meaning in _TAGS.items():
+        if tag in tags:
+            yield tag, theme.accent if tag in "+−" else theme.warn, tr(meaning)
+    if layout.clients:
+        for kind, glyph, meaning in (("produce", "▸", tr("writes")), ("fetch", "◂", tr("reads"))):
+            yield f"{glyph} —", wire_colour(kind, theme), meaning
+        yield "—", wire_colour("peer", theme), tr("replication")
+    yield "", theme.text, tr("A chip shows its partition; a controller shows its id and high watermark.")
+
+
+def draw_legend(painter: QPainter, layout: StageLayout, line: QRectF, theme: Theme) -> None:
+    """As many entries as fit the line."""
+    font, x = ui_font(tokens.FONT_SECONDARY_PX), MARGIN
+    for sign, tone, meaning in legend_entries(layout, theme):
+        sign_width = text_width(sign, font) + 5 if sign else 0.0
+        width = sign_width + text_width(meaning, font)
+        if x + width > line.width() - MARGIN:
+            return
+        draw_text(painter, QRectF(x, line.top(), sign_width, line.height()), sign, font, tone, elide=False)
+        draw_text(painter, QRectF(x + sign_width, line.top(), width, line.height()), meaning, font, theme.muted, elide=False)
+        x += width + LEGEND_GAP

@@ -1,0 +1,74 @@
+"""What the map offers to a new user. An offer goes for good once it was used, here or elsewhere, or dismissed."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QObject, Signal
+
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.bridge.command_gateway import CommandResult
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import Notice, NoticeAction
+from kafkalab.ui.model.states import NodeState
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.actions import Action
+
+CONNECT: Final = "offers/connect"
+KILL: Final = "offers/kill"
+"""These two are also the keys of the settings."""
+DISMISS: Final = "offers/dismiss"
+_CONNECT_ACTION: Final = "clients.connect"
+
+
+class Offers(QObject):
+    """They stand in the notice's place while all brokers are in service."""
+
+    changed = Signal()
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        self._context = context
+        self._open = [key for key in (CONNECT, KILL) if context.cluster.attachment is None and context.settings.flag(key, True)]
+        context.gateway.finished.connect(self._finished)
+        context.registry.added.connect(self._watch)
+        for action in context.registry:
+            self._watch(action)
+
+    def notice(self) -> Notice | None:
+        """The open offers; None if there are none."""
+        brokers = self._context.cluster.brokers
+        if not self._open or not brokers or any(one.state is not NodeState.IN_SERVICE for one in brokers):
+            return None
+        middle = brokers[len(brokers) // 2]
+        offers = (
+            NoticeAction(tr("Connect your client"), CONNECT, Link.cluster()),
+            NoticeAction(tr("Kill {node}").format(node=middle.name), KILL, middle.link),
+        )
+        actions = (*(one for one in offers if one.action in self._open), NoticeAction(tr("Dismiss"), DISMISS, Link.cluster()))
+        return Notice(tr("This cluster is running and speaks Kafka's protocol. Try it:"), actions)
+
+    def take(self, action: NoticeAction) -> None:
+        """Carry out one of the notice's links."""
+        if action.action == CONNECT:
+            self._context.registry[_CONNECT_ACTION].trigger()
+        elif action.action == KILL:
+            self._close(KILL)
+            self._context.gateway.do(call("kill", action.link.node_id))
+        else:
+            self._close(CONNECT, KILL)
+
+    def _watch(self, action: Action) -> None:
+        if action.id == _CONNECT_ACTION:
+            self._context.registry[action.id].triggered.connect(lambda: self._close(CONNECT))
+
+    def _finished(self, result: CommandResult) -> None:
+        if result.command.name == "kill":
+            self._close(KILL)
+
+    def _close(self, *keys: str) -> None:
+        for key in set(keys) & set(self._open):
+            self._open.remove(key)
+            self._context.settings.put(key, False)
+            self.changed.emit()
