@@ -20,6 +20,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.health import Health, judge
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import NODE_SIGNS, HealthLevel, NodeState, Tone
+from kafkalab.ui.model.timeline.groups import group_in_state
 from kafkalab.ui.theme.formats import UNKNOWN
 
 
@@ -88,9 +89,7 @@ class AttachedModel(ClusterModel):
         self._partition_narrator.partition_changed(event, None)
 
     def _group_state_changed(self, event: ev.GroupStateChanged, change: ChangeSet) -> None:
-        self._timeline.add(
-            event, "◌", Tone.TEXT, Words(f"{event.group_id} {event.old_state} → {event.new_state}"), Link.group(event.group_id)
-        )
+        self._timeline.add(event, "◌", Tone.TEXT, Words(group_in_state(event)), Link.group(event.group_id))
 
     def _judge(self) -> None:
         if self.loss is not None:

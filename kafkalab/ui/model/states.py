@@ -103,6 +103,12 @@ REBALANCING: Final = frozenset({"PreparingRebalance", "CompletingRebalance", "As
 NO_COORDINATOR: Final = Sign("▲", translatable("no coordinator"), Tone.WARN)
 """Shown instead of a group's last state while no broker is its coordinator."""
 
+
+def group_state_word(state: str) -> str:
+    """The word for one of Kafka's states of a group; a state that is not known here keeps its name."""
+    return GROUP_SIGNS[state].word if state in GROUP_SIGNS else state
+
+
 TRANSACTION_SIGNS: Final[Mapping[str, Sign]] = MappingProxyType(
     {
         "Empty": Sign("○", translatable("empty"), Tone.MUTED),

@@ -409,7 +409,7 @@ def test_a_coordinator_that_was_fenced_is_not_believed(model: ClusterModel, clus
     level = lv.GroupLevel(coordinator_id=1, state="Empty", generation=9, protocol_type="consumer", protocol="", leader_id="", members=())
     model.apply([stale], {lv.GroupKey("billing"): level}, 0, cluster.now_ms)
     assert (group.state, group.generation) == before[:2] and group.members
-    assert "broker 1 sees billing as Empty, generation 9, but is no longer its coordinator" in [row.headline for row in model.timeline]
+    assert "broker 1 sees billing as empty, generation 9, but is no longer its coordinator" in [row.headline for row in model.timeline]
     cluster.heal()
     cluster._unfence(1, cluster.brokers[1])
     cluster.feed(model)

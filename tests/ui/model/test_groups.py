@@ -42,7 +42,7 @@ def test_a_rebalance_is_measured_once_it_is_over() -> None:
     model = ClusterModel()
     samples.running(model)
     assert model.groups["billing"].last_rebalance_ms == 212
-    row = next(row for row in model.timeline if "Stable" in row.headline)
+    row = next(row for row in model.timeline if "is stable" in row.headline)
     assert row.detail.endswith("3 members · rebalance took 212 ms")
     assert row.link == Link.group("billing")
 

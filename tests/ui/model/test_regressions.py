@@ -184,7 +184,7 @@ def test_a_deleted_group_stays_away_when_its_event_comes_last() -> None:
         coordinator_epoch=epoch,
     )  # fmt: skip
     model.apply([event], {}, 0, now_ms)
-    assert name not in model.groups and "Empty → Dead" in model.timeline[-1].headline
+    assert name not in model.groups and "was removed" in model.timeline[-1].headline
 
 
 def group_level(coordinator_id: int, state: str, *client_ids: str) -> lv.GroupLevel:
@@ -231,7 +231,7 @@ def test_a_coordinator_that_was_paused_and_replaced_does_not_change_its_group() 
     )  # fmt: skip
     model.apply([expired], {}, 0, cluster.now_ms)
     assert (model.groups["billing"].state, len(model.groups["billing"].members)) == ("Stable", 2)
-    assert model.timeline[-1].headline == "broker 1 sees billing as Empty, generation 9, but is no longer its coordinator"
+    assert model.timeline[-1].headline == "broker 1 sees billing as empty, generation 9, but is no longer its coordinator"
 
 
 def test_a_rebalance_is_measured_from_its_own_beginning() -> None:

@@ -93,7 +93,7 @@ def test_a_rebalance_has_one_row_for_its_course_and_one_for_its_end() -> None:
     model = ClusterModel()
     preparing, completing = "PreparingRebalance", "CompletingRebalance"
     model.apply([group_moves(1.0, "Empty", preparing, 0, "member a joined", 1)], {}, 0, 1.0)
-    assert [row.headline for row in model.timeline] == ["billing Empty → PreparingRebalance, generation 0"]
+    assert [row.headline for row in model.timeline] == ["billing is rebalancing, generation 0"]
     story = [
         group_moves(2.0, preparing, completing, 1, "every member joined", 1),
         group_moves(3.0, completing, preparing, 1, "member b joined", 2),
@@ -104,12 +104,12 @@ def test_a_rebalance_has_one_row_for_its_course_and_one_for_its_end() -> None:
     assert [(row.headline, row.detail) for row in model.timeline] == [
         ("billing rebalancing, generation 0 → 2", "member a joined, member b joined · 2 members"),
         (
-            "billing CompletingRebalance → Stable, generation 2",
+            "billing is stable, generation 2",
             "leader a assigned it · 2 members · rebalance took 2\u2009004 ms",
         ),
     ]
     model.apply([group_moves(9_000.0, "Stable", preparing, 2, "member b left", 1)], {}, 0, 9_000.0)
-    assert model.timeline[-1].headline == "billing Stable → PreparingRebalance, generation 2", "the next one has a row of its own"
+    assert model.timeline[-1].headline == "billing is rebalancing, generation 2", "the next one has a row of its own"
 
 
 def _joined(topic: str, partition: int, at_ms: float = 1.0) -> ev.PartitionChanged:

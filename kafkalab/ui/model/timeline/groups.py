@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from typing import Final
 
 from kafkalab.engine.common.texts import edited
@@ -13,8 +12,8 @@ from kafkalab.engine.telemetry.wording.voice import Words
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.faults import NameOf
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.model.states import REBALANCING, Tone
-from kafkalab.ui.model.timeline.rows import EventWriters, JoinedRow, TimelineRows, dots
+from kafkalab.ui.model.states import REBALANCING, Tone, group_state_word
+from kafkalab.ui.model.timeline.rows import EventWriters, JoinedRow, TimelineRow, TimelineRows, dots
 from kafkalab.ui.theme.formats import format_ms, join_names
 
 CAUSES_SHOWN_MAX: Final = 3
@@ -44,15 +43,19 @@ class GroupNarrator:
         self._rebalances.pop(event.group_id, None)
         is_stable = event.new_state == "Stable"
         measure = tr("rebalance took {span}").format(span=format_ms(took_ms)) if took_ms >= 0 else ""
-        self._timeline.tell(
-            _short(event), "●" if is_stable else "◌", Tone.OK if is_stable else Tone.MUTED, Link.group(event.group_id), measure
-        )
+        self._tell(event, "●" if is_stable else "◌", Tone.OK if is_stable else Tone.MUTED, measure)
+
+    def _tell(self, event: ev.GroupStateChanged, glyph: str, tone: Tone, *more: str) -> TimelineRow:
+        """The log has Kafka's names of both states; the window says the new one in a word."""
+        headline = f"{group_in_state(event)}, {generation(event, self._timeline.voice)}"
+        words = Words(headline, _cause(event), trn("{n} member", "{n} members", event.members), *more)
+        return self._timeline.add(event, glyph, tone, words, Link.group(event.group_id))
 
     def group_state_held(self, event: ev.GroupStateChanged) -> None:
         """A broker that is no longer the coordinator, but does not know, changed the state that it keeps of a group."""
         name = self._name_of(event.node_id)
         headline = tr("{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator").format(
-            name=name, group_id=event.group_id, new_state=event.new_state, generation=event.generation
+            name=name, group_id=event.group_id, new_state=group_state_word(event.new_state), generation=event.generation
         )
         self._timeline.add(event, "▲", Tone.MUTED, Words(headline, _cause(event)), Link.node(event.node_id))
 
@@ -61,7 +64,7 @@ class GroupNarrator:
         cause = _cause(event)
         course = self._rebalances.get(event.group_id)
         if course is None:
-            row = self._timeline.tell(_short(event), "◌", Tone.TEXT, Link.group(event.group_id))
+            row = self._tell(event, "◌", Tone.TEXT)
             if len(self._rebalances) >= REBALANCES_MAX:
                 self._rebalances.pop(next(iter(self._rebalances)))
             self._rebalances[event.group_id] = JoinedRow(row, [cause], total=event.generation)
@@ -114,10 +117,12 @@ class GroupNarrator:
         )
 
 
-def _short(event: ev.GroupStateChanged) -> ev.GroupStateChanged:
-    """The event without the UUIDs at the end of member ids."""
-    return replace(event, cause=edited(event.cause, lambda value: _UUID_TAIL.sub("", value)))
+def group_in_state(event: ev.GroupStateChanged) -> str:
+    """``billing is empty``."""
+    text = tr("{group} was removed") if event.new_state == "Dead" else tr("{group} is {state}")
+    return text.format(group=event.group_id, state=group_state_word(event.new_state))
 
 
 def _cause(event: ev.GroupStateChanged) -> str:
-    return tr_message(_short(event).cause)
+    """Without the UUIDs at the end of member ids."""
+    return tr_message(edited(event.cause, lambda value: _UUID_TAIL.sub("", value)))
