@@ -12,6 +12,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeSighted
 from kafkalab.engine.telemetry.wording.contact import gap
+from kafkalab.engine.telemetry.wording.groups import group_in_state
 from kafkalab.engine.telemetry.wording.voice import Words
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import Attachment
@@ -20,7 +21,6 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.health import Health, judge
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import NODE_SIGNS, HealthLevel, NodeState, Tone
-from kafkalab.ui.model.timeline.groups import group_in_state
 from kafkalab.ui.theme.formats import UNKNOWN
 
 
@@ -89,7 +89,7 @@ class AttachedModel(ClusterModel):
         self._partition_narrator.partition_changed(event, None)
 
     def _group_state_changed(self, event: ev.GroupStateChanged, change: ChangeSet) -> None:
-        self._timeline.add(event, "◌", Tone.TEXT, Words(group_in_state(event)), Link.group(event.group_id))
+        self._timeline.add(event, "◌", Tone.TEXT, Words(group_in_state(event, self._timeline.voice)), Link.group(event.group_id))
 
     def _judge(self) -> None:
         if self.loss is not None:

@@ -13,8 +13,15 @@ MOVES_SHOWN_MAX: Final = 6
 
 
 def _state_changed(event: ev.GroupStateChanged, say: Voice) -> Words:
-    headline = f"{event.group_id} {event.old_state} → {event.new_state}, {generation(event, say)}"
-    return Words(headline, say.message(event.cause), say.trn("{n} member", "{n} members", event.members))
+    headline = f"{group_in_state(event, say)}, {generation(event, say)}"
+    members = say.trn("{n} member", "{n} members", event.members)
+    return Words(headline, say.message(event.cause), members, f"{event.old_state} → {event.new_state}")
+
+
+def group_in_state(event: ev.GroupStateChanged, say: Voice) -> str:
+    """``billing is empty``. All other states are steps of a rebalance."""
+    texts = {"Empty": say.tr("{group} is empty"), "Stable": say.tr("{group} is stable"), "Dead": say.tr("{group} was removed")}
+    return texts.get(event.new_state, say.tr("{group} is rebalancing")).format(group=event.group_id)
 
 
 def generation(event: ev.GroupStateChanged, say: Voice, span: str = "") -> str:

@@ -7,7 +7,7 @@ from typing import Final
 
 from kafkalab.engine.common.texts import edited
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.wording.groups import generation
+from kafkalab.engine.telemetry.wording.groups import generation, group_in_state
 from kafkalab.engine.telemetry.wording.voice import Words
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.faults import NameOf
@@ -46,8 +46,8 @@ class GroupNarrator:
         self._tell(event, "●" if is_stable else "◌", Tone.OK if is_stable else Tone.MUTED, measure)
 
     def _tell(self, event: ev.GroupStateChanged, glyph: str, tone: Tone, *more: str) -> TimelineRow:
-        """The log has Kafka's names of both states; the window says the new one in a word."""
-        headline = f"{group_in_state(event)}, {generation(event, self._timeline.voice)}"
+        """The words of the log, without Kafka's names of the two states."""
+        headline = f"{group_in_state(event, self._timeline.voice)}, {generation(event, self._timeline.voice)}"
         words = Words(headline, _cause(event), trn("{n} member", "{n} members", event.members), *more)
         return self._timeline.add(event, glyph, tone, words, Link.group(event.group_id))
 
@@ -115,12 +115,6 @@ class GroupNarrator:
         self._timeline.rewrite(
             joined.row, headline.format(name=self._name_of(event.node_id), count=joined.total, topic=event.topic), joined.row.detail
         )
-
-
-def group_in_state(event: ev.GroupStateChanged) -> str:
-    """``billing is empty``."""
-    text = tr("{group} was removed") if event.new_state == "Dead" else tr("{group} is {state}")
-    return text.format(group=event.group_id, state=group_state_word(event.new_state))
 
 
 def _cause(event: ev.GroupStateChanged) -> str:
