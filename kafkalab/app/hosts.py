@@ -86,7 +86,7 @@ class RestartableHost(ForwardedCommands):
             if self._closing.is_set():
                 raise HostError(translatable("The window is closing."))
             if not self.may_start:
-                raise HostError(translatable("The cluster runs already."))
+                raise HostError(translatable("The cluster is already running."))
             if self._host is not None:
                 self._host.close()
             process, self._process = self._process, None

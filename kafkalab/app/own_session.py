@@ -133,9 +133,7 @@ class DesktopApp(Session):
     def _tell_end(self, why: str) -> None:
         if self._closing is None and self.host.may_start:
             self._start_again.setText(tr("Start again"))
-            self.window.tell(
-                tr("{reason} Its nodes are gone with it.").format(reason=tr_message(why)), error=True, action=self._start_again
-            )
+            self.window.tell(tr("{reason} Its nodes have ended too.").format(reason=tr_message(why)), error=True, action=self._start_again)
 
     def _end_all(self) -> None:
         # The traffic's clients can leave their group while brokers run. A command in progress, such as a controlled shutdown,

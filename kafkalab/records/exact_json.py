@@ -24,8 +24,8 @@ _REASONS: Final = (
     ("Expecting ','", translatable("a comma or a closing bracket is expected")),
     ("Unterminated string", translatable("this text has no closing quote")),
     ("Invalid control", translatable("a line break or a tab inside quotes must be written as \\n or \\t")),
-    ("Invalid \\", translatable("this backslash begins no escape; write \\\\ for a backslash")),
-    ("Extra data", translatable("more follows after the end of the JSON")),
+    ("Invalid \\", translatable("this backslash does not begin a valid escape; write \\\\ for a backslash")),
+    ("Extra data", translatable("there is more text after the end of the JSON")),
 )
 
 

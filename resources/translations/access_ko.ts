@@ -198,7 +198,7 @@
       <translation>다른 작업, 접두사 또는 호스트로 ACL 추가</translation>
     </message>
     <message>
-      <source>Brokers do not tell a client what they refuse others: see their kafka-authorizer.log. The ACLs are on the next tab.</source>
+      <source>Brokers do not tell a client about other clients' refused requests: see their kafka-authorizer.log. The ACLs are on the next tab.</source>
       <translation>브로커는 다른 클라이언트의 거부 내역을 알려 주지 않습니다. 브로커의 kafka-authorizer.log를 확인하세요. ACL은 다음 탭에 있습니다.</translation>
     </message>
     <message>
@@ -241,7 +241,7 @@
       <translation>노드가 ACL을 아직 불러오지 않음</translation>
     </message>
     <message>
-      <source>Clients ask for this first. Read or Write, which they probably need next, include Describe.</source>
+      <source>Clients need Describe first. They probably need Read or Write next, and both include it.</source>
       <translation>클라이언트가 가장 먼저 요청하는 권한입니다. 이어서 필요할 Read나 Write에는 Describe가 포함됩니다.</translation>
     </message>
     <message>
@@ -257,7 +257,7 @@
       <translation>✓ 현재 허용하는 ACL: {acl}</translation>
     </message>
     <message>
-      <source>No ACL can allow it while this one exists: {acl}</source>
+      <source>No ACL can allow the request while this one exists: {acl}</source>
       <translation>이 ACL이 있는 동안에는 허용할 수 없습니다: {acl}</translation>
     </message>
     <message>

@@ -8,7 +8,7 @@
       <translation>창을 닫는 중입니다.</translation>
     </message>
     <message>
-      <source>The cluster runs already.</source>
+      <source>The cluster is already running.</source>
       <translation>클러스터가 이미 실행 중입니다.</translation>
     </message>
     <message>
@@ -39,7 +39,7 @@
       <translation>다시 시작</translation>
     </message>
     <message>
-      <source>{reason} Its nodes are gone with it.</source>
+      <source>{reason} Its nodes have ended too.</source>
       <translation>{reason} 노드도 함께 종료되었습니다.</translation>
     </message>
   </context>

@@ -72,7 +72,7 @@
       <translation>열린 연결이 없습니다.</translation>
     </message>
     <message>
-      <source>All, with those of nodes and of this window</source>
+      <source>All, including those of nodes and of this window</source>
       <translation>노드와 이 창의 연결까지 모두</translation>
     </message>
     <message numerus="yes">
@@ -109,7 +109,7 @@
       <translation>이유</translation>
     </message>
     <message>
-      <source>No errors. Those that a broker gives appear here with the rule and the numbers behind them.</source>
+      <source>No errors. Errors that a broker returns appear here with the rule and the numbers behind them.</source>
       <translation>오류가 없습니다. 브로커가 반환한 오류는 그 규칙, 수치와 함께 여기에 표시됩니다.</translation>
     </message>
     <message>

@@ -8,6 +8,10 @@
       <translation>클라이언트는 리더가 언제, 왜 바뀌는지 알 수 없습니다. 관찰된 변경은 타임라인에 표시됩니다.</translation>
     </message>
     <message>
+      <source>Brokers do not serve the metadata log to clients.</source>
+      <translation>브로커는 메타데이터 로그를 클라이언트에 제공하지 않습니다.</translation>
+    </message>
+    <message>
       <source>Brokers do not tell a client about other clients. The members of consumer groups are under Groups.</source>
       <translation>브로커는 클라이언트에게 다른 클라이언트의 정보를 알려 주지 않습니다. 컨슈머 그룹의 멤버는 그룹 보기에 있습니다.</translation>
     </message>
@@ -265,7 +269,7 @@
       <translation>{name} 클러스터를 삭제할까요?</translation>
     </message>
     <message>
-      <source>Also delete its topics and records ({size}) for good</source>
+      <source>Also delete its topics and records ({size}) permanently</source>
       <translation>토픽과 레코드({size})도 영구 삭제</translation>
     </message>
     <message>
@@ -367,7 +371,7 @@
       <translation>다른 프로세스가 이 클러스터를 사용 중입니다. 먼저 그쪽에서 중지하세요.</translation>
     </message>
     <message>
-      <source>Only the intact folder of a KafkaLab cluster can be copied.</source>
+      <source>Only a KafkaLab cluster with an intact folder can be copied.</source>
       <translation>손상되지 않은 KafkaLab 클러스터 폴더만 복사할 수 있습니다.</translation>
     </message>
     <message>
@@ -383,7 +387,7 @@
       <translation>클러스터 폴더</translation>
     </message>
     <message>
-      <source>{folder} has no cluster any more. Connect its disk, or delete the entry.</source>
+      <source>{folder} no longer contains a cluster. Connect its disk, or delete the entry.</source>
       <translation>{folder}에 더 이상 클러스터가 없습니다. 디스크를 연결하거나 항목을 삭제하세요.</translation>
     </message>
     <message>

@@ -87,7 +87,7 @@
   <context>
     <name>kafkalab/engine/broker/apis/consumer_group_heartbeat.py</name>
     <message>
-      <source>The broker's group.coordinator.rebalance.protocols lacks consumer. Add it, and restart the broker.</source>
+      <source>The broker's group.coordinator.rebalance.protocols does not include consumer. Add it, and restart the broker.</source>
       <translation>브로커의 group.coordinator.rebalance.protocols에 consumer가 없습니다. 추가한 뒤 브로커를 다시 시작하세요.</translation>
     </message>
     <message>
@@ -139,7 +139,7 @@
       <translation>{partition}에 리더가 없습니다.</translation>
     </message>
     <message>
-      <source>No success within {seconds} s: {reason}</source>
+      <source>The request did not succeed within {seconds} s: {reason}</source>
       <translation>{seconds}초 안에 성공하지 못했습니다: {reason}</translation>
     </message>
     <message>
@@ -154,7 +154,7 @@
   <context>
     <name>kafkalab/engine/client/connection.py</name>
     <message>
-      <source>Nothing listens at {address}. Check the port, and that the broker runs.</source>
+      <source>Nothing listens at {address}. Check the port, and that the broker is running.</source>
       <translation>{address}에서 수신 중인 프로그램이 없습니다. 포트와 브로커 실행 여부를 확인하세요.</translation>
     </message>
     <message>
@@ -174,7 +174,7 @@
       <translation>{address} 연결에 실패했습니다: {reason}</translation>
     </message>
     <message>
-      <source>The broker at {address} does not support {api}, or only in versions that KafkaLab does not.</source>
+      <source>The broker at {address} does not support {api} in any version that KafkaLab supports.</source>
       <translation>{address}의 브로커가 {api} 요청을 지원하지 않거나, KafkaLab이 지원하지 않는 버전만 지원합니다.</translation>
     </message>
     <message>
@@ -241,7 +241,7 @@
   <context>
     <name>kafkalab/engine/client/reassignments.py</name>
     <message>
-      <source>{partition} needs at least one broker, and each only once.</source>
+      <source>{partition} needs at least one broker, and no broker may be listed twice.</source>
       <translation>{partition}에는 브로커가 하나 이상 필요하며 중복될 수 없습니다.</translation>
     </message>
     <message>
@@ -278,7 +278,7 @@
   <context>
     <name>kafkalab/engine/client/throttles.py</name>
     <message>
-      <source>A quota holds this client back: {address} takes its next request only in {seconds} s.</source>
+      <source>A quota throttles this client: {address} accepts its next request in {seconds} s.</source>
       <translation>쿼터 때문에 이 클라이언트가 제한됩니다. {address}에서 {seconds}초 뒤에야 다음 요청을 받습니다.</translation>
     </message>
     <message>
@@ -317,7 +317,7 @@
       <translation>{address}의 인증서가 아직 유효하지 않습니다. 시계를 확인하세요.</translation>
     </message>
     <message>
-      <source>The certificate of {address} has expired, or that of its authority. Unlike Java, KafkaLab checks the trust store's dates too.</source>
+      <source>The certificate of {address} or of its authority has expired. Unlike Java, KafkaLab checks the trust store's dates too.</source>
       <translation>{address}의 인증서 또는 그 인증 기관의 인증서가 만료되었습니다. Java와 달리 KafkaLab은 트러스트 스토어의 유효 기간도 확인합니다.</translation>
     </message>
     <message>
@@ -374,7 +374,7 @@
       <translation>ACL 제거</translation>
     </message>
     <message>
-      <source>There is no such ACL. All of its parts must match, also the host and the pattern.</source>
+      <source>There is no such ACL. All of its parts must match, including the host and the pattern.</source>
       <translation>해당 ACL이 없습니다. 호스트와 패턴을 포함한 모든 항목이 일치해야 합니다.</translation>
     </message>
     <message>
@@ -397,7 +397,7 @@
       <translation>{topic} 토픽 생성</translation>
     </message>
     <message>
-      <source>Looking at topic {topic!r}</source>
+      <source>Describing topic {topic!r}</source>
       <translation>{topic} 토픽 조회</translation>
     </message>
     <message>
@@ -459,7 +459,7 @@
       <translation>복제본은 있지만 서비스 중인 브로커 목록에 없습니다.</translation>
     </message>
     <message>
-      <source>The active controller does not hear from it.</source>
+      <source>The active controller is not receiving its requests.</source>
       <translation>활성 컨트롤러가 이 노드의 요청을 받지 못하고 있습니다.</translation>
     </message>
     <message>
@@ -907,11 +907,11 @@
   <context>
     <name>kafkalab/engine/cluster/data_folder/absent_brokers.py</name>
     <message>
-      <source>1 partition is only there</source>
+      <source>1 partition has no replica elsewhere</source>
       <translation>파티션 1개가 그곳에만 있음</translation>
     </message>
     <message>
-      <source>{count} partitions are only there</source>
+      <source>{count} partitions have no replica elsewhere</source>
       <translation>파티션 {count}개가 그곳에만 있음</translation>
     </message>
     <message>
@@ -993,7 +993,7 @@
   <context>
     <name>kafkalab/engine/cluster/errors.py</name>
     <message>
-      <source>No run of free ports was found near it.</source>
+      <source>No range of free ports was found near it.</source>
       <translation>근처에서 연속된 빈 포트를 찾지 못했습니다.</translation>
     </message>
     <message>
@@ -1177,7 +1177,7 @@
   <context>
     <name>kafkalab/engine/cluster/moves.py</name>
     <message>
-      <source>The replicas are still moving after {seconds} s. The move goes on; cancel-moves ends it.</source>
+      <source>The replicas are still moving after {seconds} s. The move continues; cancel-moves ends it.</source>
       <translation>{seconds}초가 지났지만 복제본이 아직 이동 중입니다. 이동은 계속되며 cancel-moves로 취소할 수 있습니다.</translation>
     </message>
     <message>
@@ -1243,7 +1243,7 @@
       <translation>{rate:g} 바이트/초</translation>
     </message>
     <message>
-      <source>nothing is wrong</source>
+      <source>no fault</source>
       <translation>이상 없음</translation>
     </message>
     <message>
@@ -1340,7 +1340,7 @@
   <context>
     <name>kafkalab/engine/cluster/options.py</name>
     <message>
-      <source>The isolation was {isolation!r}; it can be 'thread' or 'process'.</source>
+      <source>The isolation must be 'thread' or 'process', not {isolation!r}.</source>
       <translation>격리 방식은 'thread' 또는 'process'여야 합니다. 입력한 값: {isolation!r}</translation>
     </message>
     <message>
@@ -1359,7 +1359,7 @@
       <translation>컨트롤러</translation>
     </message>
     <message>
-      <source>The number of {nodes} was {count}; it can be 1 to {limit}.</source>
+      <source>The number of {nodes} must be 1 to {limit}, not {count}.</source>
       <translation>{nodes} 수는 1~{limit}개여야 합니다. 입력한 값: {count}</translation>
     </message>
     <message>
@@ -1367,7 +1367,7 @@
       <translation>클러스터 ID는 영문자, 숫자, ._-+/= 1~255자여야 합니다. 입력한 값: {cluster_id!r}. kafkalab random-uuid로 만들 수 있습니다.</translation>
     </message>
     <message>
-      <source>The number of log directories was {count}; it can be 1 to {limit}.</source>
+      <source>The number of log directories must be 1 to {limit}, not {count}.</source>
       <translation>로그 디렉터리 수는 1~{limit}개여야 합니다. 입력한 값: {count}</translation>
     </message>
     <message>
@@ -1454,7 +1454,7 @@
       <translation>{listener} 리스너에 지정한 포트 {port}은(는) {other} 리스너가 사용합니다. 다른 포트를 선택하세요.</translation>
     </message>
     <message>
-      <source>--host and --advertised-host are for one listener, and {setting} names {names}: say there what each has.</source>
+      <source>--host and --advertised-host are for one listener, and {setting} names {names}: set each listener's host there.</source>
       <translation>--host와 --advertised-host는 리스너가 하나일 때만 쓸 수 있는데 {setting}에 {names}이(가) 있습니다. 그 설정에서 각각 지정하세요.</translation>
     </message>
     <message>
@@ -1477,7 +1477,7 @@
   <context>
     <name>kafkalab/engine/cluster/plan/ports.py</name>
     <message>
-      <source>Brokers listen on addresses and names of this machine: set another with --host, or in listeners.</source>
+      <source>Brokers can only listen on addresses and names of this machine: set another with --host, or in listeners.</source>
       <translation>브로커는 이 컴퓨터의 주소와 이름에서만 수신할 수 있습니다. --host나 listeners로 다른 주소를 지정하세요.</translation>
     </message>
     <message>
@@ -1615,7 +1615,7 @@
       <translation>단일 노드</translation>
     </message>
     <message>
-      <source>Broker and controller in one. The lightest cluster to develop against.</source>
+      <source>One node that is both broker and controller. The lightest cluster to develop against.</source>
       <translation>브로커와 컨트롤러가 하나입니다. 개발용으로 가장 가볍습니다.</translation>
     </message>
     <message>
@@ -1638,7 +1638,7 @@
       <translation>{path}을(를) 읽을 수 없습니다: {error}. 소유자나 권한을 바꾸세요.</translation>
     </message>
     <message>
-      <source>The password in {path} can have up to 200 ASCII characters, without blanks, quotes and backslashes.</source>
+      <source>The password in {path} can have up to 200 ASCII characters, without spaces, quotes or backslashes.</source>
       <translation>{path}의 비밀번호는 공백, 따옴표, 역슬래시가 없는 ASCII 문자로 최대 200자입니다.</translation>
     </message>
   </context>
@@ -1706,7 +1706,7 @@
       <translation>레코드 삭제</translation>
     </message>
     <message>
-      <source>Deletes the records before an offset for good.</source>
+      <source>Permanently deletes the records before an offset.</source>
       <translation>오프셋 이전의 레코드를 영구히 삭제합니다.</translation>
     </message>
     <message>
@@ -1722,7 +1722,7 @@
       <translation>토픽 비우기</translation>
     </message>
     <message>
-      <source>Deletes all its records for good. Settings and committed offsets stay.</source>
+      <source>Permanently deletes all records of the topic. Settings and committed offsets stay.</source>
       <translation>모든 레코드를 영구히 삭제합니다. 설정과 커밋된 오프셋은 유지됩니다.</translation>
     </message>
     <message>
@@ -1822,7 +1822,7 @@
       <translation>멤버 제거</translation>
     </message>
     <message>
-      <source>Their partitions go to the others at once. A running consumer joins again.</source>
+      <source>Their partitions are reassigned to the other members at once. A running consumer joins again.</source>
       <translation>파티션이 즉시 다른 멤버에게 넘어갑니다. 실행 중인 컨슈머는 다시 참여합니다.</translation>
     </message>
     <message>
@@ -1861,7 +1861,7 @@
       <translation>별표는 이름 전체일 때만 모든 토픽과 일치합니다. 접두사를 쓰려면 별표를 빼고 접두사 ACL로 만드세요.</translation>
     </message>
     <message>
-      <source>The host must be one IP address, or * for all: Kafka compares no names or ranges.</source>
+      <source>The host must be one IP address, or * for all: Kafka does not match host names or ranges.</source>
       <translation>호스트는 IP 주소 하나이거나 전체를 뜻하는 *여야 합니다. Kafka는 이름이나 범위를 비교하지 않습니다.</translation>
     </message>
     <message>
@@ -2101,6 +2101,17 @@
     <message>
       <source>log start offset</source>
       <translation>로그 시작 오프셋</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/protocol/names.py</name>
+    <message>
+      <source>There is no API '{name}'. The nearest is {nearest}.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>There is no error '{name}'. The nearest is {nearest}.</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
@@ -2388,7 +2399,7 @@
       <translation>{address}에 연결됨</translation>
     </message>
     <message>
-      <source>what {api} tells stays unknown</source>
+      <source>data from {api} is not available</source>
       <translation>{api} 정보를 알 수 없음</translation>
     </message>
     <message>
@@ -2670,7 +2681,7 @@
       <translation>{node}이(가) 쿼럼 리더가 됨, 에포크 {epoch}</translation>
     </message>
     <message>
-      <source>the nodes waited up to {wait} for a processor: timeouts, elections and fenced brokers from here on may have no other cause</source>
+      <source>the nodes waited up to {wait} for a processor: this alone may cause timeouts, elections and fenced brokers</source>
       <translation>노드가 프로세서를 최대 {wait} 기다렸습니다. 이후의 시간 초과, 선출, 브로커 펜싱은 이 때문일 수 있습니다</translation>
     </message>
     <message>
@@ -2682,7 +2693,7 @@
       <translation>프로세서를 가장 오래 기다린 시간: {wait}</translation>
     </message>
     <message>
-      <source>this machine has room again</source>
+      <source>this machine is no longer too busy</source>
       <translation>이 컴퓨터에 다시 여유가 생김</translation>
     </message>
   </context>
@@ -2763,6 +2774,14 @@
       <translation>{headline}: 복제본 {ids}</translation>
     </message>
     <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>in sync {old} → {new}</source>
+      <translation>동기화 {old} → {new}</translation>
+    </message>
+    <message>
       <source>still eligible to lead: {ids}</source>
       <translation>리더 자격 유지: {ids}</translation>
     </message>
@@ -2771,16 +2790,16 @@
       <translation>에포크 {old_leader_epoch} → {new_leader_epoch}</translation>
     </message>
     <message>
+      <source>eligible to lead {old} → {new}</source>
+      <translation>리더 자격 {old} → {new}</translation>
+    </message>
+    <message>
       <source>{name} has no leader, {epochs}{isr}</source>
       <translation>{name} 리더 없음, {epochs}{isr}</translation>
     </message>
     <message>
       <source>{name} leader {old_leader} → {new_leader}, {epochs}{isr}</source>
       <translation>{name} 리더 {old_leader} → {new_leader}, {epochs}{isr}</translation>
-    </message>
-    <message>
-      <source>none</source>
-      <translation>없음</translation>
     </message>
     <message>
       <source>records may be lost</source>
@@ -2793,6 +2812,181 @@
     <message>
       <source>a client</source>
       <translation>클라이언트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/rules.py</name>
+    <message>
+      <source>Fail {requests} with {detail}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Delay {requests} by {detail}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Throttle {requests} for {detail}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Drop {requests}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Drop the response to {requests}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Close the connection at {requests}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Corrupt a batch in the response to {requests}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Hold {requests}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Expire the member's session at {requests}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Fence the producer at {requests}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{detail} given by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>delayed {detail} by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>throttled {detail} by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>request dropped by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>response dropped by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>connection closed by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>batch corrupted by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>held by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>session expired by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>producer fenced by rule {rule}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>client {name}</source>
+      <translation>클라이언트 {name}</translation>
+    </message>
+    <message>
+      <source>on node {name}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>topic {name}</source>
+      <translation>토픽 {name}</translation>
+    </message>
+    <message>
+      <source>partition {name}</source>
+      <translation>파티션 {name}</translation>
+    </message>
+    <message>
+      <source>group {name}</source>
+      <translation>그룹 {name}</translation>
+    </message>
+    <message>
+      <source>transactional id {name}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>rule {rule} added</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>rule {rule} removed</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>rule {rule} switched on</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>rule {rule} switched off</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>held {api} of {client} released</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>held {api} of {client} answered with an error</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{client} disconnected while its {api} was held</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>any request</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>once</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{count} times</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>after it was handled</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>from nodes</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>after the first {count}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>with a chance of {percent:g} %</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{api} of {client}: {effect}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>hit {number}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>held for {duration}</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>

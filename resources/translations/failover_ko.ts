@@ -86,8 +86,8 @@
       </translation>
     </message>
     <message>
-      <source>♛ {leader} · epoch {epoch}</source>
-      <translation>♛ {leader} · 에포크 {epoch}</translation>
+      <source>controller {leader} · epoch {epoch}</source>
+      <translation>컨트롤러 {leader} · 에포크 {epoch}</translation>
     </message>
     <message>
       <source>{tp}: acks=all waits</source>
@@ -110,8 +110,8 @@
       <translation>파티션별로 보려면 클릭하세요.</translation>
     </message>
     <message>
-      <source>★ broker {id}</source>
-      <translation>★ 브로커 {id}</translation>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
     </message>
     <message>
       <source>the quorum</source>

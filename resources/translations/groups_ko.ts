@@ -39,7 +39,7 @@
   <context>
     <name>kafkalab/ui/features/groups/dialogs.py</name>
     <message>
-      <source>The group rebalances without waiting for the session timeout. A consumer that still runs joins again.</source>
+      <source>The group rebalances without waiting for the session timeout. A consumer that is still running joins again.</source>
       <translation>세션 시간 초과를 기다리지 않고 리밸런스합니다. 아직 실행 중인 컨슈머는 다시 참여합니다.</translation>
     </message>
     <message>
@@ -159,12 +159,6 @@
       <source>{group} has been rebalancing for {span}.</source>
       <translation>{group} 그룹이 {span}째 리밸런스 중입니다.</translation>
     </message>
-    <message numerus="yes">
-      <source>{group} has no members, and {n} records wait.</source>
-      <translation>
-        <numerusform>{group} 그룹에 멤버가 없고, 레코드 {n}개가 대기 중입니다.</numerusform>
-      </translation>
-    </message>
     <message>
       <source>{group} cannot read {partitions}: there is no leader.</source>
       <translation>{group} 그룹이 {partitions} 파티션을 읽을 수 없습니다. 리더가 없습니다.</translation>
@@ -184,6 +178,20 @@
     <message>
       <source>{group} waits for a transaction.</source>
       <translation>{group} 그룹이 트랜잭션을 기다리고 있습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{group} has no members, and {n} records wait.</source>
+      <translation>
+        <numerusform>{group} 그룹에 멤버가 없고, 레코드 {n}개가 대기 중입니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Not counted, for lack of a committed offset: the records of {partitions}. There auto.offset.reset decides.</source>
+      <translation>커밋된 오프셋이 없어 {partitions}의 레코드는 세지 않았습니다. 이 파티션은 auto.offset.reset을 따릅니다.</translation>
+    </message>
+    <message>
+      <source>{group} has no members.</source>
+      <translation>{group}에 멤버가 없습니다.</translation>
     </message>
     <message>
       <source>coordinator: broker {id}, down</source>
@@ -432,7 +440,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} offsets are limited to their logs</source>
+      <source>{n} offsets are limited to the range of their logs</source>
       <translation>
         <numerusform>오프셋 {n}개를 로그 범위로 조정</numerusform>
       </translation>
@@ -636,7 +644,7 @@
       <translation>랙</translation>
     </message>
     <message>
-      <source>Records from the committed offsets to the high watermarks</source>
+      <source>Records between the committed offsets and the high watermarks</source>
       <translation>커밋된 오프셋부터 하이 워터마크까지의 레코드</translation>
     </message>
     <message>

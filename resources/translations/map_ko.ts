@@ -31,6 +31,57 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/map/captions.py</name>
+    <message>
+      <source>held back by a transaction</source>
+      <translation>트랜잭션으로 보류됨</translation>
+    </message>
+    <message>
+      <source>being added</source>
+      <translation>추가 중</translation>
+    </message>
+    <message>
+      <source>being removed</source>
+      <translation>제거 중</translation>
+    </message>
+    <message>
+      <source>eligible to lead</source>
+      <translation>리더 자격 있음</translation>
+    </message>
+    <message>
+      <source>last leader</source>
+      <translation>마지막 리더</translation>
+    </message>
+    <message>
+      <source>Controllers</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>Brokers</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>Clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>writes</source>
+      <translation>쓰기</translation>
+    </message>
+    <message>
+      <source>reads</source>
+      <translation>읽기</translation>
+    </message>
+    <message>
+      <source>replication</source>
+      <translation>복제</translation>
+    </message>
+    <message>
+      <source>A chip shows its partition; a controller shows its id and high watermark.</source>
+      <translation>칩에는 파티션 번호가, 컨트롤러에는 ID와 하이 워터마크가 표시됩니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/map/client_cards.py</name>
     <message>
       <source>connected</source>
@@ -175,8 +226,8 @@
   <context>
     <name>kafkalab/ui/features/map/controller_hexagons.py</name>
     <message>
-      <source>leader ♛ epoch {epoch}</source>
-      <translation>리더 ♛ 에포크 {epoch}</translation>
+      <source>leader · epoch {epoch}</source>
+      <translation>리더 · 에포크 {epoch}</translation>
     </message>
     <message>
       <source>{words} · ▲ clock</source>
@@ -243,6 +294,25 @@
     <message>
       <source>Metadata</source>
       <translation>메타데이터</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/offers.py</name>
+    <message>
+      <source>Connect your client</source>
+      <translation>내 클라이언트 연결</translation>
+    </message>
+    <message>
+      <source>Kill {node}</source>
+      <translation>{node} 강제 종료</translation>
+    </message>
+    <message>
+      <source>Dismiss</source>
+      <translation>닫기</translation>
+    </message>
+    <message>
+      <source>This cluster is running and speaks Kafka's protocol. Try it:</source>
+      <translation>이 클러스터는 실행 중이며 Kafka 프로토콜을 사용합니다. 직접 해 보세요:</translation>
     </message>
   </context>
   <context>
@@ -329,9 +399,9 @@
       <translation>{topic}-{partition} · {leader} · 에포크 {leader_epoch}</translation>
     </message>
     <message numerus="yes">
-      <source>T {n} records above the last stable offset wait for an open transaction</source>
+      <source>{n} records above the last stable offset wait for an open transaction</source>
       <translation>
-        <numerusform>T 마지막 안정 오프셋 이후 레코드 {n}개가 진행 중인 트랜잭션을 기다림</numerusform>
+        <numerusform>마지막 안정 오프셋 이후의 레코드 {n}개가 열린 트랜잭션을 기다립니다</numerusform>
       </translation>
     </message>
     <message>
@@ -351,8 +421,12 @@
       <translation>{state}, ISR에는 포함</translation>
     </message>
     <message>
-      <source>{glyph} broker {id} {role}</source>
-      <translation>{glyph} 브로커 {id} {role}</translation>
+      <source>broker {id} {role}</source>
+      <translation>브로커 {id} {role}</translation>
+    </message>
+    <message>
+      <source>log end {offset}</source>
+      <translation>로그 끝 {offset}</translation>
     </message>
     <message>
       <source>high watermark {high_watermark}</source>

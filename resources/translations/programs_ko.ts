@@ -332,7 +332,7 @@
       <translation>참여 중</translation>
     </message>
     <message numerus="yes">
-      <source>At its last report {n} records were in the buffer. What had not reached a broker is lost.</source>
+      <source>At its last report {n} records were in the buffer. Records that had not reached a broker are lost.</source>
       <translation>
         <numerusform>마지막 보고 때 버퍼에 레코드 {n}개가 있었습니다. 브로커에 도달하지 못한 레코드는 유실됩니다.</numerusform>
       </translation>

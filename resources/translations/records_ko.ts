@@ -32,11 +32,11 @@
 , \t로 써야 합니다</translation>
     </message>
     <message>
-      <source>this backslash begins no escape; write \\ for a backslash</source>
+      <source>this backslash does not begin a valid escape; write \\ for a backslash</source>
       <translation>이 백슬래시로 시작하는 이스케이프가 없습니다. 백슬래시는 \\로 쓰세요</translation>
     </message>
     <message>
-      <source>more follows after the end of the JSON</source>
+      <source>there is more text after the end of the JSON</source>
       <translation>JSON이 끝난 뒤에 내용이 더 있습니다</translation>
     </message>
     <message>
@@ -83,7 +83,7 @@
       <translation>{name} 파일은 {encoding} 텍스트가 아닙니다. 저장할 때 사용한 인코딩을 선택하세요.</translation>
     </message>
     <message>
-      <source>So large a file must have one JSON document in each line. jq -c converts it.</source>
+      <source>A file this large must have one JSON document per line. jq -c converts it.</source>
       <translation>이렇게 큰 파일은 한 줄에 JSON 문서가 하나씩 있어야 합니다. jq -c로 변환할 수 있습니다.</translation>
     </message>
     <message>
@@ -125,7 +125,7 @@
       <translation>헤더는 {example} 같은 JSON으로 입력하세요.</translation>
     </message>
     <message>
-      <source>“{text}” is not the number of a partition.</source>
+      <source>“{text}” is not a partition number.</source>
       <translation>“{text}” 값은 파티션 번호가 아닙니다.</translation>
     </message>
     <message>
@@ -144,7 +144,7 @@
       <translation>시간대가 없는 타임스탬프는 이 컴퓨터의 시간으로 읽습니다. 줄: {lines}.</translation>
     </message>
     <message>
-      <source>An empty value is no tombstone, unless a column value_encoding says null. Lines: {lines}.</source>
+      <source>An empty value is not a tombstone, unless the column value_encoding says null. Lines: {lines}.</source>
       <translation>value_encoding 열이 null이 아니면 빈 값은 툼스톤이 아닙니다. 줄: {lines}.</translation>
     </message>
     <message>
@@ -160,7 +160,7 @@
       <translation>값이 없는 레코드는 툼스톤입니다. 줄: {lines}.</translation>
     </message>
     <message>
-      <source>The records are written in the order of their offsets, not in that of the file.</source>
+      <source>The records are written in the order of their offsets, not in the order of the file.</source>
       <translation>레코드는 파일의 순서가 아니라 오프셋 순서로 씁니다.</translation>
     </message>
     <message>
@@ -293,7 +293,7 @@
       <translation>{line}번째 줄: {reason}</translation>
     </message>
     <message>
-      <source>The file has the form of an export of {program}.</source>
+      <source>The file looks like an export from {program}.</source>
       <translation>{program}에서 내보낸 파일의 형태입니다.</translation>
     </message>
     <message>
@@ -340,7 +340,7 @@
   <context>
     <name>kafkalab/records/files/origins.py</name>
     <message>
-      <source>This is CSV of {program}, from which the records cannot be restored exactly. Export them as JSON.</source>
+      <source>This is a CSV export from {program}, from which the records cannot be restored exactly. Export them as JSON.</source>
       <translation>{program}의 CSV이며, 여기서는 레코드를 정확히 복원할 수 없습니다. JSON으로 내보내세요.</translation>
     </message>
     <message>
@@ -359,11 +359,11 @@
   <context>
     <name>kafkalab/records/files/tables.py</name>
     <message>
-      <source>Line {line} is no header: it is empty, or too far down.</source>
+      <source>Line {line} cannot be the header: it is empty, or too far down.</source>
       <translation>{line}번째 줄은 머리글이 아닙니다. 비어 있거나 너무 아래에 있습니다.</translation>
     </message>
     <message>
-      <source>The row has {found} cells, the table {expected}. Check the delimiter, the quotes, and that the file is complete.</source>
+      <source>The row has {found} cells, but the table has {expected} columns. Check the delimiter, the quotes, and that the file is complete.</source>
       <translation>이 행의 셀은 {found}개, 표의 열은 {expected}개입니다. 구분자와 따옴표, 파일이 완전한지 확인하세요.</translation>
     </message>
     <message>
@@ -402,7 +402,7 @@
   <context>
     <name>kafkalab/records/formats/avro.py</name>
     <message>
-      <source>By the schema {name} these few bytes stand for more data than can be shown.</source>
+      <source>With the schema {name}, these few bytes expand to more data than can be shown.</source>
       <translation>{name} 스키마에 따르면 이 적은 바이트가 표시할 수 없을 만큼 많은 데이터를 나타냅니다.</translation>
     </message>
     <message>
@@ -414,7 +414,7 @@
       <translation>바이트가 {name} 스키마와 맞지 않습니다.</translation>
     </message>
     <message>
-      <source>The schema's defaults make this record too large, or its unions too ambiguous. Write more of it out.</source>
+      <source>The schema's defaults make this record too large, or its unions too ambiguous. Give more of its fields explicitly.</source>
       <translation>스키마의 기본값 때문에 레코드가 너무 커지거나 유니온이 너무 모호합니다. 레코드를 더 자세히 쓰세요.</translation>
     </message>
     <message>
@@ -483,7 +483,7 @@
   <context>
     <name>kafkalab/records/formats/container.py</name>
     <message>
-      <source>The bytes do not begin with Obj and a one, as an Avro container does.</source>
+      <source>The data does not begin with Obj and the byte 1, as an Avro container does.</source>
       <translation>바이트가 Avro 컨테이너처럼 Obj와 1로 시작하지 않습니다.</translation>
     </message>
     <message>
@@ -536,7 +536,7 @@
   <context>
     <name>kafkalab/records/formats/json_patterns.py</name>
     <message>
-      <source>The pattern {pattern} is no regular expression.</source>
+      <source>The pattern {pattern} is not a valid regular expression.</source>
       <translation>{pattern} 패턴은 정규 표현식이 아닙니다.</translation>
     </message>
   </context>
@@ -662,7 +662,7 @@
       <translation>스키마가 너무 큽니다. import한 파일을 포함해 파일 {files}개, {megabytes} MB, import 깊이 {depth}단계까지 가능합니다.</translation>
     </message>
     <message>
-      <source>The Protobuf compiler failed on this schema. Choose a descriptor set from protoc in its place.</source>
+      <source>The Protobuf compiler failed on this schema. Choose a descriptor set from protoc instead.</source>
       <translation>Protobuf 컴파일러가 이 스키마를 처리하지 못했습니다. 대신 protoc로 만든 디스크립터 세트를 선택하세요.</translation>
     </message>
     <message>
@@ -708,11 +708,11 @@
       <translation>레코드에 스키마에 없는 필드가 있습니다. 이 필드는 표시되지 않으며, 레코드를 편집하면 사라집니다.</translation>
     </message>
     <message>
-      <source>{field} is a number that JSON lacks. It is shown as text, and becomes text if it is edited.</source>
+      <source>{field} is a number that JSON cannot represent. It is shown as text, and becomes text if it is edited.</source>
       <translation>{field} 필드는 JSON에 없는 숫자입니다. 텍스트로 표시되며, 편집하면 텍스트가 됩니다.</translation>
     </message>
     <message>
-      <source>{field} is no valid {type}, and is shown as it is stored.</source>
+      <source>{field} is not a valid {type}, and is shown as it is stored.</source>
       <translation>{field} 필드는 올바른 {type} 값이 아니어서 저장된 그대로 표시합니다.</translation>
     </message>
     <message>
@@ -825,7 +825,7 @@
       <translation>레지스트리 주소를 http://host:8081 형태로 입력하세요.</translation>
     </message>
     <message>
-      <source>The registry knows none of many schema ids. Choose another format for these records.</source>
+      <source>Many schema ids were looked up, and the registry knows none of them. Choose another format for these records.</source>
       <translation>레지스트리에 없는 스키마 ID가 너무 많습니다. 이 레코드에는 다른 형식을 선택하세요.</translation>
     </message>
     <message>
@@ -837,7 +837,7 @@
       <translation>레지스트리에 ID가 {id}인 스키마가 없습니다.</translation>
     </message>
     <message>
-      <source>The schema's references are more than {count}, larger than {megabytes} MB, or take over {seconds} s.</source>
+      <source>The schema has more than {count} references, or they exceed {megabytes} MB or take over {seconds} s to load.</source>
       <translation>스키마의 참조가 {count}개 또는 {megabytes} MB를 넘거나, 읽는 데 {seconds}초 넘게 걸립니다.</translation>
     </message>
     <message>
@@ -921,7 +921,7 @@
   <context>
     <name>kafkalab/records/reading/logs.py</name>
     <message>
-      <source>It has no leader. Start one of its brokers.</source>
+      <source>The partition has no leader. Start one of its brokers.</source>
       <translation>리더가 없습니다. 이 파티션의 브로커 중 하나를 시작하세요.</translation>
     </message>
     <message>
@@ -963,7 +963,7 @@
   <context>
     <name>kafkalab/records/search/expressions.py</name>
     <message>
-      <source>It could take too long. Build no lists or objects, and call at most four functions.</source>
+      <source>It could take too long. Do not build lists or objects, and call at most four functions.</source>
       <translation>너무 오래 걸릴 수 있습니다. 목록이나 객체를 만들지 말고 함수는 4개까지만 호출하세요.</translation>
     </message>
     <message>
@@ -1005,7 +1005,7 @@
       <translation>필터가 완성되지 않았습니다. 끝에 값, 조건 또는 닫는 괄호가 빠졌습니다.</translation>
     </message>
     <message>
-      <source>The filter is not understood from “{rest}” on. Write conditions like value.amount &gt; 100 and key = "a b", or put a text in quotes.</source>
+      <source>The filter has a syntax error at “{rest}”. Write conditions like value.amount &gt; 100 and key = "a b", or put a text in quotes.</source>
       <translation>“{rest}”부터 필터를 해석할 수 없습니다. value.amount &gt; 100 and key = "a b"처럼 조건을 쓰거나 텍스트를 따옴표로 묶으세요.</translation>
     </message>
     <message>
@@ -1219,6 +1219,10 @@
       <translation>레코드</translation>
     </message>
     <message>
+      <source>Metadata log</source>
+      <translation>메타데이터 로그</translation>
+    </message>
+    <message>
       <source>Find records</source>
       <translation>레코드 찾기</translation>
     </message>
@@ -1318,10 +1322,6 @@
   </context>
   <context>
     <name>kafkalab/ui/features/records/query_bar.py</name>
-    <message>
-      <source>Topic</source>
-      <translation>토픽</translation>
-    </message>
     <message>
       <source>Partition</source>
       <translation>파티션</translation>

@@ -147,10 +147,6 @@
       <translation>토픽</translation>
     </message>
     <message>
-      <source>the metadata log of the controllers</source>
-      <translation>컨트롤러의 메타데이터 로그</translation>
-    </message>
-    <message>
       <source>Topic</source>
       <translation>토픽</translation>
     </message>
@@ -236,8 +232,8 @@
       <translation>파티션</translation>
     </message>
     <message>
-      <source>filled: leader · outlined: follower · dashed: offline · line across: high watermark · E: eligible to lead · + −: being added or removed</source>
-      <translation>채움: 리더 · 윤곽선: 팔로워 · 점선: 오프라인 · 세로선: 하이 워터마크 · E: 리더 자격 있음 · + −: 추가 또는 제거 중</translation>
+      <source>line across: high watermark · E: eligible to lead · L: last leader · + −: being added or removed</source>
+      <translation>세로선: 하이 워터마크 · E: 리더 자격 있음 · L: 마지막 리더 · + −: 추가 또는 제거 중</translation>
     </message>
     <message>
       <source>T: held back by a transaction</source>
@@ -275,7 +271,7 @@
       <translation>속도 제한은 초당 1바이트 이상이어야 합니다.</translation>
     </message>
     <message>
-      <source>New replicas copy the log, then the old ones are removed. The throttle holds for each broker, and is removed at the end.</source>
+      <source>New replicas copy the log, then the old ones are removed. The throttle applies to each broker, and is removed at the end.</source>
       <translation>새 복제본이 로그를 복사한 뒤 이전 복제본이 제거됩니다. 속도 제한은 브로커별로 적용되며 끝나면 해제됩니다.</translation>
     </message>
     <message>
@@ -333,7 +329,7 @@
       <translation>복제본이 고르게 분산되어 있어 이동할 필요가 없습니다.</translation>
     </message>
     <message>
-      <source>The rate holds for each broker, and for all moves in progress. An empty field removes all replication throttles.</source>
+      <source>The rate applies to each broker, and to all moves in progress. An empty field removes all replication throttles.</source>
       <translation>속도는 브로커별로, 진행 중인 모든 이동에 적용됩니다. 비워 두면 모든 복제 속도 제한을 해제합니다.</translation>
     </message>
     <message>
@@ -489,32 +485,46 @@
       <translation>리더 없음</translation>
     </message>
     <message>
-      <source>★ broker {id} · epoch {epoch}</source>
-      <translation>★ 브로커 {id} · 에포크 {epoch}</translation>
+      <source>leader {id} · epoch {epoch}</source>
+      <translation>리더 {id} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>high watermark {high_watermark}</source>
+      <translation>하이 워터마크 {high_watermark}</translation>
     </message>
     <message>
       <source>records</source>
       <translation>레코드</translation>
     </message>
-    <message>
-      <source>{count} seg · {size}</source>
-      <translation>세그먼트 {count} · {size}</translation>
+    <message numerus="yes">
+      <source>{n} segments</source>
+      <translation>
+        <numerusform>세그먼트 {n}개</numerusform>
+      </translation>
     </message>
     <message>
-      <source>✕ in ISR, no answer: {ids}</source>
-      <translation>✕ ISR 내 응답 없음: {ids}</translation>
+      <source>in sync {brokers}</source>
+      <translation>동기화됨 {brokers}</translation>
     </message>
     <message>
-      <source>E eligible: {ids}</source>
-      <translation>E 리더 자격: {ids}</translation>
+      <source>not answering: {ids}</source>
+      <translation>응답 없음: {ids}</translation>
     </message>
     <message>
-      <source>L last leader: {ids}</source>
-      <translation>L 마지막 리더: {ids}</translation>
+      <source>eligible to lead {brokers}</source>
+      <translation>리더 후보 {brokers}</translation>
+    </message>
+    <message>
+      <source>last leader {ids}</source>
+      <translation>마지막 리더 {ids}</translation>
     </message>
     <message>
       <source>moving: {ids}</source>
       <translation>이동 중: {ids}</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
     </message>
     <message>
       <source>broker {id} {role} at {offset}</source>
@@ -644,7 +654,7 @@
       <translation>크기</translation>
     </message>
     <message>
-      <source>Of one replica of each partition</source>
+      <source>The size of one replica of each partition</source>
       <translation>파티션별 복제본 하나 기준</translation>
     </message>
     <message>
@@ -664,7 +674,7 @@
       <translation>마지막 쓰기</translation>
     </message>
     <message>
-      <source>By the timestamp of the newest record</source>
+      <source>Taken from the timestamp of the newest record</source>
       <translation>최신 레코드의 타임스탬프 기준</translation>
     </message>
   </context>
@@ -724,7 +734,7 @@
       <translation>경과 시간</translation>
     </message>
     <message>
-      <source>Of its newest record</source>
+      <source>The age of the segment's newest record</source>
       <translation>최신 레코드 기준</translation>
     </message>
     <message>

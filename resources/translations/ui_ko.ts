@@ -48,7 +48,7 @@
       <translation>쿼럼에 리더가 없습니다. 과반수가 실행될 때까지 컨트롤러를 재시작하세요.</translation>
     </message>
     <message>
-      <source>Find the node that does not answer in the timeline, restart it, and try again.</source>
+      <source>Look in the timeline for the node that does not answer, restart it, and try again.</source>
       <translation>타임라인에서 응답하지 않는 노드를 찾아 재시작한 뒤 다시 시도하세요.</translation>
     </message>
     <message>
@@ -110,7 +110,7 @@
   <context>
     <name>kafkalab/ui/bridge/programs.py</name>
     <message>
-      <source>At most {count} programs are possible. Remove some first.</source>
+      <source>There can be at most {count} programs. Remove some first.</source>
       <translation>프로그램은 최대 {count}개까지 가능합니다. 먼저 일부를 제거하세요.</translation>
     </message>
     <message>
@@ -730,8 +730,8 @@
       <translation>투표자</translation>
     </message>
     <message>
-      <source>{state} · end {end} · hw {watermark}</source>
-      <translation>{state} · 끝 {end} · HW {watermark}</translation>
+      <source>{state} · log end {end} · high watermark {watermark}</source>
+      <translation>{state} · 로그 끝 {end} · 하이 워터마크 {watermark}</translation>
     </message>
     <message>
       <source>controller {id}</source>
@@ -1116,7 +1116,7 @@
       <translation>READ_COMMITTED 컨슈머는 여기까지 읽습니다</translation>
     </message>
     <message>
-      <source>No coordinator knows its transaction. kafka-transactions find-hanging and abort end it.</source>
+      <source>No coordinator knows its transaction. Find it with kafka-transactions find-hanging, and end it with abort.</source>
       <translation>이 트랜잭션을 아는 코디네이터가 없습니다. kafka-transactions의 find-hanging과 abort로 끝낼 수 있습니다.</translation>
     </message>
     <message>
@@ -1341,7 +1341,7 @@
       <translation>일어난 일</translation>
     </message>
     <message>
-      <source>Why, and how much</source>
+      <source>Details and cause</source>
       <translation>원인과 규모</translation>
     </message>
   </context>
@@ -1706,7 +1706,7 @@
       <translation>{coordinator_topic} 토픽이 아직 없음, 서비스 중인 브로커 {brokers}개</translation>
     </message>
     <message>
-      <source>This is usual after a change of leader. Clients ask for metadata and try again.</source>
+      <source>This is normal after a change of leader. Clients refresh their metadata and try again.</source>
       <translation>리더가 바뀐 뒤에 흔히 발생합니다. 클라이언트는 메타데이터를 요청한 뒤 재시도합니다.</translation>
     </message>
     <message>
@@ -1778,7 +1778,7 @@
       <translation>acks는 {acks}, 허용되는 값은 0, 1, all</translation>
     </message>
     <message>
-      <source>offset {fetch_offset} was asked for, the log starts at {log_start_offset} and ends at {log_end_offset}</source>
+      <source>offset {fetch_offset} was requested, but the log starts at {log_start_offset} and ends at {log_end_offset}</source>
       <translation>요청한 오프셋은 {fetch_offset}, 로그의 시작은 {log_start_offset}, 끝은 {log_end_offset}</translation>
     </message>
     <message>
@@ -1854,7 +1854,7 @@
       <translation>{group} 그룹이 세대 {generation} 이후 리밸런스 중이므로 다시 참여해야 함</translation>
     </message>
     <message>
-      <source>the client is no member of group {group}, which has {members}</source>
+      <source>the client is not a member of group {group}, which has {members}</source>
       <translation>클라이언트가 {group} 그룹(멤버 {members}개)의 멤버가 아님</translation>
     </message>
     <message>
@@ -1862,7 +1862,7 @@
       <translation>코디네이터가 {group} 그룹을 모름</translation>
     </message>
     <message>
-      <source>A member is removed after session.timeout.ms without a heartbeat. Only members commit for a group that has any.</source>
+      <source>A member is removed after session.timeout.ms without a heartbeat. While a group has members, only they can commit offsets.</source>
       <translation>session.timeout.ms 동안 하트비트가 없는 멤버는 제거됩니다. 멤버가 있는 그룹에는 멤버만 커밋할 수 있습니다.</translation>
     </message>
     <message>
@@ -2178,7 +2178,7 @@
       <translation>장애 조치 보기</translation>
     </message>
     <message>
-      <source>The controllers miss each other's answers and have no leader.</source>
+      <source>The controllers do not get each other's answers in time and have no leader.</source>
       <translation>컨트롤러들이 서로의 응답을 제때 받지 못해 리더가 없습니다.</translation>
     </message>
     <message>
@@ -2523,11 +2523,11 @@
       <translation>가능, {span} 소요</translation>
     </message>
     <message>
-      <source>One more loss and the partition has no leader.</source>
+      <source>If one more replica is lost, the partition has no leader.</source>
       <translation>하나만 더 잃으면 파티션에 리더가 없어집니다.</translation>
     </message>
     <message>
-      <source>One more loss and acks=all fails with NOT_ENOUGH_REPLICAS (19).</source>
+      <source>If one more replica is lost, acks=all fails with NOT_ENOUGH_REPLICAS (19).</source>
       <translation>하나만 더 잃으면 acks=all이 NOT_ENOUGH_REPLICAS (19)로 실패합니다.</translation>
     </message>
     <message numerus="yes">
@@ -2893,15 +2893,15 @@
       <source>rebalance took {span}</source>
       <translation>리밸런스 {span} 소요</translation>
     </message>
-    <message>
-      <source>{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator</source>
-      <translation>{name}은(는) 더 이상 코디네이터가 아니지만 {group_id} 그룹을 {new_state}, 세대 {generation}(으)로 인식함</translation>
-    </message>
     <message numerus="yes">
       <source>{n} members</source>
       <translation>
         <numerusform>멤버 {n}개</numerusform>
       </translation>
+    </message>
+    <message>
+      <source>{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator</source>
+      <translation>{name}은(는) 더 이상 코디네이터가 아니지만 {group_id} 그룹을 {new_state}, 세대 {generation}(으)로 인식함</translation>
     </message>
     <message>
       <source>{group_id} rebalancing, {epoch}</source>
@@ -2920,6 +2920,14 @@
     <message>
       <source>{name} only answers reads as the coordinator for {count} partitions of {topic}</source>
       <translation>{name}이(가) {topic} 파티션 {count}개의 코디네이터로서 읽기 요청에만 응답함</translation>
+    </message>
+    <message>
+      <source>{group} was removed</source>
+      <translation>{group} 제거됨</translation>
+    </message>
+    <message>
+      <source>{group} is {state}</source>
+      <translation>{group} 상태: {state}</translation>
     </message>
   </context>
   <context>
@@ -3741,7 +3749,7 @@
       <translation>끌어다 놓은 항목을 읽을 수 없습니다: {error}</translation>
     </message>
     <message>
-      <source>KafkaLab cannot use {file}. Dropping is for: {uses}</source>
+      <source>KafkaLab cannot use {file}. You can drop: {uses}</source>
       <translation>{file} 파일은 사용할 수 없습니다. 끌어다 놓기로 할 수 있는 일: {uses}</translation>
     </message>
   </context>
@@ -3764,11 +3772,11 @@
       <translation>보기를 표로 표시</translation>
     </message>
     <message>
-      <source>The facts of a picture as rows, which a screen reader can read</source>
+      <source>Shows the data of a chart as rows, which a screen reader can read</source>
       <translation>그림의 내용을 화면 낭독기가 읽을 수 있는 행으로 표시합니다</translation>
     </message>
     <message>
-      <source>This view is a table already.</source>
+      <source>This view is already a table.</source>
       <translation>이 보기는 이미 표입니다.</translation>
     </message>
     <message>
@@ -4282,7 +4290,7 @@
       <translation>명령 실행 또는 브로커, 토픽, 파티션, 그룹, 클라이언트로 이동</translation>
     </message>
     <message>
-      <source>Command, or name of a thing</source>
+      <source>Command or name</source>
       <translation>명령 또는 항목 이름</translation>
     </message>
     <message>
@@ -4562,11 +4570,11 @@
       <translation>▲ 다른 컴퓨터에 열려 있음</translation>
     </message>
     <message>
-      <source>Find a thing or a command</source>
+      <source>Search or run a command</source>
       <translation>항목 또는 명령 찾기</translation>
     </message>
     <message>
-      <source>Run a command, or go to a thing, by part of its name</source>
+      <source>Type part of a name to run a command, or to open a broker, topic, group or client</source>
       <translation>이름 일부로 명령을 실행하거나 항목으로 이동합니다</translation>
     </message>
     <message>
@@ -4589,7 +4597,7 @@
       <translation>키보드 단축키</translation>
     </message>
     <message>
-      <source>Copies the selected row, or the facts about the selected thing</source>
+      <source>Copies the selected row, or the details of the selection</source>
       <translation>선택한 행 또는 선택한 항목의 정보를 복사합니다</translation>
     </message>
     <message>
@@ -4838,7 +4846,7 @@
       <translation>내보내기</translation>
     </message>
     <message>
-      <source>{path} exists already. Replace it?</source>
+      <source>{path} already exists. Replace it?</source>
       <translation>{path} 파일이 이미 있습니다. 바꾸시겠습니까?</translation>
     </message>
     <message>

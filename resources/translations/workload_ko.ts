@@ -16,7 +16,7 @@
       <translation>스티키 배치</translation>
     </message>
     <message>
-      <source>Without keys, sticky fills one partition's batch at a time. scattered spreads the same records over smaller batches.</source>
+      <source>Without keys, the producer “sticky” fills one partition's batch at a time. The producer “scattered” spreads the same records over smaller batches.</source>
       <translation>키가 없을 때 sticky는 한 번에 한 파티션의 배치를 채웁니다. scattered는 같은 레코드를 더 작은 배치로 흩뜨립니다.</translation>
     </message>
     <message>
@@ -121,7 +121,7 @@
       <translation>배치에 번호를 붙여 재시도해도 레코드가 중복되거나 순서가 바뀌지 않습니다.</translation>
     </message>
     <message>
-      <source>How often a batch is sent again after a passing error.</source>
+      <source>How many times a batch is sent again after a temporary error.</source>
       <translation>일시적 오류 후 배치를 다시 전송하는 횟수입니다.</translation>
     </message>
     <message>
@@ -177,11 +177,11 @@
       <translation>fetch.min.bytes를 기다리는 최대 시간입니다. Java의 fetch.max.wait.ms에 해당합니다.</translation>
     </message>
     <message>
-      <source>The most bytes in one response. The first batch is returned even if it is larger.</source>
+      <source>The maximum size of one response in bytes. The first batch is returned even if it is larger.</source>
       <translation>응답 하나의 최대 바이트 수입니다. 첫 배치는 더 커도 반환됩니다.</translation>
     </message>
     <message>
-      <source>The most bytes of one partition in one response.</source>
+      <source>The maximum number of bytes from one partition in one response.</source>
       <translation>응답 하나에 담기는 파티션당 최대 바이트 수입니다.</translation>
     </message>
     <message>
@@ -260,7 +260,7 @@
       <translation>값 하나도 들어가지 않습니다. 버퍼를 늘리거나 값을 줄이세요.</translation>
     </message>
     <message>
-      <source>Enter less than {setting}, which is {value}.</source>
+      <source>Enter a value below {setting}, which is {value}.</source>
       <translation>{setting}({value})보다 작은 값을 입력하세요.</translation>
     </message>
   </context>

@@ -93,7 +93,7 @@
       <translation>바꾸기</translation>
     </message>
     <message>
-      <source>The file has all that a record has, and can be imported again.</source>
+      <source>The file contains every part of each record, and can be imported again.</source>
       <translation>파일에는 레코드의 모든 정보가 담기며 다시 가져올 수 있습니다.</translation>
     </message>
     <message>
@@ -327,7 +327,7 @@
       <translation>키로 쓸 필드</translation>
     </message>
     <message>
-      <source>Names with commas, or * for all</source>
+      <source>Comma-separated names, or * for all</source>
       <translation>쉼표로 구분한 이름, 전체는 *</translation>
     </message>
     <message>
@@ -531,11 +531,11 @@
       </translation>
     </message>
     <message>
-      <source>{count} more may be stored.</source>
+      <source>{count} more may have been stored.</source>
       <translation>{count}개가 더 저장되었을 수 있습니다.</translation>
     </message>
     <message>
-      <source>Continue sends the rest, and none twice.</source>
+      <source>Continue sends the remaining records without duplicates.</source>
       <translation>계속을 누르면 나머지를 중복 없이 전송합니다.</translation>
     </message>
     <message>
@@ -562,7 +562,7 @@
       <translation>{topic} 토픽의 파티션 {partition}, 오프셋 {offset}에 썼습니다.</translation>
     </message>
     <message>
-      <source>The record may be stored. If you send it again unchanged, it is stored only once.</source>
+      <source>The record may have been stored. If you send it again unchanged, it is stored only once.</source>
       <translation>레코드가 저장되었을 수 있습니다. 바꾸지 않고 다시 전송하면 한 번만 저장됩니다.</translation>
     </message>
     <message>

@@ -218,7 +218,7 @@ class KafkaClient:
                 if _is_final(e, final, spent_s):
                     raise
                 if spent_s >= timeout_s:
-                    text = translatable("No success within {seconds} s: {reason}")
+                    text = translatable("The request did not succeed within {seconds} s: {reason}")
                     raise TimedOut(text.format(seconds=f"{timeout_s:g}", reason=e)) from e
             self.pause(min(backoff_s, timeout_s - spent_s))
             backoff_s = min(2 * backoff_s, RETRY_BACKOFF_MAX_S)

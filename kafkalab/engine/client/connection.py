@@ -55,7 +55,7 @@ def preferred_version(api_key: ApiKey) -> int:
 
 def _describe(error: Exception, address: str) -> str:
     if isinstance(error, ConnectionRefusedError):
-        text = translatable("Nothing listens at {address}. Check the port, and that the broker runs.")
+        text = translatable("Nothing listens at {address}. Check the port, and that the broker is running.")
     elif isinstance(error, socket.gaierror | UnicodeError):
         text = translatable("The host of {address} was not found. Check its spelling.")
     elif isinstance(error, TimeoutError):
@@ -151,7 +151,7 @@ class ClientConnection:
         version = self.version(api_key, version_max)
         name = API_SPECS[api_key].name
         if version is None:
-            text = translatable("The broker at {address} does not support {api}, or only in versions that KafkaLab does not.")
+            text = translatable("The broker at {address} does not support {api} in any version that KafkaLab supports.")
             raise Unsupported(text.format(address=self._name, api=name))
         try:
             if time.monotonic() >= self._login_due_at:

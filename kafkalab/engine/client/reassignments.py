@@ -54,7 +54,9 @@ def moves_with(client: KafkaClient, plan: Plan) -> dict[TopicPartition, Move]:
     current = client.retry(lambda: {partition: client.partition(partition).replicas for partition in plan})
     for partition, replicas in plan.items():
         if not replicas or len(set(replicas)) < len(replicas):
-            raise ClientError(translatable("{partition} needs at least one broker, and each only once.").format(partition=partition))
+            raise ClientError(
+                translatable("{partition} needs at least one broker, and no broker may be listed twice.").format(partition=partition)
+            )
         sources = moves[partition].sources if partition in moves else current[partition]
         moves[partition] = Move(sources, tuple(broker for broker in replicas if broker not in sources))
         if absent := set(moves[partition].adding) - in_service.keys():

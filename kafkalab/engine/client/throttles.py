@@ -45,7 +45,7 @@ class Throttles:
         :raises Throttled: at once, if that would take too long.
         """
         if (left_s := self.left_s(address)) > self._wait_max_s:
-            text = translatable("A quota holds this client back: {address} takes its next request only in {seconds} s.")
+            text = translatable("A quota throttles this client: {address} accepts its next request in {seconds} s.")
             raise Throttled(text.format(address=address_text(*address), seconds=math.ceil(left_s)))
         self._wait(address, is_cancelled, self._on_throttle)
 

@@ -21,7 +21,7 @@ _OTHER: Final = translatable("The TLS handshake with {address} failed: {reason}"
 _BY_VERIFY_CODE: Final = {
     9: translatable("The certificate of {address} is not valid yet. Check the clocks."),
     10: translatable(
-        "The certificate of {address} has expired, or that of its authority. Unlike Java, KafkaLab checks the trust store's dates too."
+        "The certificate of {address} or of its authority has expired. Unlike Java, KafkaLab checks the trust store's dates too."
     ),
     **dict.fromkeys((66, 67, 68), _WEAK),
     **dict.fromkeys((2, 18, 19, 20, 21), _UNTRUSTED),

@@ -63,7 +63,7 @@ class AclCommands:
         with _session(self._admin, translatable("Removing an ACL"), timeout) as client:
             acl = parse_acl(principal, operation, resource_type, resource, prefixed=prefixed, deny=deny, host=host)
             if not delete_acls(client, [AclFilter(*acl)]):
-                raise HostError(translatable("There is no such ACL. All of its parts must match, also the host and the pattern."))
+                raise HostError(translatable("There is no such ACL. All of its parts must match, including the host and the pattern."))
             await_acl(client, acl, exists=False)
 
 

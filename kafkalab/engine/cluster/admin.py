@@ -152,7 +152,7 @@ class AdminClient:
                 found[:] = [is_so and _has_configs(connection, name, configs)]
             return topic.error_code, None
 
-        self._retry(translatable("Looking at topic {topic!r}").format(topic=name), look, timeout_s)
+        self._retry(translatable("Describing topic {topic!r}").format(topic=name), look, timeout_s)
         return found[0]
 
     def delete_topic(self, name: str, *, timeout_s: float) -> None:

@@ -18,7 +18,7 @@ class PortInUse(HostError):
     def __init__(self, host: str, port: int, proposed_port: int | None, count: int, *, listener: str | None = None) -> None:
         """``listener`` is the name of a listener whose port is in the settings; None if the port comes from an option."""
         if proposed_port is None:
-            way_out = translatable("No run of free ports was found near it.")
+            way_out = translatable("No range of free ports was found near it.")
         elif listener is None:
             one = translatable("Port {port} is free: start with port {port}.")
             way_out = one if count == 1 else translatable("Ports {port} to {last} are free: start with port {port}.")

@@ -62,7 +62,7 @@ class ReplicaMoves:
         deadline = time.monotonic() + client.timeout_s
         while plan.keys() & list_moves(client).keys():
             if time.monotonic() >= deadline:
-                text = translatable("The replicas are still moving after {seconds} s. The move goes on; cancel-moves ends it.")
+                text = translatable("The replicas are still moving after {seconds} s. The move continues; cancel-moves ends it.")
                 raise ClientError(text.format(seconds=f"{client.timeout_s:g}"))
             client.pause(WAIT_INTERVAL_S)
         self._remove_ended(client)

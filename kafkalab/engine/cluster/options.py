@@ -59,7 +59,7 @@ class ClusterOptions:
         """
         if self.isolation not in ISOLATIONS:
             raise HostError(
-                translatable("The isolation was {isolation!r}; it can be 'thread' or 'process'.").format(isolation=self.isolation)
+                translatable("The isolation must be 'thread' or 'process', not {isolation!r}.").format(isolation=self.isolation)
             )
         if self.cluster_id is not None:
             check_cluster_id(self.cluster_id)

@@ -45,7 +45,7 @@ class WireCommands:
         with self._admin.session(translatable("Adding partitions to {topic!r}").format(topic=topic), timeout) as client:
             add_partitions(client, topic, total)
 
-    @command("Delete records", tip="Deletes the records before an offset for good.", menu=TOPIC)
+    @command("Delete records", tip="Permanently deletes the records before an offset.", menu=TOPIC)
     def delete_records(self, before: Settings, *, timeout: float = TIMEOUT_S) -> None:
         """Delete the records before these offsets: ``{"orders-0": 500}``."""
         from kafkalab.engine.client.topics import delete_records
@@ -54,7 +54,10 @@ class WireCommands:
             delete_records(client, _by_partition(before, _natural, "500"))
 
     @command(
-        "Empty topic {topic}", title="Empty topic", tip="Deletes all its records for good. Settings and committed offsets stay.", menu=TOPIC
+        "Empty topic {topic}",
+        title="Empty topic",
+        tip="Permanently deletes all records of the topic. Settings and committed offsets stay.",
+        menu=TOPIC,
     )
     def empty_topic(self, topic: str, *, timeout: float = TIMEOUT_S) -> None:
         """Delete all committed records of a topic; its offsets go on counting."""
@@ -154,7 +157,7 @@ class WireCommands:
     @command(
         "Remove members of {group}",
         title="Remove members",
-        tip="Their partitions go to the others at once. A running consumer joins again.",
+        tip="Their partitions are reassigned to the other members at once. A running consumer joins again.",
         menu=GROUP,
     )
     def remove_members(self, group: str, member: str | None = None, *, timeout: float = TIMEOUT_S) -> list[str]:

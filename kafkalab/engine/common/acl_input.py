@@ -59,7 +59,9 @@ def checked(acl: Acl) -> Acl:
         try:
             host = acl_host(str(ip_address(acl.host)))
         except ValueError:
-            raise ValueError(translatable("The host must be one IP address, or * for all: Kafka compares no names or ranges.")) from None
+            raise ValueError(
+                translatable("The host must be one IP address, or * for all: Kafka does not match host names or ranges.")
+            ) from None
         if host != acl.host:
             raise ValueError(translatable("Kafka compares hosts as text. Write this one as {host}.").format(host=host))
     return acl

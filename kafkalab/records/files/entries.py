@@ -121,7 +121,7 @@ class EntryReader:
     def _json_documents(self, lines: Iterator[str]) -> Iterator[Entry]:
         """The items of an array, or documents of several lines each, as jq prints them."""
         if self._size_bytes > DOCUMENT_BYTES_MAX:
-            raise FormatError(translatable("So large a file must have one JSON document in each line. jq -c converts it."))
+            raise FormatError(translatable("A file this large must have one JSON document per line. jq -c converts it."))
         text = "".join(lines).rstrip()
         at, end = len(text) - len(text.lstrip()), len(text)
         if text.startswith("[", at) and text.endswith("]"):

@@ -118,7 +118,7 @@ def partition_in(fields: Mapping[str, Any]) -> int | None:
         return None
     whole = _WHOLE.fullmatch(text)
     if whole is None or not 0 <= int(whole[1]) < 2**31:
-        raise FileRefusal(Matter.PARTITIONS, translatable("“{text}” is not the number of a partition.").format(text=brief(text, 40)))
+        raise FileRefusal(Matter.PARTITIONS, translatable("“{text}” is not a partition number.").format(text=brief(text, 40)))
     return int(whole[1])
 
 

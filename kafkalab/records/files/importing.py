@@ -36,14 +36,14 @@ _TOTAL: Final = re.compile(r"\s*(grand total|totals?|sum|summe|gesamt|합계|총
 _DOUBTS_OF_LINES: Final = {
     Matter.ROUNDED_NUMBERS: translatable("A spreadsheet seems to have changed cells, as it does with 1.77234E+12. Lines: {lines}."),
     Matter.LOCAL_TIMES: translatable("Timestamps without a time zone are taken as this computer's time. Lines: {lines}."),
-    Matter.EMPTY_VALUES: translatable("An empty value is no tombstone, unless a column value_encoding says null. Lines: {lines}."),
+    Matter.EMPTY_VALUES: translatable("An empty value is not a tombstone, unless the column value_encoding says null. Lines: {lines}."),
     Matter.REWRITTEN_JSON: translatable(
         "The export has changed the spacing or the numbers of JSON; raw data would be exact. Lines: {lines}."
     ),
 }
 _COMPRESSED: Final = translatable("Some records fit the topic's max.message.bytes only when compressed. Lines: {lines}.")
 _LEFT_OUT_VALUE: Final = translatable("Records without a value are tombstones. Lines: {lines}.")
-_REORDERED: Final = translatable("The records are written in the order of their offsets, not in that of the file.")
+_REORDERED: Final = translatable("The records are written in the order of their offsets, not in the order of the file.")
 _SHOWN_ONLY: Final = translatable(
     "{program} saves what it shows: data that it has decoded with a schema arrives as JSON, unless you choose a format."
 )

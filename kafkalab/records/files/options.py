@@ -118,7 +118,7 @@ class Survey:
         """How the file is read, in sentences."""
         sentences = []
         if self.origin:
-            sentences.append(translatable("The file has the form of an export of {program}.").format(program=self.origin))
+            sentences.append(translatable("The file looks like an export from {program}.").format(program=self.origin))
         if self.is_table:
             sentences.append(_DELIMITED.get(self.delimiter) or translatable("The delimiter is “{sign}”.").format(sign=self.delimiter))
             has_header = translatable("The header is in line {line}.").format(line=self.header_row)

@@ -79,7 +79,9 @@ def find_table(head: Sequence[str], options: ImportOptions) -> Table:
         _find_delimiter(table, head, skipped, prefers_tab=options.path.suffix.lower() == ".tsv")
     sample = _sample(head, table.delimiter, skipped)
     if options.header_row and (not sample or sample[0].line != options.header_row):
-        raise FileRefusal(Matter.HEADER, translatable("Line {line} is no header: it is empty, or too far down.").format(line=skipped + 1))
+        raise FileRefusal(
+            Matter.HEADER, translatable("Line {line} cannot be the header: it is empty, or too far down.").format(line=skipped + 1)
+        )
     if not sample:
         # Reading the rows tells what is wrong with the first one, if there is one.
         return table
@@ -109,7 +111,8 @@ def rows(lines: Iterator[str], table: Table) -> Iterator[tuple[int, dict[str, st
             if any(cell.strip() for cell in cells) and not is_header:
                 if len(cells) < width or any(cell.strip() for cell in cells[width:]):
                     message = translatable(
-                        "The row has {found} cells, the table {expected}. Check the delimiter, the quotes, and that the file is complete."
+                        "The row has {found} cells, but the table has {expected} columns. Check the delimiter, the quotes, "
+                        "and that the file is complete."
                     )
                     raise at_line(line, FileRefusal(Matter.DELIMITER, message.format(found=len(cells), expected=width)))
                 yield line, {column: cell for column, name, cell in zip(columns, names, cells, strict=False) if name or cell}

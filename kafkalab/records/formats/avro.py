@@ -51,7 +51,7 @@ class AvroSchema(Schema):
             if source.is_at_end:
                 return records
         except LimitError:
-            message = translatable("By the schema {name} these few bytes stand for more data than can be shown.")
+            message = translatable("With the schema {name}, these few bytes expand to more data than can be shown.")
             raise FormatError(message.format(name=brief(self._type.name))) from None
         except RecursionError:
             message = translatable("The bytes do not fit the schema {name}, or are nested too deeply.")
@@ -68,7 +68,9 @@ class AvroSchema(Schema):
         try:
             self._type.write(data, "$", sink)
         except LimitError:
-            reason = translatable("The schema's defaults make this record too large, or its unions too ambiguous. Write more of it out.")
+            reason = translatable(
+                "The schema's defaults make this record too large, or its unions too ambiguous. Give more of its fields explicitly."
+            )
             raise FormatError(reason) from None
         except RecursionError:
             raise FormatError(translatable("The record, with the defaults of its schema, is nested too deeply.")) from None

@@ -56,7 +56,7 @@ class _Cursor:
 def decode(content: bytes) -> Decoded:
     """A single record is shown as itself, any other number as an array."""
     if not content.startswith(CONTAINER_MAGIC):
-        raise FormatError(translatable("The bytes do not begin with Obj and a one, as an Avro container does."))
+        raise FormatError(translatable("The data does not begin with Obj and the byte 1, as an Avro container does."))
     try:
         source, count, payload = _unpacked(_Cursor(content[len(CONTAINER_MAGIC) :]))
     except (LookupError, ApiError, UnicodeDecodeError):

@@ -62,7 +62,9 @@ def _backtracking(pattern: str) -> Any:
     try:
         return regex.compile(pattern)
     except (regex.error, ValueError, OverflowError):
-        raise FormatError(translatable("The pattern {pattern} is no regular expression.").format(pattern=brief(pattern, 60))) from None
+        raise FormatError(
+            translatable("The pattern {pattern} is not a valid regular expression.").format(pattern=brief(pattern, 60))
+        ) from None
 
 
 def _unrolled(pattern: str) -> int:

@@ -150,7 +150,7 @@ def too_many_imports() -> FormatError:
 
 
 def _compiler_failed() -> FormatError:
-    return FormatError(translatable("The Protobuf compiler failed on this schema. Choose a descriptor set from protoc in its place."))
+    return FormatError(translatable("The Protobuf compiler failed on this schema. Choose a descriptor set from protoc instead."))
 
 
 def _google_type(name: str) -> str | None:

@@ -197,13 +197,14 @@ class Shower:
             data = None if kind is None else self._field(message, fields[kind], path)
             if kind == "number_value" and isinstance(data, str):
                 self._note(
-                    translatable("{field} is a number that JSON lacks. It is shown as text, and becomes text if it is edited."), path
+                    translatable("{field} is a number that JSON cannot represent. It is shown as text, and becomes text if it is edited."),
+                    path,
                 )
             return int(data) if isinstance(data, float) and data.is_integer() and abs(data) <= 2**53 else data
         try:
             return message.ToJsonString()
         except ValueError:
-            self._note(translatable("{field} is no valid {type}, and is shown as it is stored."), path, type=message.DESCRIPTOR.name)
+            self._note(translatable("{field} is not a valid {type}, and is shown as it is stored."), path, type=message.DESCRIPTOR.name)
             return self._members(message, path)
 
     def _any(self, message: Any, path: str) -> dict[str, Any]:
@@ -219,7 +220,7 @@ class Shower:
                 return {"@type": message.type_url, **({"value": data} if name in _SPECIAL else data)}
             except (DecodeError, UnicodeDecodeError):
                 self._depth, self.problem = depth, problem
-                self._note(translatable("{field} is no valid {type}, and is shown as it is stored."), path, type=name)
+                self._note(translatable("{field} is not a valid {type}, and is shown as it is stored."), path, type=name)
         return {"@type": message.type_url, _PACKED: base64.b64encode(message.value).decode()}
 
 

@@ -103,7 +103,9 @@ class SchemaRegistry:
             self._retry_at_s = time.monotonic() + RETRY_AFTER_S
             self._failures[None if isinstance(error, RegistryUnavailable) else key] = str(error)
             if len(self._failures) >= MISSES_MAX:
-                self._failures[None] = translatable("The registry knows none of many schema ids. Choose another format for these records.")
+                self._failures[None] = translatable(
+                    "Many schema ids were looked up, and the registry knows none of them. Choose another format for these records."
+                )
             raise
 
     def _load(self, schema_id: int, subject: str) -> Schema:
@@ -154,7 +156,9 @@ class SchemaRegistry:
             if reference["name"] in references:
                 continue
             if len(references) >= REFERENCES_MAX or characters > SCHEMA_BYTES_MAX or time.monotonic() > deadline_s:
-                text = translatable("The schema's references are more than {count}, larger than {megabytes} MB, or take over {seconds} s.")
+                text = translatable(
+                    "The schema has more than {count} references, or they exceed {megabytes} MB or take over {seconds} s to load."
+                )
                 raise FormatError(text.format(count=REFERENCES_MAX, megabytes=SCHEMA_BYTES_MAX // 10**6, seconds=int(REFERENCES_TIMEOUT_S)))
             subject = reference["subject"] if _context(reference["subject"]) else context + reference["subject"]
             found = self._version(subject, str(reference["version"]))

@@ -28,7 +28,7 @@ TIMEOUT_S: Final = 20.0
 """Long enough for a failover with Kafka's default session timeout of 9 s."""
 THROTTLED_FETCHES_MAX: Final = 6
 """A fetch over the quota is answered without records. Two or three throttle times free a whole quota, unless others share it."""
-NO_LEADER: Final = translatable("It has no leader. Start one of its brokers.")
+NO_LEADER: Final = translatable("The partition has no leader. Start one of its brokers.")
 OVER_QUOTA: Final = translatable("The next batch does not fit into this client's quota (consumer_byte_rate).")
 
 

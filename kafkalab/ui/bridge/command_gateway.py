@@ -46,7 +46,7 @@ _ADVICE: Final[Mapping[str, str]] = {
     "INVALID_REPLICA_ASSIGNMENT": translatable("Enter registered brokers only, each of them once."),
     "NO_REASSIGNMENT_IN_PROGRESS": translatable("The move is already complete."),
     "NOT_CONTROLLER": translatable("The quorum has no leader. Restart controllers until a majority is running."),
-    "REQUEST_TIMED_OUT": translatable("Find the node that does not answer in the timeline, restart it, and try again."),
+    "REQUEST_TIMED_OUT": translatable("Look in the timeline for the node that does not answer, restart it, and try again."),
 }
 
 

@@ -69,7 +69,7 @@ class Programs(QObject):
     def why_not_start(self, added: int = 0) -> str:
         """Why no program can be started, or this many cannot be added; empty if they can."""
         if len(self.all) + added > PROGRAMS_MAX:
-            return tr("At most {count} programs are possible. Remove some first.").format(count=PROGRAMS_MAX)
+            return tr("There can be at most {count} programs. Remove some first.").format(count=PROGRAMS_MAX)
         # A consumer changes the cluster too: it joins a group and commits offsets.
         return why_read_only(self._cluster.attachment) or (
             "" if self._gateway.access().bootstrap_servers else tr("The cluster is not running.")

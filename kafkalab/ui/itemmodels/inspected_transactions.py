@@ -70,7 +70,7 @@ def stable_offset_facts(model: ClusterModel, partition: Partition, now_ms: float
     holder = model.transaction_of(partition)
     span = format_span(now_ms - partition.held_since_ms)
     if holder is None:
-        tip = tr("No coordinator knows its transaction. kafka-transactions find-hanging and abort end it.")
+        tip = tr("No coordinator knows its transaction. Find it with kafka-transactions find-hanging, and end it with abort.")
         facts.append(
             Fact(
                 tr("held back by"),

@@ -17,7 +17,7 @@ from kafkalab.ui.model.timeline.rows import TimelineRow
 from kafkalab.ui.theme.formats import format_clock, format_date
 
 TIME, GLYPH, HEADLINE, DETAIL = range(4)
-HEADERS: Final = (translatable("Time"), "", translatable("What happened"), translatable("Why, and how much"))
+HEADERS: Final = (translatable("Time"), "", translatable("What happened"), translatable("Details and cause"))
 
 RowTest = Callable[[TimelineRow], bool]
 

@@ -24,7 +24,7 @@ class Rule:
 
 _TOO_FEW: Final = translatable("{in_sync} in sync, min.insync.replicas is {min_insync_replicas}")
 _NO_COORDINATOR_TOPIC: Final = translatable("{coordinator_topic} does not exist yet; brokers in service: {brokers}")
-_FOLLOWS_METADATA: Final = translatable("This is usual after a change of leader. Clients ask for metadata and try again.")
+_FOLLOWS_METADATA: Final = translatable("This is normal after a change of leader. Clients refresh their metadata and try again.")
 _LEADER: Final = Rule(
     translatable("the leader is broker {leader}, in epoch {leader_epoch}"),
     translatable("broker {own_leader} is the elected leader, but is not serving the partition at this moment"),
@@ -65,7 +65,7 @@ RULES: Final = {
     "RECORD_LIST_TOO_LARGE": Rule(translatable("the batch has {batch_bytes} bytes, segment.bytes is {segment_bytes}")),
     "INVALID_REQUIRED_ACKS": Rule(translatable("acks is {acks}, and must be 0, 1 or all")),
     "OFFSET_OUT_OF_RANGE": Rule(
-        translatable("offset {fetch_offset} was asked for, the log starts at {log_start_offset} and ends at {log_end_offset}"),
+        translatable("offset {fetch_offset} was requested, but the log starts at {log_start_offset} and ends at {log_end_offset}"),
         advice=translatable("The records were deleted, truncated or never written. The consumer continues as auto.offset.reset says."),
     ),
     "UNKNOWN_TOPIC_OR_PARTITION": Rule(
@@ -106,10 +106,10 @@ RULES: Final = {
     "MEMBER_ID_REQUIRED": Rule(translatable("a new member first gets its id, and then joins with it")),
     "REBALANCE_IN_PROGRESS": Rule(translatable("group {group} is rebalancing after generation {generation}, and members must join again")),
     "UNKNOWN_MEMBER_ID": Rule(
-        translatable("the client is no member of group {group}, which has {members}"),
+        translatable("the client is not a member of group {group}, which has {members}"),
         translatable("the coordinator knows no group {group}"),
         advice=translatable(
-            "A member is removed after session.timeout.ms without a heartbeat. Only members commit for a group that has any."
+            "A member is removed after session.timeout.ms without a heartbeat. While a group has members, only they can commit offsets."
         ),
     ),
     "ILLEGAL_GENERATION": _GENERATION,

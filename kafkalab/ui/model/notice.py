@@ -85,7 +85,7 @@ def compose_notice(
 def starvation_notice(health: Health, costs: Costs) -> Notice:
     """The notice while the machine starves the nodes. Fenced brokers and lost elections are symptoms then, so no node is named."""
     if health.level is HealthLevel.NO_QUORUM:
-        cost = tr("The controllers miss each other's answers and have no leader.")
+        cost = tr("The controllers do not get each other's answers in time and have no leader.")
     elif health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
         cost = tr("Requests are slow, and healthy nodes may time out.")
     else:

@@ -137,9 +137,9 @@ def _outlook(partition: Partition, min_insync_replicas: int, faults: Faults, con
             all_answer = WriteAnswer("all", True, tr("yes, after {span}").format(span=format_lag_time(partition.slow_commit_ms)), Tone.WARN)
         spare = in_sync - needed
         if in_sync == 1:
-            note = tr("One more loss and the partition has no leader.")
+            note = tr("If one more replica is lost, the partition has no leader.")
         elif spare == 0:
-            note = tr("One more loss and acks=all fails with NOT_ENOUGH_REPLICAS (19).")
+            note = tr("If one more replica is lost, acks=all fails with NOT_ENOUGH_REPLICAS (19).")
         else:
             note = trn("Losing {n} more replica would not affect producers.", "Losing {n} more replicas would not affect producers.", spare)
     return WriteOutlook((unconfirmed, plain, all_answer), note)

@@ -38,8 +38,8 @@ class Exports:
                 self._show_table,
                 menu="View",
                 shortcut="Ctrl+Shift+T",
-                tip=tr("The facts of a picture as rows, which a screen reader can read"),
-                why_not=lambda: tr("This view is a table already.") if self._own_export() else "",
+                tip=tr("Shows the data of a chart as rows, which a screen reader can read"),
+                why_not=lambda: tr("This view is already a table.") if self._own_export() else "",
             )
         )
 

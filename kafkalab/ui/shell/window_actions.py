@@ -22,7 +22,7 @@ def add_window_actions(context: WindowContext) -> None:
     add(Action("app.quit", tr("Quit"), window.close, menu="File", shortcut="Ctrl+Q"))
     add(Action("edit.preferences", tr("Preferences…"), partial(_show_preferences, context), menu="Edit", shortcut="Ctrl+,"))
     add(Action("help.keys", tr("Keyboard shortcuts"), partial(_show_preferences, context, shortcuts=True), menu="Help"))
-    tip = tr("Copies the selected row, or the facts about the selected thing")
+    tip = tr("Copies the selected row, or the details of the selection")
     add(Action("edit.copy", tr("Copy"), partial(_copy, context), menu="Edit", shortcut=keys.Copy, tip=tip, in_palette=False))
     add(
         Action(

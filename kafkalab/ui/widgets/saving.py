@@ -34,7 +34,7 @@ def ask_path(parent: QWidget, name: str, filters: str, chosen: Callable[[Path], 
         if whole == path or not whole.exists():
             chosen(whole)
             return
-        box = warning_box(parent, tr("{path} exists already. Replace it?").format(path=whole))
+        box = warning_box(parent, tr("{path} already exists. Replace it?").format(path=whole))
         box.addButton(tr("Replace"), QMessageBox.ButtonRole.DestructiveRole).clicked.connect(lambda: chosen(whole))
         box.setDefaultButton(box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole))
         box.open()

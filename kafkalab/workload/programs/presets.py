@@ -35,7 +35,8 @@ PRESETS: Final = {
     "sticky": ProgramPreset(
         translatable("Sticky batches"),
         translatable(
-            "Without keys, sticky fills one partition's batch at a time. scattered spreads the same records over smaller batches."
+            "Without keys, the producer “sticky” fills one partition's batch at a time. The producer “scattered” "
+            "spreads the same records over smaller batches."
         ),
         (
             ProgramSpec("sticky", "producer", "demo-sticky", {**_KEYLESS, "sticky.partitioning.linger.ms": "500"}),

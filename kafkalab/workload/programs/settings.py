@@ -96,7 +96,9 @@ _DELIVERY: Final = (
     ProgramSetting(
         "enable.idempotence", "true", translatable("Batches are numbered, so that a retry neither repeats nor reorders records."), _FLAG
     ),
-    ProgramSetting("retries", str(INT_MAX), translatable("How often a batch is sent again after a passing error."), bounds=(0, INT_MAX)),
+    ProgramSetting(
+        "retries", str(INT_MAX), translatable("How many times a batch is sent again after a temporary error."), bounds=(0, INT_MAX)
+    ),
     ProgramSetting("max.in.flight", "5", translatable("How many requests may be unanswered on one connection."), bounds=(1, 1_000_000)),
     ProgramSetting(
         "delivery.timeout.ms", "120000", translatable("A record fails if it is not acknowledged within this time."), bounds=(1, INT_MAX)
@@ -167,11 +169,14 @@ _FETCHING: Final = (
     ProgramSetting(
         "fetch.max.bytes",
         "52428800",
-        translatable("The most bytes in one response. The first batch is returned even if it is larger."),
+        translatable("The maximum size of one response in bytes. The first batch is returned even if it is larger."),
         bounds=(1_000, 1_000_000_000),
     ),
     ProgramSetting(
-        "max.partition.fetch.bytes", "1048576", translatable("The most bytes of one partition in one response."), bounds=(1, 1_000_000_000)
+        "max.partition.fetch.bytes",
+        "1048576",
+        translatable("The maximum number of bytes from one partition in one response."),
+        bounds=(1, 1_000_000_000),
     ),
     ProgramSetting(
         "queued.max.messages.kbytes",

@@ -94,4 +94,4 @@ class ProgramSpec:
 
     def _below(self, name: str, limit: str) -> Iterator[tuple[str, str]]:
         if self.number(name) >= self.number(limit):
-            yield name, translatable("Enter less than {setting}, which is {value}.").format(setting=limit, value=self.text(limit))
+            yield name, translatable("Enter a value below {setting}, which is {value}.").format(setting=limit, value=self.text(limit))

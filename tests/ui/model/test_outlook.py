@@ -28,5 +28,5 @@ def test_the_outlook_follows_the_isr() -> None:
     cluster.run(model, samples.SESSION_TIMEOUT_MS + 500)
     outlook = write_outlook(partition, 2)
     assert outlook.answers[2].text == "yes: 2 in sync ≥ 2"
-    assert outlook.note == "One more loss and acks=all fails with NOT_ENOUGH_REPLICAS (19)."
+    assert outlook.note == "If one more replica is lost, acks=all fails with NOT_ENOUGH_REPLICAS (19)."
     assert write_outlook(partition, 3).answers[2].text == "no: 2 in sync < 3"

@@ -24,10 +24,10 @@ def python(*arguments: str) -> subprocess.CompletedProcess[str]:
         ({"config": ("num.partitons=3",)}, "num.partitons"),
         ({"config": ("num.partitions",)}, "KEY=VALUE"),
         ({"config": ("num.partitions=many",)}, "many"),
-        ({"brokers": 0}, "The number of brokers was 0; it can be 1 to 99."),
-        ({"log_dirs": 17}, "The number of log directories was 17; it can be 1 to 16."),
+        ({"brokers": 0}, "The number of brokers must be 1 to 99, not 0."),
+        ({"log_dirs": 17}, "The number of log directories must be 1 to 16, not 17."),
         ({"port": 65_534}, "The port was 65534; with 3 brokers it can be 0 (any free ports) to 65533."),
-        ({"isolation": "fibre"}, "The isolation was 'fibre'; it can be 'thread' or 'process'."),
+        ({"isolation": "fibre"}, "The isolation must be 'thread' or 'process', not 'fibre'."),
     ],
 )
 def test_invalid_options_exit_with_status_2(

@@ -58,9 +58,9 @@ def test_values_are_read_one_after_another() -> None:
     [
         ('{"a": 1\n "b": 2}', "line 2, column 2: a comma or a closing bracket is expected"),
         ("{a: 1}", "column 2: a name in double quotes"),
-        ("[1] 2", "column 5: more follows"),
+        ("[1] 2", "column 5: there is more text"),
         ("", "a value is expected"),
-        ('"C:\\dir"', "this backslash begins no escape"),
+        ('"C:\\dir"', "this backslash does not begin a valid escape"),
         ("[1, NaN]", "column 5: JSON has no NaN"),
         pytest.param("[" * 200_000, "nested too deeply", id="deep"),
         pytest.param("1" * 5000, "thousands of digits", id="long"),

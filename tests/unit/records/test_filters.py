@@ -155,10 +155,10 @@ def test_an_expression_that_would_backtrack_for_ever_ends():
     ("text", "told"),
     [
         ("value.amount >", "not complete"),
-        ("key = a b", "from “b” on"),
+        ("key = a b", "error at “b”"),
         ("key ~ '(?<=a)b'", "look-around"),
         ("/" + "[a-z가-힣]{900}-" * 8 + "/", "would take too long"),
-        ("value.[a] = 1 and key = 1", "not understood"),
+        ("value.[a] = 1 and key = 1", "has a syntax error"),
         ("to_array(value|[@,@]|[@,@]) = 1", "could take too long"),
         ("open(value) = 1", "Unknown function"),
         ("offset > many", "with a number"),

@@ -50,7 +50,7 @@ def handle(
 def why_disabled(services: BrokerServices, ctx: RequestContext) -> str:
     """Why this broker does not serve the consumer protocol, with the remedy; empty if it does."""
     if "consumer" not in services.config.get_list("group.coordinator.rebalance.protocols"):
-        return translatable("The broker's group.coordinator.rebalance.protocols lacks consumer. Add it, and restart the broker.")
+        return translatable("The broker's group.coordinator.rebalance.protocols does not include consumer. Add it, and restart the broker.")
     if services.image.features.get("group.version", 0) >= 1:
         return ""
     broker = services.image.brokers.get(services.node_id)

@@ -14,7 +14,7 @@ from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey, QuorumL
 from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted, Presence
 
 _NOT_LISTED: Final = translatable("It has replicas, but the cluster does not list it as in service.")
-_NOT_HEARD: Final = translatable("The active controller does not hear from it.")
+_NOT_HEARD: Final = translatable("The active controller is not receiving its requests.")
 _NO_QUORUM: Final = translatable("No active controller answers.")
 
 

@@ -28,7 +28,11 @@ class AbsentBrokers:
         """Which partitions cannot be read; empty if all can."""
         found = []
         if count := self.only_there:
-            text = translatable("1 partition is only there") if count == 1 else translatable("{count} partitions are only there")
+            text = (
+                translatable("1 partition has no replica elsewhere")
+                if count == 1
+                else translatable("{count} partitions have no replica elsewhere")
+            )
             found.append(text.format(count=count))
         if count := self.without_leader:
             one = translatable("1 partition has no other replica that may lead")

@@ -162,7 +162,7 @@ def describe_fault(fault: LinkFault) -> str:
         parts.append(translatable("{percent:g} % lost").format(percent=fault.loss * 100))
     if fault.bytes_per_second:
         parts.append(translatable("{rate:g} bytes/s").format(rate=fault.bytes_per_second))
-    return joined(parts) or translatable("nothing is wrong")
+    return joined(parts) or translatable("no fault")
 
 
 def _name(party: int) -> str:

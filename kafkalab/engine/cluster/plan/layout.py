@@ -169,7 +169,7 @@ def roles_of_nodes(brokers: int, controllers: int, *, combined: bool) -> dict[in
     """
     for name, count in ((translatable("brokers"), brokers), (translatable("controllers"), controllers)):
         if not 1 <= count <= NODES_MAX:
-            text = translatable("The number of {nodes} was {count}; it can be 1 to {limit}.")
+            text = translatable("The number of {nodes} must be 1 to {limit}, not {count}.")
             raise HostError(text.format(nodes=name, count=count, limit=NODES_MAX))
     roles: dict[int, set[str]] = {node_id: {BROKER} for node_id in range(1, brokers + 1)}
     first = 1 if combined else FIRST_CONTROLLER_ID
@@ -214,7 +214,7 @@ def check_options(brokers: int, controllers: int, *, combined: bool, log_dirs: i
     roles_of_nodes(brokers, controllers, combined=combined)
     if not 1 <= log_dirs <= LOG_DIRS_MAX:
         raise HostError(
-            translatable("The number of log directories was {count}; it can be 1 to {limit}.").format(count=log_dirs, limit=LOG_DIRS_MAX)
+            translatable("The number of log directories must be 1 to {limit}, not {count}.").format(count=log_dirs, limit=LOG_DIRS_MAX)
         )
     last = (brokers - 1) * listeners.step
     for asked in listeners.brokers:

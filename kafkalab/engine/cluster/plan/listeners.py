@@ -175,9 +175,9 @@ def _with_options(
     if len(brokers) > 1:
         names = " and ".join(one.name for one in brokers)
         raise HostError(
-            translatable("--host and --advertised-host are for one listener, and {setting} names {names}: say there what each has.").format(
-                setting=LISTENERS, names=names
-            )
+            translatable(
+                "--host and --advertised-host are for one listener, and {setting} names {names}: set each listener's host there."
+            ).format(setting=LISTENERS, names=names)
         )
     (only,) = brokers
     if host is not None:

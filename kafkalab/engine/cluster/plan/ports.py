@@ -17,7 +17,7 @@ from kafkalab.engine.server.bind_addresses import bind_addresses, family_of
 PORT_MAX: Final = 65_535
 FREE_PORTS: Final = range(20_000, 32_000)
 """Below the ranges for outgoing connections, which could take a port while its node is down."""
-_WAY_OUT: Final = translatable("Brokers listen on addresses and names of this machine: set another with --host, or in listeners.")
+_WAY_OUT: Final = translatable("Brokers can only listen on addresses and names of this machine: set another with --host, or in listeners.")
 PROPOSAL_STEP: Final = 10
 PROPOSALS_MAX: Final = 200
 

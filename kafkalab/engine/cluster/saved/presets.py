@@ -50,7 +50,7 @@ PRESETS: Final = {
     ),
     "single": Preset(
         translatable("One node"),
-        translatable("Broker and controller in one. The lightest cluster to develop against."),
+        translatable("One node that is both broker and controller. The lightest cluster to develop against."),
         ClusterOptions(brokers=1, controllers=1, combined=True),
     ),
     "secure": Preset(

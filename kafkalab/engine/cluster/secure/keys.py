@@ -95,7 +95,7 @@ def password_of(login: Login) -> str:
     password = password or secrets.token_hex(16)
     if not _PASSWORD.fullmatch(password):
         raise HostError(
-            translatable("The password in {path} can have up to 200 ASCII characters, without blanks, quotes and backslashes.").format(
+            translatable("The password in {path} can have up to 200 ASCII characters, without spaces, quotes or backslashes.").format(
                 path=path
             )
         )

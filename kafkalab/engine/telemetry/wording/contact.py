@@ -19,7 +19,7 @@ def _contact_made(event: ContactMade, say: Voice) -> Words:
 
 def gap(api: str, say: Voice) -> str:
     """The cluster does not answer a kind of request."""
-    return say.tr("what {api} tells stays unknown").format(api=api)
+    return say.tr("data from {api} is not available").format(api=api)
 
 
 def _contact_lost(event: ContactLost, say: Voice) -> Words:

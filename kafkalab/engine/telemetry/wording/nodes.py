@@ -89,15 +89,13 @@ def _quorum_leader_elected(event: ev.QuorumLeaderElected, say: Voice) -> Words:
 
 
 def _starvation_began(event: StarvationBegan, say: Voice) -> Words:
-    text = say.tr(
-        "the nodes waited up to {wait} for a processor: timeouts, elections and fenced brokers from here on may have no other cause"
-    )
+    text = say.tr("the nodes waited up to {wait} for a processor: this alone may cause timeouts, elections and fenced brokers")
     return Words(say.tr("this machine is too busy"), text.format(wait=say.span(event.wait_ms)))
 
 
 def _starvation_ended(event: StarvationEnded, say: Voice) -> Words:
     detail = say.tr("the longest wait for a processor was {wait}").format(wait=say.span(event.wait_ms))
-    return Words(say.tr("this machine has room again"), detail)
+    return Words(say.tr("this machine is no longer too busy"), detail)
 
 
 WORDINGS: Final[Wordings] = {

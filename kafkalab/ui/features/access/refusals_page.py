@@ -86,7 +86,10 @@ class RefusalsPage(StageView):
         if self._listing.is_disabled:
             return no_authorizer_words()
         if self._context.cluster.attachment is not None:
-            return tr("Brokers do not tell a client what they refuse others: see their kafka-authorizer.log. The ACLs are on the next tab.")
+            return tr(
+                "Brokers do not tell a client about other clients' refused requests: see their kafka-authorizer.log. "
+                "The ACLs are on the next tab."
+            )
         return tr("Nothing was refused. Refused requests appear here with the rule, and with the command that would allow them.")
 
     def refresh(self) -> None:

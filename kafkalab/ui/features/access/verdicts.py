@@ -18,7 +18,7 @@ _CAUSES: Final = {
     "not_loaded": translatable("the node had not loaded the ACLs yet"),
 }
 _HINTS: Final = {
-    AclOperation.DESCRIBE: translatable("Clients ask for this first. Read or Write, which they probably need next, include Describe."),
+    AclOperation.DESCRIBE: translatable("Clients need Describe first. They probably need Read or Write next, and both include it."),
     AclOperation.IDEMPOTENT_WRITE: translatable("Write on any topic allows this too, and the producer needs that anyway."),
     AclOperation.CLUSTER_ACTION: translatable("Only brokers and controllers need this. Their principal belongs in super.users."),
 }
@@ -58,7 +58,7 @@ class AclVerdict(NamedTuple):
     def advice(self) -> str:
         """What to do, or what has changed since."""
         if self.deciding is not None:
-            text = tr("✓ Allowed now by: {acl}") if self.is_allowed_now else tr("No ACL can allow it while this one exists: {acl}")
+            text = tr("✓ Allowed now by: {acl}") if self.is_allowed_now else tr("No ACL can allow the request while this one exists: {acl}")
             return text.format(acl=acl_words(self.deciding))
         if self.refusal.cause == "not_loaded":
             return tr("A starting controller serves only super.users. The principal of brokers and controllers belongs there.")

@@ -82,7 +82,7 @@ class ConnectionsPage(RosterPage):
             sort=0,
             empty=EmptyState(tr("No connection is open.")),
         )
-        self.everything = QCheckBox(tr("All, with those of nodes and of this window"))
+        self.everything = QCheckBox(tr("All, including those of nodes and of this window"))
         self.everything.toggled.connect(self.refresh)
         self.panel.head.addWidget(self.everything)
         self._column.addWidget(self.panel)

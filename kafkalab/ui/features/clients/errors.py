@@ -37,7 +37,7 @@ class ErrorsPage(RosterPage):
 
     def __init__(self, context: WindowContext, roster: Roster) -> None:
         super().__init__(context, roster)
-        empty = EmptyState(tr("No errors. Those that a broker gives appear here with the rule and the numbers behind them."))
+        empty = EmptyState(tr("No errors. Errors that a broker returns appear here with the rule and the numbers behind them."))
         self.panel = TablePanel(context, "client-errors", tr("Errors"), COLUMNS, _key, widths=WIDTHS, empty=empty)
         self.panel.table.horizontalHeader().setStretchLastSection(True)
         self.panel.current_changed.connect(self._explain)

@@ -292,7 +292,7 @@ class DeleteForm(ClusterForm):
         self.form.addRow(label(tr("Delete {name}?").format(name=entry.name), "heading", wrap=True))
         self.form.addRow(ElidedLabel(entry.address or str(entry.folder), "mono-muted"))
         self.with_files = QCheckBox(
-            caption(tr("Also delete its topics and records ({size}) for good").format(size=format_bytes(max(row.size_bytes, 0))))
+            caption(tr("Also delete its topics and records ({size}) permanently").format(size=format_bytes(max(row.size_bytes, 0))))
         )
         self.form.addRow(self.with_files)
         has_files = row.size_bytes >= 0 and not row.is_of_kafka

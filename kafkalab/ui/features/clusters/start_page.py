@@ -129,7 +129,7 @@ class StartPage(QDialog):
         reasons = {
             self.open_button: unselected,
             self.edit_button: unselected,
-            self.duplicate_button: tr("Only the intact folder of a KafkaLab cluster can be copied.")
+            self.duplicate_button: tr("Only a KafkaLab cluster with an intact folder can be copied.")
             if row and (row.is_of_kafka or row.is_missing or row.problem)
             else busy,
             self.delete_button: tr("This cluster is open. Open another one first.") if row and row.is_open else busy,
@@ -171,7 +171,7 @@ class StartPage(QDialog):
         elif row.is_used_elsewhere:
             self._complain(tr("Another process uses this cluster. Stop it there first."))
         elif row.is_missing:
-            self._complain(tr("{folder} has no cluster any more. Connect its disk, or delete the entry.").format(folder=folder))
+            self._complain(tr("{folder} no longer contains a cluster. Connect its disk, or delete the entry.").format(folder=folder))
         elif row.problem:
             self._complain(row.problem)
         else:

@@ -21,7 +21,7 @@ class RemoveMembersDialog(ChangeDialog):
     """Asks for one member, or all."""
 
     def __init__(self, context: WindowContext, group: Group) -> None:
-        note = tr("The group rebalances without waiting for the session timeout. A consumer that still runs joins again.")
+        note = tr("The group rebalances without waiting for the session timeout. A consumer that is still running joins again.")
         super().__init__(context, tr("Remove members of {group}").format(group=group.group_id), tr("Remove"), note)
         self._group = group
         self.member = Chooser(tr("Member"))

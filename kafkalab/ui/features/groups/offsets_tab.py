@@ -266,5 +266,5 @@ def _effects(changes: Sequence[OffsetChange]) -> list[str]:
     if skipped := sum(max(0, one.shift) for one in changes):
         words.append("▲ " + trn("{n} record is skipped", "{n} records are skipped", skipped))
     if limited := sum(one.new != one.wanted for one in changes):
-        words.append(trn("{n} offset is limited to its log", "{n} offsets are limited to their logs", limited))
+        words.append(trn("{n} offset is limited to its log", "{n} offsets are limited to the range of their logs", limited))
     return words

@@ -69,7 +69,7 @@ COLUMNS: Final[tuple[Column[Group], ...]] = (
         lambda row: format_count(row.lag) if _has_lag(row) else UNKNOWN,
         lambda row: row.lag,
         mono=True,
-        tip=translatable("Records from the committed offsets to the high watermarks"),
+        tip=translatable("Records between the committed offsets and the high watermarks"),
     ),
     Column(
         translatable("Behind"),

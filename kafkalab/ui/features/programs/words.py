@@ -66,7 +66,7 @@ def _crash_words(program: ProgramStatus) -> str:
     if program.spec.kind == "producer":
         return trn(
             "At its last report {n} record was in the buffer. What had not reached a broker is lost.",
-            "At its last report {n} records were in the buffer. What had not reached a broker is lost.",
+            "At its last report {n} records were in the buffer. Records that had not reached a broker are lost.",
             program.report.buffered,
         )
     return trn(

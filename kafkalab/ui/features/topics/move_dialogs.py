@@ -73,7 +73,7 @@ class MoveDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext, plan: Plan) -> None:
         note = tr(
-            "New replicas copy the log, then the old ones are removed. The throttle holds for each broker, and is removed at the end."
+            "New replicas copy the log, then the old ones are removed. The throttle applies to each broker, and is removed at the end."
         )
         super().__init__(context, tr("Move replicas"), tr("Move"), note)
         self._failure = ""
@@ -173,7 +173,7 @@ class ThrottleDialog(ChangeDialog):
     """Changes the rate of the moves in progress."""
 
     def __init__(self, context: WindowContext) -> None:
-        note = tr("The rate holds for each broker, and for all moves in progress. An empty field removes all replication throttles.")
+        note = tr("The rate applies to each broker, and to all moves in progress. An empty field removes all replication throttles.")
         super().__init__(context, tr("Throttle moves"), tr("Apply"), note)
         self.throttle = _throttle_field(self)
 

@@ -95,7 +95,7 @@ COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
         lambda row: format_bytes(row.size_bytes) if row.size_bytes >= 0 else UNKNOWN,
         lambda row: row.size_bytes,
         mono=True,
-        tip=translatable("Of one replica of each partition"),
+        tip=translatable("The size of one replica of each partition"),
     ),
     Column(translatable("Rate"), lambda row: format_rate(row.records_per_second), lambda row: row.records_per_second, mono=True),
     Column(translatable("Retention"), _retention, _retention_ms, mono=True),
@@ -112,6 +112,6 @@ COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
         lambda row: row.idle_ms,
         mono=True,
         tone=lambda _: Tone.MUTED,
-        tip=translatable("By the timestamp of the newest record"),
+        tip=translatable("Taken from the timestamp of the newest record"),
     ),
 )

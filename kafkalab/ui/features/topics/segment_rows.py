@@ -92,7 +92,9 @@ SEGMENT_COLUMNS: Final = (
         translatable("Base offset"), lambda row: format_offset(row.facts.base_offset), lambda row: row.facts.base_offset, mono=True
     ),
     Column[SegmentRow](translatable("Size"), lambda row: format_bytes(row.facts.size_bytes), lambda row: row.facts.size_bytes, mono=True),
-    Column[SegmentRow](translatable("Age"), _age, lambda row: row.age_ms, mono=True, tip=translatable("Of its newest record")),
+    Column[SegmentRow](
+        translatable("Age"), _age, lambda row: row.age_ms, mono=True, tip=translatable("The age of the segment's newest record")
+    ),
     Column[SegmentRow](translatable("State"), lambda row: tr(row.state), detail=lambda row: row.state_detail),
     Column[SegmentRow](
         translatable("Deleted"),

@@ -104,6 +104,6 @@ class ExportDialog(JobDialog):
         self._replaced = path if path is not None and os.path.exists(path) else None
         self.submit_button.setText(tr("Export") if self._replaced is None else tr("Replace"))
         if self._replaced is None:
-            self.say(tr("The file has all that a record has, and can be imported again."))
+            self.say(tr("The file contains every part of each record, and can be imported again."))
         else:
             self.say(tr("{name} exists. It is replaced once the export is complete.").format(name=self._replaced.name), "warn")

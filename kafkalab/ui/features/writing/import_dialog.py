@@ -76,7 +76,7 @@ class ImportDialog(BulkDialog):
         self.keep_timestamps.setChecked(True)
         self.key_field = QLineEdit(placeholderText=tr("No key"))
         self.key_field.setAccessibleName(tr("Key from field"))
-        self.text_columns = QLineEdit(placeholderText=tr("Names with commas, or * for all"))
+        self.text_columns = QLineEdit(placeholderText=tr("Comma-separated names, or * for all"))
         self.text_columns.setAccessibleName(tr("Text columns"))
         self.delimiter, self.header = Chooser(tr("Delimiter")), Chooser(tr("Header row"))
         self.delimiter.addItems([tr(title) for title in _DELIMITERS.values()])

@@ -179,9 +179,9 @@ class BulkDialog(SendingDialog):
             return trn("Wrote {n} record to {topic}.", "Wrote {n} records to {topic}.", producer.acknowledged, topic=producer.topic)
         sentences = [_share(producer.acknowledged, sending.count)]
         if producer.in_doubt:
-            sentences.append(tr("{count} more may be stored.").format(count=format_count(producer.in_doubt)))
+            sentences.append(tr("{count} more may have been stored.").format(count=format_count(producer.in_doubt)))
         if self.sending is not None:
-            sentences.append(tr("Continue sends the rest, and none twice."))
+            sentences.append(tr("Continue sends the remaining records without duplicates."))
         return " ".join(sentences)
 
     def ended(self, error: Exception | None) -> None:

@@ -51,7 +51,7 @@ class WriteDialog(SendingDialog):
             text = tr("Written to {topic}, partition {partition}, at offset {offset}.")
             return text.format(topic=producer.topic, partition=partition, offset=format_offset(offset))
         if producer.in_doubt:
-            return tr("The record may be stored. If you send it again unchanged, it is stored only once.")
+            return tr("The record may have been stored. If you send it again unchanged, it is stored only once.")
         return tr("Nothing was written.")
 
 

@@ -307,7 +307,7 @@ def test_a_dialog_outlives_the_loss_of_a_broker(live: LiveWindow) -> None:
     deletion.confirmation.setText("emails")
     live.lab.isolate(2, "clients")
     deletion.before.setText("10")
-    live.wait(lambda: "No success within" in deletion.fault())
+    live.wait(lambda: "did not succeed within" in deletion.fault())
     live.lab.heal()
     live.wait(lambda: not deletion.fault())
     deletion.submit()

@@ -43,7 +43,7 @@ def test_writing_says_so_and_can_be_stopped(live):
     live.wait(lambda: dialog.status.text().startswith("A quota slows this client: it waits"))
     click(live, dialog.stop_button)
     live.wait(lambda: dialog.submit_button.text() == "Continue")
-    assert "records are written" in dialog.status.text() and "may be stored" not in dialog.status.text()
+    assert "records are written" in dialog.status.text() and "may have been stored" not in dialog.status.text()
 
 
 def test_reading_says_so_and_can_be_stopped(live):

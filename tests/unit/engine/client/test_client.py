@@ -109,7 +109,7 @@ def test_another_protocol_is_named(greeting: bytes, error: type[ClientError]) ->
 
 
 def test_the_timeout_names_the_last_failure() -> None:
-    said = r"No success within 0 s: 127.0.0.1:\d+ closed the connection"
+    said = r"The request did not succeed within 0 s: 127.0.0.1:\d+ closed the connection"
     with FakeBroker({ApiKey.METADATA: lambda _: None}) as broker, client(broker.address) as wire, pytest.raises(TimedOut, match=said):
         wire.retry(wire.metadata, timeout_s=0)
 

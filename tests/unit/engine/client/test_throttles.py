@@ -57,7 +57,7 @@ def test_a_new_connection_does_not_escape_and_a_wait_beyond_the_timeout_is_refus
     with throttling(ApiKey.LIST_GROUPS, DAY_MS) as broker, KafkaClient(lambda: [broker.address], "test") as client:
         client.send(None, ApiKey.LIST_GROUPS, {})
         broker.connections[0].shutdown(2)
-        with pytest.raises(Throttled, match="A quota holds this client back"):
+        with pytest.raises(Throttled, match="A quota throttles this client"):
             client.retry(lambda: client.send(None, ApiKey.LIST_GROUPS, {}))
         assert len(broker.connections) == 1
 
@@ -82,7 +82,7 @@ def test_a_broker_before_kafka_2_has_delayed_the_response_itself() -> None:
 
 def test_a_command_of_the_host_is_not_repeated_during_the_throttle_time() -> None:
     refusal = {"throttle_time": DAY_MS, "topics": [{"name": "orders", "error_code": Errors.THROTTLING_QUOTA_EXCEEDED}]}
-    with FakeBroker({ApiKey.CREATE_TOPICS: lambda _: refusal}) as broker, pytest.raises(HostError, match="A quota holds"):
+    with FakeBroker({ApiKey.CREATE_TOPICS: lambda _: refusal}) as broker, pytest.raises(HostError, match="A quota throttles"):
         AdminClient(lambda: [broker.address], threading.Event()).create_topic("orders", 1, 1, {}, timeout_s=60)
     assert len(broker.asked) == 1
 

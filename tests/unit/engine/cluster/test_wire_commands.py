@@ -76,7 +76,7 @@ def test_resets(lab: Lab, place: str, expected: tuple[int, int]) -> None:
         ("add-partitions orders 99999999999", "does not fit"),
         ("delete-records orders=5", "Write it like orders-0=500"),
         ("delete-records orders-0=-1", "cannot be read"),
-        ("move-replicas orders-0=1,1", "each only once"),
+        ("move-replicas orders-0=1,1", "listed twice"),
         ("move-replicas orders-0=9", "Broker 9 is not in service"),
         ("move-replicas orders-0=1,2 throttle=0", "at least 1 byte"),
         ("throttle-moves 1000", "No replicas are moving"),

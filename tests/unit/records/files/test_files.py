@@ -139,7 +139,7 @@ def test_plain_data(tmp_path, name, content, options, key, value):
         ("a.jsonl", '{"value": "!", "value_encoding": "base64"}', "not base64"),
         ("a.jsonl", '{"value": "\\ud800"}', "surrogate"),
         ("a.jsonl", '{"value": 1, "headers": 5}', "headers as JSON"),
-        ("a.jsonl", '{"value": 1, "partition": 1.5}', "number of a partition"),
+        ("a.jsonl", '{"value": 1, "partition": 1.5}', "partition number"),
         ("a.json", '[{"value": 1},\n{"value": 2}', "line 2"),
         ("a.csv", 'key,value\na,b\nc,"cut', "Line 3.*quotes"),
         ("a.csv", "key,value\na,b,c", "Line 2.*3 cells"),

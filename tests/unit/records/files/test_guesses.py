@@ -147,7 +147,7 @@ def test_the_description_has_delimiter_header_and_layout(checked):
         ("a.json", '```json\n[{"a": 1}]\n```', {}, "code fence"),
         ("a.csv", "id,n\n1,a\0", {}, "Line 2.*zero byte"),
         ("a.csv", "id,id\n1,2", {}, "name “id”"),
-        ("a.csv", "id,n\n1,2", {"header_row": 9}, "Line 9 is no header"),
+        ("a.csv", "id,n\n1,2", {"header_row": 9}, "Line 9 cannot be the header"),
         ("a.csv", "1,2,3", {"header_row": NO_HEADER, "layout": RowLayout.RECORDS}, "Name the columns"),
         ("a.csv", "key,value,timestamp\nk,v,1969-01-01 12:00", {}, "not a timestamp"),
         ("a.jsonl", RECORD, {"key_field": "id"}, "only if each object"),

@@ -62,7 +62,7 @@ def test_numbers_are_checked_exactly(schema, passing, failing):
         ({"oneOf": [{}, {}]}, "1", "more than one"),
         ({"minimum": 0.5}, "NaN", "JSON has no NaN"),
         ({"pattern": "^a"}, '"\\ud800"', "does not match"),
-        ({"pattern": "(a"}, '"a"', "(a is no regular expression"),
+        ({"pattern": "(a"}, '"a"', "(a is not a valid regular expression"),
         ({"$ref": "broken"}, "{}", "has a wrong value"),
         ({"$ref": "missing"}, "{}", "missing cannot be resolved"),
         ({"items": {"$ref": "#"}}, "[" * 600 + "]" * 600, "nested too deeply"),

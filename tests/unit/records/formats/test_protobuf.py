@@ -89,11 +89,11 @@ def test_the_json_and_the_bytes_are_those_of_googles_library(opened):
     ("odd", "name", "shown", "problem"),
     [
         (packed(b"far.Away", b"\x08\x01"), "any", {"@type": "type.googleapis.com/far.Away", "@bytes": "CAE="}, "far.Away, which"),
-        (packed(b"t.All", b"\xff"), "any", {"@type": "type.googleapis.com/t.All", "@bytes": "/w=="}, "no valid t.All"),
-        (sized(3, b"\x08" + uvarint(10**15)), "at", {"seconds": str(10**15), "nanos": 0}, "no valid Timestamp"),
-        (sized(3, b"\x10" + uvarint(2 * 10**9)), "at", {"seconds": "0", "nanos": 2 * 10**9}, "no valid Timestamp"),
-        (sized(4, b"\x08\x01\x10" + uvarint(2**64 - 1)), "span", {"seconds": "1", "nanos": -1}, "no valid Duration"),
-        (sized(18, sized(1, b"camelCase")), "mask", {"paths": ["camelCase"]}, "no valid FieldMask"),
+        (packed(b"t.All", b"\xff"), "any", {"@type": "type.googleapis.com/t.All", "@bytes": "/w=="}, "not a valid t.All"),
+        (sized(3, b"\x08" + uvarint(10**15)), "at", {"seconds": str(10**15), "nanos": 0}, "not a valid Timestamp"),
+        (sized(3, b"\x10" + uvarint(2 * 10**9)), "at", {"seconds": "0", "nanos": 2 * 10**9}, "not a valid Timestamp"),
+        (sized(4, b"\x08\x01\x10" + uvarint(2**64 - 1)), "span", {"seconds": "1", "nanos": -1}, "not a valid Duration"),
+        (sized(18, sized(1, b"camelCase")), "mask", {"paths": ["camelCase"]}, "not a valid FieldMask"),
     ],
 )
 def test_an_odd_field_is_shown_as_stored_and_written_back(opened, odd, name, shown, problem):
@@ -117,7 +117,7 @@ def test_a_string_that_is_not_utf8_hides_nothing_else(opened, syntax, padding):
 
 def test_other_odd_fields_are_reported(opened):
     not_a_number = opened(ALL).decode(sized(23, b"\x11" + bytes.fromhex("000000000000f87f")))
-    assert not_a_number.data["value"] == "NaN" and "JSON lacks" in not_a_number.problem
+    assert not_a_number.data["value"] == "NaN" and "JSON cannot represent" in not_a_number.problem
     assert "fields that the schema lacks" in opened(ALL).decode(packed(b"t.All", b"\xf8\x07\x01")).problem
     strict = opened("message M { required int32 a = 1; optional int32 b = 2; }")
     assert strict.decode(b"\x10\x05")[::4] == ({"b": 5}, "The required field $.a is missing.")

@@ -48,7 +48,7 @@ def test_combined_nodes_are_both() -> None:
 
 @pytest.mark.parametrize(("brokers", "controllers"), [(0, 3), (3, 0), (100, 1), (-1, 3)])
 def test_numbers_that_make_no_cluster_are_refused(brokers: int, controllers: int) -> None:
-    with pytest.raises(HostError, match="it can be 1 to 99"):
+    with pytest.raises(HostError, match="must be 1 to 99"):
         roles_of_nodes(brokers, controllers, combined=False)
 
 

@@ -175,5 +175,5 @@ def test_an_option_that_cannot_be_is_refused(options: dict[str, str], said: str)
 
 
 def test_options_for_one_listener_are_refused_where_there_are_two() -> None:
-    with pytest.raises(HostError, match=r"--advertised-host are for one listener, and listeners names INSIDE and OUTSIDE: say there"):
+    with pytest.raises(HostError, match=r"--advertised-host are for one listener, and listeners names INSIDE and OUTSIDE: set each"):
         plan_listeners(INSIDE_AND_OUTSIDE, advertised_host="kafka.test")
