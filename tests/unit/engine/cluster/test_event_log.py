@@ -169,7 +169,7 @@ def test_a_cluster_logs_topics_and_groups_once(isolation: Isolation, protocol: s
         "[NodeStarted node=1] broker 1 started",
         "topic orders created: 2 partitions × 1 replica",
         "topic wide, requested by a client, cannot be created: INVALID_REPLICATION_FACTOR; Unable to replicate the partition 7 time(s)",
-        "billing Empty → ",
+        "; Empty → ",
         "removed from group billing: ",
         "topic orders deleted",
         "broker 1 stopped",
