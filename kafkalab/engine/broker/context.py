@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Generic, Protocol
 
 from kafkalab.engine.common.acls import CLUSTER_NAME, AclOperation, ResourceType
@@ -10,7 +11,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.security.principal import ANONYMOUS, Principal
 from kafkalab.engine.security.protocols import SecurityProtocol
-from kafkalab.engine.telemetry.levels import NEVER_THROTTLED, AppliedQuota, PushedMetrics
+from kafkalab.engine.telemetry.levels import NEVER_THROTTLED, AppliedQuota, ConnectionThrottle, PushedMetrics
 from kafkalab.engine.telemetry.requests import RequestTrail
 from kafkalab.engine.telemetry.rules import AppliedRule
 
@@ -18,65 +19,42 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.fetch_item import FetchItem
 
 
+@dataclass(slots=True, eq=False)
 class ConnectionStats:
     """Statistics of one connection, for the window. Handlers update them; counters only increase."""
 
-    __slots__ = (
-        "acks",
-        "apis",
-        "bytes_in",
-        "bytes_out",
-        "fetched_bytes",
-        "group_id",
-        "last_error",
-        "member_id",
-        "peer_node_id",
-        "produced_bytes",
-        "producer_epoch",
-        "producer_id",
-        "pushed",
-        "quotas",
-        "reads",
-        "requests",
-        "sendfile_bytes",
-        "throttled",
-        "trail",
-        "writes",
-    )
+    bytes_in: int = 0
+    bytes_out: int = 0
+    sendfile_bytes: int = 0
+    """The part of ``bytes_out`` that was sent directly from files."""
+    requests: int = 0
+    produced_bytes: int = 0
+    fetched_bytes: int = 0
+    apis: dict[tuple[int, int], int] = field(default_factory=dict)
+    """The number of requests by API key and version."""
+    acks: int | None = None
+    producer_id: int = -1
+    producer_epoch: int = -1
+    last_error: str = ""
+    """Set by a handler whose response has an error, and cleared as that is recorded in ``trail``.
 
-    def __init__(self) -> None:
-        self.bytes_in = 0
-        self.bytes_out = 0
-        self.sendfile_bytes = 0
-        """The part of ``bytes_out`` that was sent directly from files."""
-        self.requests = 0
-        self.produced_bytes = 0
-        self.fetched_bytes = 0
-        self.apis: dict[tuple[int, int], int] = {}
-        """The number of requests by API key and version."""
-        self.acks: int | None = None
-        self.producer_id = -1
-        self.producer_epoch = -1
-        self.last_error = ""
-        """Set by a handler whose response has an error, and cleared as that is recorded in ``trail``.
-
-        Responses to Produce and Fetch are searched for errors only if it is set.
-        """
-        self.trail = RequestTrail()
-        self.group_id = ""
-        """The group in which the client is a member or for which it commits offsets."""
-        self.member_id = ""
-        self.reads: Sequence[FetchItem] = ()
-        """The partitions of the last fetch."""
-        self.writes: dict[str, None] = {}
-        """The topics to which the client has written, in the order of the first write."""
-        self.pushed: PushedMetrics | None = None
-        """The metrics that the client has pushed last."""
-        self.quotas: Callable[[], tuple[AppliedQuota, ...]] = tuple
-        """Returns the quotas that apply to the client now."""
-        self.throttled = NEVER_THROTTLED
-        self.peer_node_id = -1
-        """The id of the broker that fetches as a follower; -1 on other connections."""
+    Responses to Produce and Fetch are searched for errors only if it is set.
+    """
+    trail: RequestTrail = field(default_factory=RequestTrail)
+    group_id: str = ""
+    """The group in which the client is a member or for which it commits offsets."""
+    member_id: str = ""
+    reads: Sequence[FetchItem] = ()
+    """The partitions of the last fetch."""
+    writes: dict[str, None] = field(default_factory=dict)
+    """The topics to which the client has written, in the order of the first write."""
+    pushed: PushedMetrics | None = None
+    """The metrics that the client has pushed last."""
+    quotas: Callable[[], tuple[AppliedQuota, ...]] = tuple
+    """Returns the quotas that apply to the client now."""
+    throttled: ConnectionThrottle = NEVER_THROTTLED
+    peer_node_id: int = -1
+    """The id of the broker that fetches as a follower; -1 on other connections."""
 
     def takes_part(self, group_id: str, member_id: str) -> None:
         """The client has sent a request as a member; without a member id it only commits offsets, or is about to join."""

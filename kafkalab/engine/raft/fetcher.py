@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
 from kafkalab.engine.raft import messages
@@ -88,7 +88,7 @@ class Fetcher:
         """Whether the other nodes belong to another cluster. This is logged once, not for each fetch."""
         self._silent_id = -1
         """The node that did not answer the last fetch to it before the timeout."""
-        self._retry: Timer | None = None
+        self._retry = Alarm(clock)
         self._snapshots = SnapshotFetcher(
             quorum,
             cluster_id=cluster_id,
@@ -111,9 +111,7 @@ class Fetcher:
         """Stop fetching."""
         self._generation += 1
         self._snapshots.stop()
-        if self._retry is not None:
-            self._retry.cancel()
-            self._retry = None
+        self._retry.cancel()
 
     def _target(self) -> int | None:
         leader_id = self._quorum.leader_id
@@ -174,7 +172,7 @@ class Fetcher:
     def _retry_later(self) -> None:
         delay_ms = self._config.retry_delay_ms(self._failures, RETRY_BACKOFF_MAX_MS)
         self._failures += 1
-        self._retry = self._clock.call_later(delay_ms, self._send)
+        self._retry.set(delay_ms, self._send)
 
     def _handle_response(self, response: FetchResponse | None, generation: int) -> None:
         if generation != self._generation:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
 from kafkalab.engine.protocol.network import Network
@@ -54,9 +54,8 @@ class Membership:
         self._cluster_id = cluster_id
         self._history = history
         self._network = network
-        self._clock = clock
         self._config = config
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         self._has_updated_leader = False
 
     def begin(self, state: FollowerState) -> None:
@@ -68,12 +67,10 @@ class Membership:
 
     def stop(self) -> None:
         """Stop checking."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
 
     def _schedule_check(self, state: FollowerState) -> None:
-        self._timer = self._clock.call_later(self._config.fetch_timeout_ms, lambda: self._check(state))
+        self._timer.set(self._config.fetch_timeout_ms, lambda: self._check(state))
 
     def _check(self, state: FollowerState) -> None:
         if self._quorum.state is not state:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_to_text
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import State
@@ -23,7 +23,7 @@ class RaftReporter:
         self._log = log
         self._clock = clock
         self._sink = sink
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         self._last_level: QuorumLevel | None = None
         self._is_stopped = False
 
@@ -34,9 +34,7 @@ class RaftReporter:
     def stop(self) -> None:
         """Stop reporting. The last level stays until the owner of the node removes it."""
         self._is_stopped = True
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
 
     def state_changed(self, old: State, new: State, cause: str) -> None:
         """The member's state has changed. For observers only the level is reported."""
@@ -92,13 +90,11 @@ class RaftReporter:
 
     def level_changed(self) -> None:
         """Report the level soon, because an offset has changed."""
-        if self._timer is None and not self._is_stopped and self._sink.keeps_levels:
-            self._timer = self._clock.call_later(until_sample_ms(self._clock.now_ms()), self._emit_level)
+        if not self._timer.is_set and not self._is_stopped and self._sink.keeps_levels:
+            self._timer.set(until_sample_ms(self._clock.now_ms()), self._emit_level)
 
     def _emit_level(self) -> None:
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
         if self._is_stopped or not self._sink.keeps_levels:
             return
         quorum, snapshot = self._quorum, self._log.latest_snapshot_id

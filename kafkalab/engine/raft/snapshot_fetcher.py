@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Final, NoReturn
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network
 from kafkalab.engine.raft import messages
@@ -63,7 +63,6 @@ class SnapshotFetcher:
         self._log = log
         self._history = history
         self._network = network
-        self._clock = clock
         self._config = config
         self._on_end = on_end
         self._on_fatal = on_fatal
@@ -71,7 +70,7 @@ class SnapshotFetcher:
         self._file: SnapshotFile | None = None
         self._attempts = 0
         # The delay before the next request, or before the verification continues.
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
 
     def start(self, leader_id: int, snapshot_id: SnapshotId) -> bool:
         """Fetch a snapshot from the leader; False when it contains nothing new.
@@ -93,9 +92,7 @@ class SnapshotFetcher:
 
     def stop(self) -> None:
         """Stop fetching and drop the file: another leader's snapshot has different bytes."""
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._timer.cancel()
         if self._file is not None:
             self._file.discard()
             self._file = None
@@ -136,12 +133,7 @@ class SnapshotFetcher:
         if self._attempts >= ATTEMPTS_PER_CHUNK:
             self._end("the leader does not answer")
             return
-
-        def send() -> None:
-            self._timer = None
-            self._send()
-
-        self._timer = self._clock.call_later(self._config.retry_backoff_ms * 2.0**self._attempts, send)
+        self._timer.set(self._config.retry_backoff_ms * 2.0**self._attempts, self._send)
 
     def _end(self, why: str) -> None:
         assert self._file is not None, "there is a snapshot to be fetched"
@@ -198,14 +190,13 @@ class SnapshotFetcher:
 
     def _check(self, file: SnapshotFile, batches: Iterator[SnapshotBatch]) -> None:
         """Verify the file, in several turns if it is large. Only a valid snapshot gets its final name."""
-        self._timer = None
         self._quorum.extend_fetch_timeout()
         checked = 0
         try:
             for batch in batches:
                 checked += len(batch.records)
                 if checked >= CHECKED_PER_TURN_MAX:
-                    self._timer = self._clock.call_later(0.0, lambda: self._check(file, batches))
+                    self._timer.set(0.0, lambda: self._check(file, batches))
                     return
         except CorruptMetadataSnapshot as corrupt:
             log.error(

@@ -15,12 +15,14 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
+from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Final, Protocol
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import ZERO_UUID
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.time import Alarm, Clock, Timer
 from kafkalab.engine.log.partition.validator import UnexpectedOffset
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.replica.fetch_session import INITIAL_EPOCH, NO_SESSION
@@ -31,7 +33,6 @@ from kafkalab.engine.replica.remote import UNKNOWN_OFFSET
 if TYPE_CHECKING:
     import uuid
 
-    from kafkalab.engine.common.time import Clock, Timer
     from kafkalab.engine.protocol.messages import FetchRequest, FetchResponse, ListOffsetsRequest, ListOffsetsResponse
     from kafkalab.engine.protocol.network import Network
     from kafkalab.engine.replica.partition import HostedPartition
@@ -68,20 +69,16 @@ class FetcherHost(Protocol):
         """A log could not be written."""
 
 
+@dataclass(slots=True, eq=False, kw_only=True)
 class FetcherConfig:
     """The ``replica.fetch.*`` settings."""
 
-    __slots__ = ("backoff_ms", "max_bytes", "max_wait_ms", "min_bytes", "partition_max_bytes", "socket_timeout_ms")
-
-    def __init__(
-        self, *, max_wait_ms: int, min_bytes: int, max_bytes: int, partition_max_bytes: int, backoff_ms: int, socket_timeout_ms: int
-    ) -> None:
-        self.max_wait_ms = max_wait_ms
-        self.min_bytes = min_bytes
-        self.max_bytes = max_bytes
-        self.partition_max_bytes = partition_max_bytes
-        self.backoff_ms = backoff_ms
-        self.socket_timeout_ms = socket_timeout_ms
+    max_wait_ms: int
+    min_bytes: int
+    max_bytes: int
+    partition_max_bytes: int
+    backoff_ms: int
+    socket_timeout_ms: int
 
 
 class _Copy:
@@ -130,8 +127,8 @@ class ReplicaFetcher:
         """Increases when requests are given up. Their responses are ignored."""
         self._is_in_flight = False
         self._failures = 0
-        self._retry: Timer | None = None
-        self._start: Timer | None = None
+        self._retry = Alarm(clock)
+        self._start = Alarm(clock)
         self._is_closed = False
 
     def __len__(self) -> int:
@@ -147,13 +144,11 @@ class ReplicaFetcher:
             old.timer.cancel()
         self._copies[key] = _Copy(partition)
         self._session.add(key)
-        if self._retry is not None:
-            # New metadata says that the broker leads, so there is no reason to wait longer.
-            self._retry.cancel()
-            self._retry = None
-        if not self._is_in_flight and self._start is None:
+        # New metadata says that the broker leads, so there is no reason to wait longer.
+        self._retry.cancel()
+        if not self._is_in_flight and not self._start.is_set:
             # In the next turn of the event loop, with all partitions of the same metadata change.
-            self._start = self._clock.call_later(0.0, self._begin)
+            self._start.set(0.0, self._send)
 
     def partitions(self) -> list[HostedPartition]:
         """The partitions that are copied."""
@@ -175,11 +170,9 @@ class ReplicaFetcher:
         self._is_in_flight = False
         self._failures = 0
         self._restart_session(NO_SESSION)
-        if self._retry is not None:
-            self._retry.cancel()
-            self._retry = None
-        if self._copies and self._start is None:
-            self._start = self._clock.call_later(0.0, self._begin)
+        self._retry.cancel()
+        if self._copies and not self._start.is_set:
+            self._start.set(0.0, self._send)
 
     def close(self) -> None:
         """Stop. Later responses are ignored."""
@@ -192,10 +185,6 @@ class ReplicaFetcher:
 
     # --- requests ------------------------------------------------------------------------------
 
-    def _begin(self) -> None:
-        self._start = None
-        self._send()
-
     def _restart_session(self, session_id: int) -> None:
         """Start a new session with the next request, which also ends the given one."""
         for copy in self._copies.values():
@@ -203,7 +192,7 @@ class ReplicaFetcher:
         self._session.restart(session_id, (key for key, copy in self._copies.items() if not copy.is_delayed))
 
     def _send(self) -> None:
-        if self._is_closed or self._is_in_flight or self._retry is not None:
+        if self._is_closed or self._is_in_flight or self._retry.is_set:
             return
         if self._quota:
             self._throttle()
@@ -311,12 +300,7 @@ class ReplicaFetcher:
     def _back_off(self) -> None:
         self._failures += 1
         delay_ms = min(RETRY_MIN_MS * 2 ** min(self._failures, 10), self._config.backoff_ms)
-
-        def again() -> None:
-            self._retry = None
-            self._send()
-
-        self._retry = self._clock.call_later(delay_ms, again)
+        self._retry.set(delay_ms, self._send)
 
     def _process(self, key: PartitionId, copy: _Copy, data: FetchResponse.Partition) -> None:
         partition = copy.partition
