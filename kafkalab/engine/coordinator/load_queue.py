@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable
 
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.coordinator.loading import SLICE_MS_MAX
 
 Step = Callable[[], bool]
@@ -18,8 +18,8 @@ class LoadQueue:
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
         self._steps: deque[Step] = deque()
-        self._timer: Timer | None = None
-        """Begins the next turn; None when there was nothing to do in the last one."""
+        self._timer = Alarm(clock)
+        """Begins the next turn; not set when there was nothing to do in the last one."""
         self._ends_ms = 0.0
         self._is_over = False
         """Whether this turn has used up its time. A short log that is added before is loaded at once."""
@@ -27,7 +27,7 @@ class LoadQueue:
     def add(self, step: Step) -> None:
         """Load a shard after those that are being loaded."""
         self._steps.append(step)
-        if self._timer is None:
+        if not self._timer.is_set:
             self._begin_turn()
         elif not self._is_over:
             self._work()
@@ -35,13 +35,11 @@ class LoadQueue:
     def close(self) -> None:
         """Load nothing more."""
         self._steps.clear()
-        if self._timer is not None:
-            self._timer.cancel()
+        self._timer.cancel()
 
     def _begin_turn(self) -> None:
-        self._timer = None
         if self._steps:
-            self._timer = self._clock.call_later(0, self._begin_turn)
+            self._timer.set(0, self._begin_turn)
             self._ends_ms = self._clock.now_ms() + SLICE_MS_MAX
             self._is_over = False
             self._work()

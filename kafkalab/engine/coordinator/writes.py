@@ -19,7 +19,7 @@ from typing import Final, Protocol
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.coordinator.held import HeldRecords
 from kafkalab.engine.coordinator.result import CoordinatorRecord, Result
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue, encode_key, encode_value
@@ -119,7 +119,7 @@ class PendingWrites:
         """In the order of the log, and thus of their deadlines."""
         self._late: dict[_Write, None] = {}
         """Earlier writes, whose deadline is over. They have been answered with an error and may still be committed."""
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         """Armed for the oldest write, or for one that is done: a timer for each write would cost more."""
         self._is_closed = False
 
@@ -172,8 +172,7 @@ class PendingWrites:
     def close(self) -> None:
         """Answer all pending writes with NOT_COORDINATOR and stop replaying them."""
         self._is_closed = True
-        if self._timer is not None:
-            self._timer.cancel()
+        self._timer.cancel()
         pending = [*self._late, *self._writes]
         self._late.clear()
         self._writes.clear()
@@ -211,8 +210,8 @@ class PendingWrites:
     ) -> None:
         write = _Write(records, answer, self._clock.now_ms() + self._timeout_ms, producer_id, is_commit)
         self._writes[write] = None
-        if self._timer is None:
-            self._timer = self._clock.call_later(self._timeout_ms, self._expire)
+        if not self._timer.is_set:
+            self._timer.set(self._timeout_ms, self._expire)
         self._log.append_internal(self._topic_partition, batch, lambda error, _offset: self._done(write, error), transaction_version)
 
     def _done(self, write: _Write, error: Errors | None) -> None:
@@ -248,12 +247,11 @@ class PendingWrites:
                 self.replay(key, value)
 
     def _expire(self) -> None:
-        self._timer = None
         now_ms = self._clock.now_ms()
         while self._writes:
             write = next(iter(self._writes))
             if write.deadline_ms > now_ms:
-                self._timer = self._clock.call_later(write.deadline_ms - now_ms, self._expire)
+                self._timer.set(write.deadline_ms - now_ms, self._expire)
                 return
             del self._writes[write]
             self._late[write] = None

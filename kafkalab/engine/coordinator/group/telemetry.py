@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final, Protocol
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.coordinator.group.classic import GROUP_TYPE, ClassicGroup, ClassicMember
 from kafkalab.engine.coordinator.group.committed import CommittedOffsets
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions, decode_subscription
@@ -65,7 +65,7 @@ class GroupTelemetry:
         self.others: OtherGroups | None = None
         self._changed_groups: set[str] = set()
         self._changed_offsets: set[tuple[str, TopicPartition]] = set()
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
         self._ids_at_close: list[str] = []
 
     def state_changed(self, group: ClassicGroup, cause: str) -> None:
@@ -173,7 +173,7 @@ class GroupTelemetry:
     def touch_group(self, group_id: str) -> None:
         """Report the group's level soon, because it has changed."""
         self._changed_groups.add(group_id)
-        if self._timer is None and self._context.is_active:
+        if not self._timer.is_set and self._context.is_active:
             self._arm()
 
     def touch_offset(self, group_id: str, tp: TopicPartition) -> None:
@@ -182,13 +182,12 @@ class GroupTelemetry:
         if (group := self._groups.get(group_id)) is not None and not group.generation:
             # A group that only commits offsets has no change of state that would report it.
             self._changed_groups.add(group_id)
-        if self._timer is None and self._context.is_active:
+        if not self._timer.is_set and self._context.is_active:
             self._arm()
 
     def close(self) -> None:
         """Stop reporting; the next coordinator reports these groups."""
-        if self._timer is not None:
-            self._timer.cancel()
+        self._timer.cancel()
         self._ids_at_close = self._group_ids()
         self._changed_groups.clear()
         self._changed_offsets.clear()
@@ -201,10 +200,9 @@ class GroupTelemetry:
             self._sink.level(GroupOffsetKey(group_id, tp.topic, tp.partition), None)
 
     def _arm(self) -> None:
-        self._timer = self._clock.call_later(until_sample_ms(self._clock.now_ms()), self._flush)
+        self._timer.set(until_sample_ms(self._clock.now_ms()), self._flush)
 
     def _flush(self) -> None:
-        self._timer = None
         groups, offsets = self._changed_groups, self._changed_offsets
         for _ in range(min(len(groups), LEVELS_PER_TURN_MAX)):
             group_id = groups.pop()
@@ -214,7 +212,7 @@ class GroupTelemetry:
             value = self._offsets.get(group_id, tp)
             self._sink.level(GroupOffsetKey(group_id, tp.topic, tp.partition), None if value is None else self._offset_level(value))
         if groups or offsets:
-            self._timer = self._clock.call_later(0, self._flush)
+            self._timer.set(0, self._flush)
 
     def _group_ids(self) -> list[str]:
         return [*self._groups, *(() if self.others is None else self.others.ids())]

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.coordinator.transaction.states import TransactionState
 from kafkalab.engine.coordinator.transaction.transitions import partitions_of
 from kafkalab.engine.protocol.transactions_topic import TransactionLogValue
@@ -64,7 +64,6 @@ class MarkerSender:
     """Sends markers, and reports each transaction whose partitions all have theirs."""
 
     def __init__(self, clock: Clock, *, leader_of: LeaderOf, send: Send, on_written: Callable[[str, TransactionLogValue], None]) -> None:
-        self._clock = clock
         self._leader_of = leader_of
         self._send = send
         self._on_written = on_written
@@ -74,7 +73,7 @@ class MarkerSender:
         self._busy: set[int] = set()
         """The brokers with a request under way."""
         self._retries: dict[_Ending, set[TopicPartition]] = {}
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
 
     def write(self, transactional_id: str, value: TransactionLogValue, *, coordinator_epoch: int) -> None:
         """Write the markers of a prepared transaction."""
@@ -97,8 +96,7 @@ class MarkerSender:
         """Send nothing more."""
         for transactional_id in list(self._endings):
             self.cancel(transactional_id)
-        if self._timer is not None:
-            self._timer.cancel()
+        self._timer.cancel()
 
     def _enqueue(self, ending: _Ending, partitions: set[TopicPartition]) -> None:
         brokers = set()
@@ -154,11 +152,10 @@ class MarkerSender:
 
     def _retry(self, ending: _Ending, tp: TopicPartition) -> None:
         self._retries.setdefault(ending, set()).add(tp)
-        if self._timer is None:
-            self._timer = self._clock.call_later(RETRY_MS, self._retry_all)
+        if not self._timer.is_set:
+            self._timer.set(RETRY_MS, self._retry_all)
 
     def _retry_all(self) -> None:
-        self._timer = None
         retries, self._retries = self._retries, {}
         for ending, partitions in retries.items():
             if not ending.is_cancelled:

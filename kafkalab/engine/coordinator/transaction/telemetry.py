@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.coordinator.transaction.states import TransactionState
 from kafkalab.engine.coordinator.transaction.transitions import partitions_of
@@ -30,12 +30,12 @@ class TransactionTelemetry:
         self._clock = clock
         self._sink = sink
         self._changed: set[str] = set()
-        self._timer: Timer | None = None
+        self._timer = Alarm(clock)
 
     def touch(self, transactional_id: str) -> None:
         """Report the transactional id soon, because it has changed."""
         self._changed.add(transactional_id)
-        if self._timer is None and self._context.is_active:
+        if not self._timer.is_set and self._context.is_active:
             self._arm()
 
     def loaded(self) -> None:
@@ -59,21 +59,19 @@ class TransactionTelemetry:
 
     def close(self) -> None:
         """Stop reporting; the next coordinator reports these transactional ids."""
-        if self._timer is not None:
-            self._timer.cancel()
+        self._timer.cancel()
         self._changed.clear()
 
     def _arm(self) -> None:
-        self._timer = self._clock.call_later(until_sample_ms(self._clock.now_ms()), self._flush)
+        self._timer.set(until_sample_ms(self._clock.now_ms()), self._flush)
 
     def _flush(self) -> None:
-        self._timer = None
         for _ in range(min(len(self._changed), LEVELS_PER_TURN_MAX)):
             transactional_id = self._changed.pop()
             value = self._by_id.get(transactional_id)
             self._sink.level(TransactionKey(transactional_id), None if value is None else self._level(value))
         if self._changed:
-            self._timer = self._clock.call_later(0, self._flush)
+            self._timer.set(0, self._flush)
 
     def _level(self, value: TransactionLogValue) -> TransactionLevel:
         return TransactionLevel(
