@@ -31,7 +31,7 @@ _SECONDS: Final = range(10**9, 10**10)
 """As seconds these are the years 2001 to 2286, as milliseconds the first months of 1970."""
 
 
-class _Rule(NamedTuple):
+class _PartitionFilter(NamedTuple):
     matches: Callable[[str], object]
     partitions: Container[int]
 
@@ -49,16 +49,16 @@ def _timestamp(call: ToolCall) -> int:
     return timestamp
 
 
-def _rule(text: str) -> _Rule:
+def _rule(text: str) -> _PartitionFilter:
     match = re.fullmatch(r"([^:]*)(?::(?:([0-9]*)|([0-9]*)-([0-9]*)))?", text)
     if match is None:
         raise ToolError(f"Invalid rule specification: {text}", hint="Write orders, orders:1, orders:0-3, orders:2- or orders:-3.")
     topics, only, first, end = match.groups()
     partitions = [parse_int(only)] if only else _ALL[parse_int(first or "0") : parse_int(end) if end else None]
-    return _Rule(topic_pattern(topics or ".*"), partitions)
+    return _PartitionFilter(topic_pattern(topics or ".*"), partitions)
 
 
-def _rules(call: ToolCall) -> list[_Rule]:
+def _rules(call: ToolCall) -> list[_PartitionFilter]:
     if call.has("topic-partitions"):
         if call.has("topic", "partitions"):
             raise ToolError("--topic-partitions cannot be used with --topic or --partitions")
@@ -68,10 +68,10 @@ def _rules(call: ToolCall) -> list[_Rule]:
         partitions = {parse_int(one) for one in split(text)} if text else _ALL
     except ToolError as e:
         raise ToolError(f"--partitions expects a comma separated list of numeric partition ids, but received: {text}") from e
-    return [_Rule(topic_pattern(call.text("topic", ".*")), partitions)]
+    return [_PartitionFilter(topic_pattern(call.text("topic", ".*")), partitions)]
 
 
-def _matching(call: ToolCall, rules: Sequence[_Rule]) -> list[TopicPartition]:
+def _matching(call: ToolCall, rules: Sequence[_PartitionFilter]) -> list[TopicPartition]:
     topics = call.client.retry(call.client.metadata).topics
     named = [
         (topic, rule)

@@ -37,12 +37,12 @@ def read_metrics(data: bytes) -> tuple[ClientMetric, ...]:
     :raises MalformedMetrics: when the bytes cannot be parsed, or have more than :data:`FIELDS_READ_MAX` fields.
     """
     try:
-        return tuple(islice(_Reader().metrics(memoryview(data)), METRICS_READ_MAX))
+        return tuple(islice(_MetricsReader().metrics(memoryview(data)), METRICS_READ_MAX))
     except MalformedMessage as error:
         raise MalformedMetrics(str(error)) from None
 
 
-class _Reader:
+class _MetricsReader:
     """Reads one message and counts its fields."""
 
     def __init__(self) -> None:

@@ -46,7 +46,7 @@ def parse_jaas(text: str, key: str = JAAS_CONFIG) -> LoginModule:
 
     :raises ConfigError: when the text is anything else.
     """
-    reader = _Reader(text, key)
+    reader = _JaasReader(text, key)
     module = reader.module()
     if not reader.is_at_end:
         raise reader.error("the end (the setting takes one login module)")
@@ -58,7 +58,7 @@ def parse_jaas_file(text: str, name: str) -> dict[str, list[LoginModule]]:
 
     :raises ConfigError: when the text is not JAAS.
     """
-    reader = _Reader(text, name)
+    reader = _JaasReader(text, name)
     sections: dict[str, list[LoginModule]] = {}
     while not reader.is_at_end:
         modules = sections.setdefault(reader.text("the name of a section"), [])
@@ -90,7 +90,7 @@ def _quoted(text: str) -> str:
     return '"' + text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n").replace("\r", "\\r") + '"'
 
 
-class _Reader:
+class _JaasReader:
     def __init__(self, text: str, source: str) -> None:
         self._text = text
         self._source = source

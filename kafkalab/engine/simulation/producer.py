@@ -24,7 +24,7 @@ NOT_THERE: Final = frozenset({Errors.NOT_ENOUGH_REPLICAS, Errors.LEADER_NOT_AVAI
 """Errors that are returned before anything is appended. With all others, the records may be in the log."""
 
 
-class _Batch:
+class _SimBatch:
     """Records that are sent together, and retried together."""
 
     __slots__ = ("base_sequence", "due_ms", "may_be_there", "sends", "was_sent")
@@ -42,9 +42,9 @@ class _Lane:
 
     def __init__(self, tp: TopicPartition) -> None:
         self.tp = tp
-        self.queue: deque[_Batch] = deque()
-        self.in_flight: list[_Batch] = []
-        self.failed: list[_Batch] = []
+        self.queue: deque[_SimBatch] = deque()
+        self.in_flight: list[_SimBatch] = []
+        self.failed: list[_SimBatch] = []
         self.order = 0
         self.next_sequence = 0
         self.epoch = 0
@@ -146,7 +146,7 @@ class SimProducer(SimClient):
                 send.is_tombstone = self.rng.random() < TOMBSTONE_PROBABILITY
             sends.append(send)
             lane.order += 1
-        lane.queue.append(_Batch(sends, now_ms + self.delivery_timeout_ms))
+        lane.queue.append(_SimBatch(sends, now_ms + self.delivery_timeout_ms))
         self._open_batches += 1
         self._push(lane)
         self.later(self._interval_ms * count * (0.5 + self.rng.random()), self._tick)
@@ -169,7 +169,7 @@ class SimProducer(SimClient):
             lane.queue.popleft()
             self._send(lane, batch, leader)
 
-    def _send(self, lane: _Lane, batch: _Batch, leader: int) -> None:
+    def _send(self, lane: _Lane, batch: _SimBatch, leader: int) -> None:
         if self.is_idempotent and batch.base_sequence < 0:
             batch.base_sequence = lane.next_sequence
             lane.next_sequence += len(batch.sends)
@@ -196,7 +196,7 @@ class SimProducer(SimClient):
 
         self.ask(leader, ApiKey.PRODUCE, body, answered, REQUEST_TIMEOUT_MS + 2_000.0)
 
-    def _answered(self, lane: _Lane, batch: _Batch, response: ProduceResponse | None) -> None:
+    def _answered(self, lane: _Lane, batch: _SimBatch, response: ProduceResponse | None) -> None:
         lane.in_flight.remove(batch)
         if response is None:
             batch.may_be_there = True
@@ -232,7 +232,7 @@ class SimProducer(SimClient):
             self._push(lane)
 
     @staticmethod
-    def _is_behind(lane: _Lane, batch: _Batch) -> bool:
+    def _is_behind(lane: _Lane, batch: _SimBatch) -> bool:
         return any(other.base_sequence < batch.base_sequence for other in (*lane.failed, *lane.in_flight))
 
     def _retry(self, lane: _Lane) -> None:
@@ -282,14 +282,14 @@ class SimProducer(SimClient):
         while lane.queue and lane.queue[0].due_ms <= now_ms:
             self._settle(lane.queue.popleft(), Outcome.FAILED)
 
-    def _succeeded(self, batch: _Batch, base_offset: int) -> None:
+    def _succeeded(self, batch: _SimBatch, base_offset: int) -> None:
         self._open_batches -= 1
         for index, send in enumerate(batch.sends):
             send.outcome = Outcome.OK
             send.offset = base_offset + index if base_offset >= 0 else -1
             send.done_ms = self.clock.now_ms()
 
-    def _settle(self, batch: _Batch, outcome: Outcome) -> None:
+    def _settle(self, batch: _SimBatch, outcome: Outcome) -> None:
         self._open_batches -= 1
         for send in batch.sends:
             send.outcome = outcome

@@ -45,7 +45,7 @@ _UNRESOLVED: Final = re.compile(r"couldn't resolve name '\.?([^']*)'")
 _PACKAGE: Final = re.compile(r"(?:^|;)[ \t]*+package\s++([\w.]++)\s*+;", re.MULTILINE)
 
 
-class _Pool:
+class _TypePool:
     """The types of some files, each of which comes after its imports."""
 
     def __init__(self, files: Sequence[FileDescriptorProto], missing_imports: Sequence[str] = ()) -> None:
@@ -71,7 +71,9 @@ class _Pool:
 class ProtobufSchema(Schema):
     title = "Protobuf"
 
-    def __init__(self, pool: _Pool, roots: Sequence[FileDescriptorProto], elsewhere: Callable[[str], Message | None] | None = None) -> None:
+    def __init__(
+        self, pool: _TypePool, roots: Sequence[FileDescriptorProto], elsewhere: Callable[[str], Message | None] | None = None
+    ) -> None:
         """The messages of ``roots`` can be chosen. ``elsewhere`` finds the type of an Any that the pool lacks."""
         self._pool, self._elsewhere = pool, elsewhere
         self._indexes = {
@@ -137,7 +139,7 @@ def from_file(path: Path) -> Schema:
         roots = [file for name, file in reversed(described.items()) if not _GOOGLE_FILE.fullmatch(name)]
         return ProtobufSchema(_pool_of_descriptors(described), roots)
     files = _compiled_file(path)
-    return ProtobufSchema(_Pool(files), _roots(files), _Neighbours(path.parent).new)
+    return ProtobufSchema(_TypePool(files), _roots(files), _Neighbours(path.parent).new)
 
 
 def from_registry(text: str, references: Mapping[str, str]) -> Schema:
@@ -145,7 +147,7 @@ def from_registry(text: str, references: Mapping[str, str]) -> Schema:
         described = {name: file for name, other in references.items() if (file := _in_base64(other)) is not None}
         return ProtobufSchema(_pool_of_descriptors({**described, root.name: root}), [root])
     files = compile_schema("schema", text, references.get)
-    return ProtobufSchema(_Pool(files), _roots(files))
+    return ProtobufSchema(_TypePool(files), _roots(files))
 
 
 def _compiled_file(path: Path) -> Sequence[FileDescriptorProto]:
@@ -176,7 +178,7 @@ class _Neighbours:
         self._lock = threading.Lock()
         self._declaring: dict[tuple[str, str], list[Path]] | None = None
         """By package and by the short name of a message."""
-        self._pools: dict[Path, _Pool | None] = {}
+        self._pools: dict[Path, _TypePool | None] = {}
         self._compiling_s = 0.0
 
     def new(self, name: str) -> Message | None:
@@ -188,7 +190,7 @@ class _Neighbours:
                 if path not in self._pools and self._compiling_s < NEIGHBOURS_COMPILING_S:
                     start_s = time.monotonic()
                     try:
-                        self._pools[path] = _Pool(_compiled_file(path))
+                        self._pools[path] = _TypePool(_compiled_file(path))
                     except FormatError:
                         self._pools[path] = None  # A broken neighbour need not concern this schema.
                     self._compiling_s += time.monotonic() - start_s
@@ -231,7 +233,7 @@ def _in_base64(text: str) -> FileDescriptorProto | None:
     return file if file.name else None
 
 
-def _pool_of_descriptors(described: Mapping[str, FileDescriptorProto]) -> _Pool:
+def _pool_of_descriptors(described: Mapping[str, FileDescriptorProto]) -> _TypePool:
     """A missing import is an error only if a type is missing: many only declare options."""
     files: dict[str, FileDescriptorProto] = {}
     missing: list[str] = []
@@ -258,12 +260,12 @@ def _pool_of_descriptors(described: Mapping[str, FileDescriptorProto]) -> _Pool:
             add(name, ())
     except TypeError:
         raise invalid_schema("Protobuf", translatable("the name of a file is not UTF-8")) from None
-    return _Pool(list(files.values()), missing)
+    return _TypePool(list(files.values()), missing)
 
 
 @cache
-def _well_known() -> _Pool:
-    return _Pool([file for name in _WELL_KNOWN if (file := _google_file(f"google/protobuf/{name}.proto"))])
+def _well_known() -> _TypePool:
+    return _TypePool([file for name in _WELL_KNOWN if (file := _google_file(f"google/protobuf/{name}.proto"))])
 
 
 def _google_file(name: str) -> FileDescriptorProto | None:

@@ -18,7 +18,7 @@ _PARTITION_STATES: Final = {0: "DELETE_PARTITION_MARKED", 1: "DELETE_PARTITION_S
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Partition:
+class _TopicIdPartition:
     name: str = _f("string")
     topic_id: uuid.UUID = _f("uuid")
     partition: int = _f("int32")
@@ -29,7 +29,7 @@ class _Partition:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _SegmentId:
-    partition: _Partition = _f("entity", of=_Partition)
+    partition: _TopicIdPartition = _f("entity", of=_TopicIdPartition)
     id: uuid.UUID = _f("uuid")
 
     def __str__(self) -> str:
@@ -80,7 +80,7 @@ class _Update:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Deletion:
-    partition: _Partition = _f("entity", of=_Partition)
+    partition: _TopicIdPartition = _f("entity", of=_TopicIdPartition)
     broker_id: int = _f("int32")
     event_ms: int = _f("int64")
     state: int = _f("int8")
