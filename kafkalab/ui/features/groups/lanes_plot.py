@@ -30,7 +30,7 @@ _LEFT: Final = Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft
 _RIGHT: Final = Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight
 
 
-class _Row(NamedTuple):
+class _LaneRow(NamedTuple):
     title: str  # empty in the further rows of a lane
     spans: list[Span]
 
@@ -46,15 +46,15 @@ def lane_name(span: Span) -> str:
     return span.member or "✕ " + tr("no owner")
 
 
-def _rows(spans: Sequence[Span]) -> list[_Row]:
+def _rows(spans: Sequence[Span]) -> list[_LaneRow]:
     """Spans of a member share a row unless they overlap; each gap has its own."""
     rows = []
     for title, own in groupby(spans, key=lane_name):
-        lane: list[_Row] = []
+        lane: list[_LaneRow] = []
         for span in own:
             free = (row for row in lane if all(one.end_ms <= span.start_ms or span.end_ms <= one.start_ms for one in row.spans))
             if not span.member or (row := next(free, None)) is None:
-                lane.append(row := _Row("" if lane else title, []))
+                lane.append(row := _LaneRow("" if lane else title, []))
             row.spans.append(span)
         rows += lane
     return rows
@@ -66,7 +66,7 @@ class LanesPlot(QWidget):
     def __init__(self, context: WindowContext) -> None:
         super().__init__()
         self._context = context
-        self._rows: list[_Row] = []
+        self._rows: list[_LaneRow] = []
         self._first_ms = self._began_ms = self._last_ms = 0.0
         self.setAccessibleName(tr("Lanes of the rebalance"))
 
