@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.client.errors import Unsupported, check
+from kafkalab.engine.client.errors import Unsupported
+from kafkalab.engine.client.features import API_VERSIONS_BODY, features_of
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, SUPPORTED_FEATURES
-from kafkalab.engine.common.metadata_versions import metadata_version
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.feature_levels import LOOK_UPS, levels_of_release, parse_level
 from kafkalab.tools.frame.call import ToolCall
@@ -15,10 +15,9 @@ from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, did_you_mean, refusal
 from kafkalab.tools.frame.java import hash_order
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
-from kafkalab.version import __version__
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import ApiVersionsRequest, UpdateFeaturesRequest
+    from kafkalab.engine.protocol.messages import UpdateFeaturesRequest
 
 _UPGRADE, _SAFE_DOWNGRADE, _UNSAFE_DOWNGRADE = 1, 2, 3
 
@@ -27,26 +26,17 @@ def _describe(call: ToolCall) -> None:
     node_id = call.number("node-id")
     if node_id is not None and node_id < 0:
         raise ToolError(f"Invalid node id {node_id}: must be non-negative.")
-    client = call.client
-    body: ApiVersionsRequest.Body = {"client_software_name": "kafkalab", "client_software_version": __version__}
+    client, body = call.client, API_VERSIONS_BODY
     response = client.ask_controller(ApiKey.API_VERSIONS, body) if node_id is None else client.ask(ApiKey.API_VERSIONS, body, node_id)
-    check(response.error_code)
-    finalized = {one.name: one.max_version_level for one in response.finalized_features}
     epoch = response.finalized_features_epoch if response.finalized_features_epoch >= 0 else None
-    for feature in sorted(response.supported_features, key=lambda one: one.name):
-        levels = {"min_level": feature.min_version, "max_level": feature.max_version, "level": finalized.get(feature.name, 0)}
-        low, high, level = (_level_text(feature.name, one) for one in levels.values())
+    for feature in features_of(response):
+        levels = {"min_level": feature.min_level, "max_level": feature.max_level, "level": feature.level}
+        low, high, level = map(feature.text, levels.values())
         call.print(
             f"Feature: {feature.name:40}  SupportedMinVersion: {low:15}  SupportedMaxVersion: {high:15}  "
             f"FinalizedVersionLevel: {level:15}  Epoch: {'-' if epoch is None else epoch}",
             {"feature": feature.name, **levels, "epoch": epoch},
         )
-
-
-def _level_text(feature: str, level: int) -> str:
-    if feature != METADATA_VERSION_FEATURE:
-        return str(level)
-    return version.name if (version := metadata_version(level)) else f"UNKNOWN {level}"
 
 
 def _wanted_levels(call: ToolCall) -> dict[str, int]:

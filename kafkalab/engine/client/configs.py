@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import check
-from kafkalab.engine.common.config.definition import ConfigSource
-from kafkalab.engine.common.config.topic_definitions import HOUR_MS, MINUTE_MS, TOPIC_CONFIGS
+from kafkalab.engine.common.config.broker_definitions import BROKER_CONFIGS
+from kafkalab.engine.common.config.definition import ConfigSource, UpdateMode
+from kafkalab.engine.common.config.topic_definitions import HOUR_MS, MINUTE_MS, TOPIC_CONFIGS, TOPIC_SYNONYMS
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
@@ -31,32 +32,49 @@ class Setting(NamedTuple):
     source: int
     """A ``ConfigSource``."""
     default: str | None
-    """What applies if the topic does not set it."""
+    """What applies if it is removed."""
     origin: str
     """The name under which the value was given, such as ``log.retention.hours``."""
     documentation: str
     is_read_only: bool
+    own_source: int = ConfigSource.TOPIC_CONFIG
+    """The source of a value that is set on the described thing itself."""
 
     @property
     def own_value(self) -> str | None:
-        """The value that is set on the topic itself, if any."""
-        return self.value if self.source == ConfigSource.TOPIC_CONFIG else None
+        """The value that is set on the topic itself, or for all brokers, if any."""
+        return self.value if self.source == self.own_source else None
 
 
 def describe_topic(client: KafkaClient, topic: str) -> dict[str, Setting]:
     """All settings of a topic, by name."""
+    return {config.name: _setting(config) for config in client.retry(lambda: _describe(client, None, TOPIC_RESOURCE, topic))}
+
+
+def describe_broker_defaults(client: KafkaClient) -> dict[str, Setting]:
+    """The settings that can be changed for all running brokers at once, by name.
+
+    Kafka lists only the changed ones for the cluster, so one broker is described, and what is set for it alone is left out.
+    """
+
+    def attempt() -> Sequence[DescribeConfigsResponse.Config]:
+        broker = min(client.metadata(()).brokers, default=None)
+        return () if broker is None else _describe(client, broker, BROKER_RESOURCE, str(broker))
+
+    configs = {config.name: config for config in client.retry(attempt)}
+    shared = (name for name, one in BROKER_CONFIGS.items() if one.update_mode is UpdateMode.CLUSTER_WIDE and not one.is_sensitive)
+    return {name: _broker_default(name, configs) for name in shared if name in configs}
+
+
+def _describe(client: KafkaClient, node_id: int | None, resource_type: int, name: str) -> Sequence[DescribeConfigsResponse.Config]:
     body: DescribeConfigsRequest.Body = {
-        "resources": [_resource(TOPIC_RESOURCE, topic, None)],
+        "resources": [_resource(resource_type, name, None)],
         "include_synonyms": True,
         "include_documentation": True,
     }
-
-    def attempt() -> dict[str, Setting]:
-        result = client.send(None, ApiKey.DESCRIBE_CONFIGS, body).results[0]
-        check(result.error_code, result.error_message)
-        return {config.name: _setting(config) for config in result.configs}
-
-    return client.retry(attempt)
+    result = client.send(node_id, ApiKey.DESCRIBE_CONFIGS, body).results[0]
+    check(result.error_code, result.error_message)
+    return result.configs
 
 
 def topic_values(client: KafkaClient, topics: Collection[str], names: Sequence[str]) -> dict[str, dict[str, str]]:
@@ -122,6 +140,22 @@ def _setting(config: DescribeConfigsResponse.Config) -> Setting:
     origin = config.synonyms[0].name if config.synonyms else config.name
     documentation = config.documentation or "" if definition is None else definition.doc
     return Setting(config.name, config.value, config.config_source, default, origin, documentation, config.read_only)
+
+
+def _broker_default(name: str, configs: Mapping[str, DescribeConfigsResponse.Config]) -> Setting:
+    """Where ``log.retention.ms`` is not set, ``log.retention.minutes`` and ``log.retention.hours`` stand in for it."""
+    own = ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
+    names = next(([one.broker_name for one in chain] for chain in TOPIC_SYNONYMS.values() if chain[0].broker_name == name), [name])
+    found = [
+        (one.value if alias == name else _in_ms(alias, one.value), one.source, alias)
+        for alias in names
+        if alias in configs
+        for one in configs[alias].synonyms
+        if one.name == alias and one.value is not None and one.source != ConfigSource.DYNAMIC_BROKER_CONFIG
+    ]
+    value, source, origin = found[0] if found else (None, ConfigSource.DEFAULT_CONFIG, name)
+    default = next((text for text, place, alias in found if (place, alias) != (own, name)), None)
+    return Setting(name, value, source, default, origin, configs[name].documentation or "", configs[name].read_only, own)
 
 
 def _in_ms(name: str, value: str) -> str:
