@@ -122,6 +122,7 @@ class AppliedRule(NamedTuple):
     """How long it was held or delayed."""
 
 
+Change = Literal["added", "removed", "on", "off"]
 Outcome = Literal["released", "failed", "abandoned"]
 FieldValue = int | float | bool | str | None
 
@@ -164,7 +165,7 @@ class RuleChanged(Event):
 
     rule_id: int
     rule: Rule
-    change: Literal["added", "removed", "on", "off"]
+    change: Change
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

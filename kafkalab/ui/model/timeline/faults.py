@@ -1,4 +1,4 @@
-"""Injected faults of links and clocks in the timeline, with marks in the failover view.
+"""Injected faults of links, clocks and requests in the timeline, with marks in the failover view.
 
 Isolating a node from five others is one command: the five cuts share a row.
 """
@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.rules import HeldEnded, RuleChanged, RuleHit
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.failover import FailoverHistory, Mark
 from kafkalab.ui.model.faults import CLIENTS, NameOf, pair_of, party_list, party_name
@@ -41,6 +42,9 @@ class FaultNarrator:
             ev.LinkImpaired: self._link_impaired,
             ev.LinkHealed: self._link_healed,
             ev.ClockJumped: self._clock_jumped,
+            RuleChanged: self._rule_changed,
+            RuleHit: self._rule_hit,
+            HeldEnded: self._held_ended,
         }
 
     def _link_cut(self, event: ev.LinkCut) -> None:
@@ -102,6 +106,17 @@ class FaultNarrator:
         link = Link.node(event.node)
         self._timeline.tell(event, "▲", Tone.WARN, link)
         self._failover.mark(event.at_ms, tr("clock of {name} {seconds:+g} s").format(name=name, seconds=event.seconds), Tone.WARN, link)
+
+    def _rule_changed(self, event: RuleChanged) -> None:
+        sign, tone = ("▲", Tone.WARN) if event.change in ("added", "on") else ("✓", Tone.OK)
+        self._timeline.tell(event, sign, tone, Link.cluster())
+
+    def _rule_hit(self, event: RuleHit) -> None:
+        self._timeline.tell(event, "▲", Tone.WARN, Link.node(event.node_id))
+
+    def _held_ended(self, event: HeldEnded) -> None:
+        sign, tone = ("✓", Tone.OK) if event.outcome == "released" else ("▲", Tone.WARN)
+        self._timeline.tell(event, sign, tone, Link.node(event.node_id))
 
     def _party(self, party: int) -> str:
         return party_name(party, self._name_of)

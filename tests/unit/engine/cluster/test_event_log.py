@@ -25,6 +25,7 @@ from kafkalab.engine.cluster.processes.log_format import LineFormatter
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.rebalances import MemberStep
+from kafkalab.engine.telemetry.rules import AppliedRule, Rule
 from kafkalab.engine.telemetry.wording.voice import Voice
 from kafkalab.ui.language import ENGLISH, use_language
 from kafkalab.ui.model.cluster import ClusterModel
@@ -50,6 +51,10 @@ def sample(kind: type[ev.Event], text: str = "word", **given: Any) -> Any:
         "bool": True,
         "tuple[int, ...]": (1, 2),
         "Presence": "fenced",
+        "Change": "added",
+        "Outcome": "released",
+        "Rule": Rule(client=text, hold=True),
+        "AppliedRule": AppliedRule(1, "hold", text),
         "ResourceKind": "group",
         "tuple[SettingChange, ...]": (ev.SettingChange(text, text),),
         "tuple[OffsetMove, ...]": (ev.OffsetMove(text, 0, 2, 1),),
