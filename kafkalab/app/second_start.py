@@ -24,7 +24,7 @@ def with_free_folder(app: QApplication, options: ClusterOptions, settings: QSett
     None if the user chose to show the other window or to quit.
     """
     while (holder := DirLock.holder(folder_of(options))) is not None:
-        from kafkalab.ui.shell.dialogs.folder_in_use import Choice, FolderInUseDialog
+        from kafkalab.ui.features.clusters.folder_in_use import Choice, FolderInUseDialog
 
         theme = chosen_theme(WindowSettings(settings).text("theme", "system", CHOICES))
         apply_theme(app, theme)

@@ -22,7 +22,6 @@ from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.shell.closing import ClosingOverlay
-from kafkalab.ui.shell.commands import Commands
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.context_menus import context_menu
 from kafkalab.ui.shell.docks import INSPECTOR, SIDEBAR, TIMELINE, Docks
@@ -36,10 +35,9 @@ from kafkalab.ui.shell.leaving import ask_to_leave
 from kafkalab.ui.shell.menus import MenuBar
 from kafkalab.ui.shell.navigation import Navigation
 from kafkalab.ui.shell.palette import CommandPalette
-from kafkalab.ui.shell.sample_traffic import SampleTraffic
+from kafkalab.ui.shell.palette_entries import palette_entries
 from kafkalab.ui.shell.showing import Showing
 from kafkalab.ui.shell.sidebar import Sidebar
-from kafkalab.ui.shell.stage import CLIENTS
 from kafkalab.ui.shell.time_strip import TimeStrip
 from kafkalab.ui.shell.timeline import TimelinePanel
 from kafkalab.ui.shell.window_actions import add_window_actions
@@ -102,11 +100,8 @@ class MainWindow(QMainWindow):
         self.selection, self.registry, self.stage, self.inspector = context.selection, context.registry, context.stage, context.inspector
         self.top_bar = context.top_bar
         self.setCentralWidget(self.stage)
-        self.commands = Commands(context)
-        self.traffic = SampleTraffic(context)
         FaultUndo(cluster, gateway, context.undo)
         install_features(context)
-        self.commands.faults.add_other_commands()
         self._build_docks()
         self._add_actions()
         self._build_bars()
@@ -129,7 +124,7 @@ class MainWindow(QMainWindow):
         context.painted.connect(self._meter.add_paint)
         self.stage.head.more_requested.connect(self._show_more)
         for source in (self.inspector, self.stage.diagnosis):
-            source.action_requested.connect(context.notice_chosen)
+            source.action_requested.connect(context.take_notice_action)
         context.appearance.changed.connect(self._apply_motion)
         for panel in (self.top_bar, self.sidebar, self.timeline):
             context.adopt(panel)
@@ -182,19 +177,7 @@ class MainWindow(QMainWindow):
         self.help = Help(self.context, self)
         add = self.registry.add
         self.top_bar.follow_palette(
-            add(Action("go.palette", tr("Command palette…"), self.open_palette, shortcut="Ctrl+K", in_palette=False))
-        )
-        tip = tr("Addresses for clients on this machine, in containers and elsewhere")
-        add(
-            Action(
-                "clients.connect",
-                tr("Connect a client…"),
-                self._show_ways_in,
-                menu="Clients",
-                on=[CLIENTS],
-                shortcut="Ctrl+Shift+B",
-                tip=tip,
-            )
+            add(Action("go.palette", tr("Command palette…"), self.open_palette, menu="View", order=21, shortcut="Ctrl+K", in_palette=False))
         )
         add(
             Action(
@@ -205,9 +188,9 @@ class MainWindow(QMainWindow):
                 checkable=True,
             )
         )
-        for name, title, keys in (("view.sidebar", SIDEBAR, None), ("view.timeline", TIMELINE, "Ctrl+J")):
+        for name, title, order, keys in (("view.sidebar", SIDEBAR, 30, None), ("view.timeline", TIMELINE, 32, "Ctrl+J")):
             toggle = self.docks[title].toggleViewAction()
-            shown = add(Action(name, tr(title), partial(self._toggle, title), shortcut=keys, checkable=True))
+            shown = add(Action(name, tr(title), partial(self._toggle, title), menu="View", order=order, shortcut=keys, checkable=True))
             shown.setChecked(toggle.isChecked())
             toggle.toggled.connect(shown.setChecked)
 
@@ -251,7 +234,7 @@ class MainWindow(QMainWindow):
             if changes.touches(Part.NODES, Part.QUORUM, Part.TOPICS, Part.PARTITIONS, Part.CLIENTS, Part.FAULTS):
                 self.registry.refresh()
             if changes.touches(Part.NODES, Part.TOPICS):
-                self.top_bar.bootstrap.set_address(self.commands.bootstrap())
+                self.top_bar.bootstrap.set_address(self.context.bootstrap)
                 self.top_bar.set_open(self.gateway.is_open())
             # Both show how long ago a node went down.
             self.sidebar.tick(self.cluster.now_ms)
@@ -263,7 +246,6 @@ class MainWindow(QMainWindow):
 
     def _each_second(self) -> None:
         self.strip.show_frames(self._meter.frames_per_second(), self._meter.percentile_ms())
-        self.traffic.refresh()
         self._refresh_slowly()
 
     def _apply_motion(self) -> None:
@@ -321,20 +303,13 @@ class MainWindow(QMainWindow):
 
     def context_menu(self, link: Link) -> QMenu:
         """The context menu for a thing."""
-        return context_menu(self.context, self.commands, link)
+        return context_menu(self.context, link)
 
     def open_palette(self) -> None:
         """Open the command palette."""
-        self.palette_panel.ask(self.commands.palette_entries(), self.commands.faults.typed_entry)
+        self.palette_panel.ask(palette_entries(self.context), self.context.read_order)
 
     # --- commands of the window ------------------------------------------------------------------------------------
-
-    def _show_ways_in(self) -> None:
-        from kafkalab.ui.shell.dialogs.connect import ConnectDialog
-
-        dialog = ConnectDialog(self, self.gateway.ways_in(), self.theme, is_open=self.gateway.is_open(), access=self.gateway.access())
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
 
     def come_to_front(self) -> None:
         """Bring the window to the front. A desktop that does not allow that highlights it in its task bar."""

@@ -19,7 +19,7 @@ from kafkalab.records.sources import topic_source
 from kafkalab.ui.features.writing.export_dialog import ExportDialog
 from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
 from kafkalab.ui.features.writing.import_dialog import ImportDialog
-from kafkalab.ui.features.writing.job_dialog import JobDialog
+from kafkalab.ui.features.writing.records_dialog import RecordsDialog
 from kafkalab.ui.shell.records_focus import show_records
 from tests.support.window.live_window import LiveWindow, open_window
 
@@ -48,7 +48,7 @@ def measure(live: LiveWindow, title: str, count: int, is_done: Callable[[], bool
     )
 
 
-def run(live: LiveWindow, title: str, count: int, dialog: JobDialog) -> None:
+def run(live: LiveWindow, title: str, count: int, dialog: RecordsDialog) -> None:
     dialog.submit()
     measure(live, title, count, lambda: not dialog.is_running)
     assert dialog.status.property("role") == "ok", dialog.status.text()

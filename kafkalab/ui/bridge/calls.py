@@ -9,6 +9,7 @@ from typing import Any, Final
 from kafkalab.engine.cluster.command import CLIENTS_NAME, Call, Command, Kind, NameOf, Parameter, Party
 from kafkalab.engine.cluster.commands import COMMANDS, ForwardedCommands, call, parse_order
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.faults import CLIENTS, pair_of
 from kafkalab.ui.model.links import Link
 
@@ -26,6 +27,7 @@ __all__ = [
     "link_of",
     "parse_order",
     "party",
+    "tip_of",
 ]
 
 PYTHON_PREFIX: Final = "Python: "
@@ -52,6 +54,11 @@ class Several:
         """Run the calls in order."""
         for one in self.calls:
             one.carry_out(cluster)
+
+
+def tip_of(command: str, code: str) -> str:
+    """What a command does, and the same in Python."""
+    return f"{tr(COMMANDS[command].marks.tip)} {PYTHON_PREFIX}{code}"
 
 
 def party(node_id: int) -> Party:

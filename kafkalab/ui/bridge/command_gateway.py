@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from typing import Any, Final, Protocol
+from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from PySide6.QtCore import QObject, Qt, Signal
 
@@ -24,6 +24,9 @@ from kafkalab.ui.bridge.calls import Call, Several, link_of
 from kafkalab.ui.language import ENGLISH, current_language, tr, tr_message, translatable
 from kafkalab.ui.model.connecting import WayIn, ways_in
 from kafkalab.ui.model.links import Link
+
+if TYPE_CHECKING:
+    from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)
 
@@ -94,7 +97,7 @@ class Traffic(Protocol):
     def set_acks(self, acks: str) -> None:
         """Set the producer's ``acks``."""
 
-    def status(self) -> object:
+    def status(self) -> WorkloadStatus | None:
         """State and counters."""
 
 
@@ -250,8 +253,8 @@ class CommandGateway(QObject):
         """Whether the sample traffic runs."""
         return self._traffic is not None and self._traffic.is_running
 
-    def workload_status(self) -> object | None:
-        """``workload.traffic.WorkloadStatus`` of the sample traffic; None before its first start."""
+    def workload_status(self) -> WorkloadStatus | None:
+        """The state of the sample traffic; None before its first start."""
         return None if self._traffic is None else self._traffic.status()
 
     def _need_traffic(self) -> Traffic:

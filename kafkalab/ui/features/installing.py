@@ -15,3 +15,4 @@ def install_features(context: WindowContext) -> None:
     for package in pkgutil.iter_modules(features.__path__, f"{features.__name__}."):
         if package.ispkg and importlib.util.find_spec(name := f"{package.name}.feature") is not None:
             importlib.import_module(name).install(context)
+    context.installed.emit()

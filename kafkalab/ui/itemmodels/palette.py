@@ -26,7 +26,7 @@ class PaletteEntry:
 
     title: str
     kind: str
-    run: Callable[[], None]
+    run: Callable[[], object]
     shortcut: str = ""
     reason: str = ""  # why it is disabled; empty if it is not
     is_fault: bool = False

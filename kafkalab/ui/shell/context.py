@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from pathlib import Path
@@ -9,18 +10,22 @@ from typing import Final
 
 from PySide6.QtCore import QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QMainWindow, QWidget
+from PySide6.QtWidgets import QMainWindow, QMenu, QWidget
 
+from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.jobs import Job, Jobs
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.bridge.undo import UndoStack
+from kafkalab.ui.itemmodels.palette import PaletteEntry
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.shell.appearance import Appearance
 from kafkalab.ui.shell.inspector import InspectorPanel
 from kafkalab.ui.shell.page_head import Diagnosis
-from kafkalab.ui.shell.questions import Questions
+from kafkalab.ui.shell.questions import Order, Questions
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.shortcuts import Shortcuts
 from kafkalab.ui.shell.stage import Build, Page, Stage, Tab
@@ -51,7 +56,8 @@ class WindowContext(QObject):
     frame_changed = Signal(object)
     """A ``ChangeSet`` for each frame."""
     painted = Signal(float)  # milliseconds
-    notice_chosen = Signal(object)  # NoticeAction
+    installed = Signal()
+    """All features are installed."""
     theme_changed = Signal(object)  # Theme
     closing = Signal()
     """The window closes: save settings, and stop clients."""
@@ -84,12 +90,21 @@ class WindowContext(QObject):
         """What features offer to each other, by name."""
         self.diagnoses: dict[LinkKind, Callable[[Link], Diagnosis | None]] = {}
         """What is wrong with a thing, by its kind. The sidebar marks the things that have a diagnosis."""
+        self.notice_handlers: dict[str, Callable[[Link], object]] = {"why": self.explanation_requested.emit}
+        """What the buttons of notices and diagnoses do, by ``NoticeAction.action``."""
+        self.submenus: defaultdict[str, list[Callable[[QMenu, Link], object]]] = defaultdict(list)
+        """Functions that add entries for a particular thing to a section of its context menu."""
+        self.palette_sources: list[Callable[[], Iterable[PaletteEntry]]] = []
+        self.read_order: Callable[[str], PaletteEntry | None] = lambda text: None
+        """The palette's entry for a complete order such as ``delay 1 2 100``."""
         self.drop_handlers: list[DropHandler] = []
         self._tab_of: dict[LinkKind, tuple[str, str]] = {}
         self._why_no_page: Callable[[str, str], str] = lambda view, tab: ""
         self.appearance.theme_changed.connect(self.theme_changed)
         self.undo.reported.connect(self.tell)
         self.undo.failed.connect(self.tell_failure)
+        gateway.started.connect(self.registry.refresh)
+        gateway.finished.connect(self._command_finished)
         self.jobs.failed.connect(self._tell_job_failure)
         self.closing.connect(self.jobs.close)
         self.saved.failed.connect(self._tell_error)
@@ -108,6 +123,25 @@ class WindowContext(QObject):
         if (link := self.selection.latest(*TOPIC_KINDS)) is not None and link.name in self.cluster.topics:
             return link.name
         return next((topic.name for topic in self.cluster.sorted_topics), "")
+
+    @property
+    def node(self) -> Node | None:
+        """The node for which the selection stands."""
+        return None if (link := self.selection.link) is None else self.node_of(link)
+
+    def node_of(self, link: Link) -> Node | None:
+        """The node for which a thing stands: of a replica its broker, of a partition or the quorum its leader."""
+        cluster = self.cluster
+        if link.kind is LinkKind.PARTITION and (partition := cluster.partition(link.name, link.partition)) is not None:
+            return cluster.nodes.get(partition.leader)
+        if link.kind is LinkKind.QUORUM:
+            return cluster.nodes.get(cluster.quorum.leader_id)
+        return cluster.nodes.get(link.node_id) if link.kind in (LinkKind.NODE, LinkKind.REPLICA) else None
+
+    @property
+    def bootstrap(self) -> str:
+        """The value for ``bootstrap.servers``; empty while no broker has an address."""
+        return ",".join(node.address for node in self.cluster.brokers if node.address)
 
     # --- adding to the window ------------------------------------------------------------------
 
@@ -156,7 +190,7 @@ class WindowContext(QObject):
         picture.selected.connect(self.selection.select)
         picture.activated.connect(self.show_link)
         picture.context_requested.connect(self.menu_requested)
-        picture.action_requested.connect(self.notice_chosen)
+        picture.action_requested.connect(self.take_notice_action)
 
     def add_inspector_button(self, kinds: Iterable[LinkKind], action: str, text: str = "") -> None:
         """Give the inspector a button for an action while one of these kinds of things is selected."""
@@ -209,6 +243,14 @@ class WindowContext(QObject):
         """What is wrong with a thing."""
         return self.diagnoses[link.kind](link) if link.kind in self.diagnoses and self.cluster.exists(link) else None
 
+    def order(self, asked: Call) -> None:
+        """Carry out a command, after its question if it has one."""
+        self.questions.carry_out(Order(asked, lambda: self.gateway.do(asked)))
+
+    def take_notice_action(self, action: NoticeAction) -> None:
+        """Carry out what a notice, a diagnosis or a picture offers."""
+        self.notice_handlers.get(action.action, self.show_link)(action.link)
+
     def show_context_menu(self, link: Link, position: QPoint) -> None:
         """Select a thing, and open the menu of its actions at a position on the screen."""
         self.menu_requested.emit(link, position)
@@ -224,6 +266,11 @@ class WindowContext(QObject):
     def tell_failure(self, result: CommandResult) -> None:
         """Show why a command failed, and what to do."""
         self.tell(str(result.failure), error=True)
+
+    def _command_finished(self, result: CommandResult) -> None:
+        if result.command.on_result is None and not result.ok:
+            self.tell_failure(result)
+        self.registry.refresh()
 
     def _tell_error(self, text: str) -> None:
         self.tell(text, error=True)

@@ -51,7 +51,7 @@ class DetailsTab(StageView):
         self._shown = Selection(self)
         self._shown.changed.connect(self._follow_link)
         self.facts = InspectorPanel(context.cluster, self._shown, context.registry, is_on_page=True)
-        self.facts.action_requested.connect(context.notice_chosen)
+        self.facts.action_requested.connect(context.take_notice_action)
         self.happened: TableModel[TimelineRow] = TableModel(COLUMNS, lambda row: row.number, lambda row: row.link, self)
         table = RowTable(self.happened, tr("Events"), role="panel", widths=(90, 310), edge=DOCK_PADDING)
         table.horizontalHeader().setStretchLastSection(True)

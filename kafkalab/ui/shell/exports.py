@@ -7,7 +7,6 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QAbstractItemModel, Qt
-from PySide6.QtWidgets import QDialog, QVBoxLayout
 
 from kafkalab.ui.itemmodels.export import TABLE_FILTERS, table_of, write_table
 from kafkalab.ui.itemmodels.facts import text_table
@@ -15,8 +14,8 @@ from kafkalab.ui.itemmodels.tables import SortedTable
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.facts import facts_of
-from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.actions import Action
+from kafkalab.ui.widgets.form import FormDialog
 from kafkalab.ui.widgets.row_table import RowTable
 from kafkalab.ui.widgets.saving import ExportCancelled, ask_path, with_progress, write_failure
 
@@ -28,9 +27,9 @@ class Exports:
         self._context = context
         self._stage = context.stage
         add = context.registry.add
-        add(Action("export.picture", tr("Export view as image…"), self._picture, menu="File", shortcut="Ctrl+E"))
-        add(Action("export.table", tr("Export view as table…"), self._table, menu="File", shortcut="Ctrl+Shift+E"))
-        add(Action("export.timeline", tr("Export timeline…"), partial(self._ask_for_table, "timeline", timeline), menu="File"))
+        add(Action("export.picture", tr("Export view as image…"), self._picture, menu="File", order=60, shortcut="Ctrl+E"))
+        add(Action("export.table", tr("Export view as table…"), self._table, menu="File", order=60, shortcut="Ctrl+Shift+E"))
+        add(Action("export.timeline", tr("Export timeline…"), partial(self._ask_for_table, "timeline", timeline), menu="File", order=60))
         add(
             Action(
                 "view.table",
@@ -72,15 +71,14 @@ class Exports:
 
     def _show_table(self) -> None:
         view = self._stage.page
-        dialog = QDialog(self._context.window)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.setWindowTitle(window_title(view.title))
+        dialog = FormDialog(self._context.window, view.title)
         dialog.resize(860, 480)
         table = RowTable(SortedTable(text_table(*table_of(facts_of(self._context, view.key)), dialog), dialog), view.title)
         table.sortByColumn(-1, Qt.SortOrder.AscendingOrder)
         table.setSortingEnabled(True)
         table.resizeColumnsToContents()
-        QVBoxLayout(dialog).addWidget(table)
+        dialog.body.addWidget(table)
+        table.setFocus()
         dialog.open()
 
     def _ask_for_table(self, name: str, model: QAbstractItemModel) -> None:

@@ -32,8 +32,12 @@ class Help(QObject):
         self._places = places
         context.help_requested.connect(self.show_manual)
         add = context.registry.add
-        add(Action("help.here", tr("Help on the selection"), lambda: self.show_manual(self.page_here()), menu="Help", shortcut="F1"))
-        add(Action("help.manual", tr("Manual"), lambda: self.show_manual("index.md"), menu="Help"))
+        add(
+            Action(
+                "help.here", tr("Help on the selection"), lambda: self.show_manual(self.page_here()), menu="Help", order=10, shortcut="F1"
+            )
+        )
+        add(Action("help.manual", tr("Manual"), lambda: self.show_manual("index.md"), menu="Help", order=10))
         add(
             Action(
                 "help.data",
@@ -52,7 +56,7 @@ class Help(QObject):
                 why_not=lambda: "" if places.log_file else tr("The log goes to the terminal from which KafkaLab was started."),
             )
         )
-        add(Action("help.about", tr("About KafkaLab"), self._show_about, menu="Help"))
+        add(Action("help.about", tr("About KafkaLab"), self._show_about, menu="Help", order=90))
 
     def page_here(self) -> str:
         """The manual's page on the thing that is selected on the map, or else on the current tab."""
@@ -64,17 +68,15 @@ class Help(QObject):
 
     def show_manual(self, page: str) -> None:
         """Open the manual beside the window."""
-        from kafkalab.ui.shell.dialogs.manual import ManualDialog, manual_dir
+        from kafkalab.ui.shell.manual import ManualDialog, manual_dir
 
         folder, window = manual_dir(), self._context.window
         if folder is None:
             self._context.tell(tr("This copy was installed without the manual."), error=True)
             return
         dialog = next((one for one in window.findChildren(ManualDialog) if one.isVisible()), None) or ManualDialog(window, folder)
-        dialog.show()
+        dialog.present()
         dialog.show_page(page)
-        dialog.raise_()
-        dialog.activateWindow()
 
     def _show_about(self) -> None:
         import platform

@@ -1,34 +1,24 @@
-"""The menu bar: where each registered action goes."""
+"""The menu bar. Each action says itself where it goes."""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Mapping
+from itertools import groupby
 from typing import Final
 
-from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu, QMenuBar
 
 from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.widgets.actions import Action, ActionRegistry
 
-MENUS: Final[Mapping[str, str]] = {
-    translatable("File"): "clusters.* | records.import records.export | … | export.* | app.quit",
-    translatable("Edit"): "edit.undo edit.redo | edit.copy … edit.find | edit.preferences",
-    translatable("View"): (
-        "go.cluster go.topic go.clients >Go | go.back go.forward go.palette | view.sidebar view.inspector view.timeline | … "
-        "| >Theme >Layout window.full"
-    ),
-    translatable("Cluster"): (
-        "topic.create clients.connect | programs.add_producer programs.add_consumer >Examples programs.stop_all | traffic.toggle "
-        "traffic.settings | broker.add quorum.add access.* | …"
-    ),
-    translatable("Faults"): "node.kill node.stop node.pause node.restart | … | clock.* disk.* node.power_loss | link.heal link.heal_all",
-    translatable("Help"): "help.here help.manual help.keys | … | help.about",
-}
-"""The order of each menu. ``|`` is a separator, ``>`` begins a submenu, and ``…`` stands for the other actions that ask for the menu."""
-_SUBMENUS: Final = {"Go": translatable("Go to"), "Theme": translatable("Theme"), "Examples": translatable("Example programs")}
-_NAMED: Final = frozenset(" ".join(MENUS.values()).split())
+MENUS: Final = (
+    translatable("File"),
+    translatable("Edit"),
+    translatable("View"),
+    translatable("Cluster"),
+    translatable("Faults"),
+    translatable("Help"),
+)
 
 
 class MenuBar(QMenuBar):
@@ -38,8 +28,9 @@ class MenuBar(QMenuBar):
         super().__init__()
         self._registry = registry
         self.by_title = {title: self.addMenu(tr(title)) for title in MENUS}
-        self._submenus = {"Layout": layouts} | {key: QMenu(tr(title), self) for key, title in _SUBMENUS.items()}
-        for menu in (*self.by_title.values(), *self._submenus.values()):
+        self._layouts = layouts
+        self._submenus: dict[str, QMenu] = {}
+        for menu in self.by_title.values():
             menu.setToolTipsVisible(True)
             menu.aboutToShow.connect(registry.refresh)
         registry.add(Action("go.menu", tr("Menu bar"), lambda: self.setActiveAction(self.actions()[0]), shortcut="F10"))
@@ -47,19 +38,22 @@ class MenuBar(QMenuBar):
         self._fill()
 
     def _fill(self) -> None:
-        at: defaultdict[str, list[QAction]] = defaultdict(list)
-        for action in self._registry:
-            names = (action.id, f"{action.id.rpartition('.')[0]}.*")
-            at[next((name for name in names if name in _NAMED), action.menu)].append(self._registry[action.id])
-        for key in _SUBMENUS:
-            self._submenus[key].clear()
-            self._submenus[key].addActions(at[key])
-        for title, menu in self.by_title.items():
+        for menu in (*self.by_title.values(), *self._submenus.values()):
             menu.clear()
-            for name in MENUS[title].split():
-                if name == "|":
+        ordered = sorted(self._registry, key=lambda one: one.order)
+        for title, menu in self.by_title.items():
+            for _, group in groupby((one for one in ordered if (one.bar or one.menu) == title), lambda one: one.order // 10):
+                if not menu.isEmpty():
                     menu.addSeparator()
-                elif name.startswith(">"):
-                    menu.addMenu(self._submenus[name[1:]])
-                else:
-                    menu.addActions(at[title if name == "…" else name])
+                for one in group:
+                    self._submenu(menu, one.submenu).addAction(self._registry[one.id])
+        self.by_title["View"].insertMenu(self._registry["window.full"], self._layouts)
+
+    def _submenu(self, menu: QMenu, title: str) -> QMenu:
+        if not title:
+            return menu
+        if title not in self._submenus:
+            self._submenus[title] = QMenu(caption(title), self, toolTipsVisible=True)
+        if self._submenus[title].isEmpty():
+            menu.addMenu(self._submenus[title])
+        return self._submenus[title]

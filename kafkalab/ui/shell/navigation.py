@@ -44,6 +44,8 @@ class Navigation:
                 "go.back",
                 tr("Back"),
                 selection.back,
+                menu="View",
+                order=20,
                 shortcut=keys.Back,
                 why_not=lambda: "" if selection.can_go_back else tr("There is no earlier selection."),
             )
@@ -53,16 +55,38 @@ class Navigation:
                 "go.forward",
                 tr("Forward"),
                 selection.forward,
+                menu="View",
+                order=20,
                 shortcut=keys.Forward,
                 why_not=lambda: "" if selection.can_go_forward else tr("There is no later selection."),
             )
         )
-        add(Action("go.health", tr("Cluster health"), lambda: context.show_link(context.cluster.health.link), menu="Go", shortcut="Ctrl+H"))
+        add(
+            Action(
+                "go.health",
+                tr("Cluster health"),
+                lambda: context.show_link(context.cluster.health.link),
+                menu="View",
+                order=11,
+                submenu=tr("Go to"),
+                shortcut="Ctrl+H",
+            )
+        )
         add(Action("go.next_tab", tr("Next tab of the page"), partial(self._step_tab, 1), shortcut="Ctrl+PgDown"))
         add(Action("go.previous_tab", tr("Previous tab of the page"), partial(self._step_tab, -1), shortcut="Ctrl+PgUp"))
         add(Action("go.next_pane", tr("Next pane"), partial(self._step_pane, 1), shortcut="F6"))
         add(Action("go.previous_pane", tr("Previous pane"), partial(self._step_pane, -1), shortcut="Shift+F6"))
-        add(Action("edit.find", tr("Find"), self._find, menu="Edit", shortcut=keys.Find, tip=tr("Goes to the filter of the current pane")))
+        add(
+            Action(
+                "edit.find",
+                tr("Find"),
+                self._find,
+                menu="Edit",
+                order=22,
+                shortcut=keys.Find,
+                tip=tr("Goes to the filter of the current pane"),
+            )
+        )
         for name, text, on in (
             ("node.show", tr("Show node"), []),
             ("topic.show", tr("Show topic"), list(TOPIC_KINDS)),
@@ -80,7 +104,8 @@ class Navigation:
             is_first = tab == next(iter(stage.tabs[key]))
             title = stage.pages[key].title if is_first else stage.tabs[key][tab].title
             go = partial(self._go_to_first, key) if is_first else partial(self._go, key, tab)
-            add(Action(name, title, go, menu="Go", shortcut=f"Ctrl+{number}", in_palette=False))
+            order, submenu = (10, "") if is_first else (12, tr("Go to"))
+            add(Action(name, title, go, menu="View", order=order, submenu=submenu, shortcut=f"Ctrl+{number}", in_palette=False))
         for key, page in stage.pages.items():
             for tab, shown in stage.tabs[key].items():
                 title = f"{page.title} ▸ {shown.title}" if len(stage.tabs[key]) > 1 else page.title

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeySequence
-from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QHBoxLayout, QKeySequenceEdit, QPushButton, QTabWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QFormLayout, QHBoxLayout, QKeySequenceEdit, QPushButton, QTabWidget, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import LANGUAGES, SYSTEM, tr
@@ -16,12 +15,7 @@ from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.style import CHOICES
 from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, label, set_role
-
-
-def _button(text: str) -> QPushButton:
-    button = QPushButton(text)
-    button.setAutoDefault(False)
-    return button
+from kafkalab.ui.widgets.form import FormDialog
 
 
 def _chooser(name: str, choices: Mapping[str, str], chosen: str) -> Chooser:
@@ -62,7 +56,9 @@ class ShortcutEditor(QWidget):
         self.keys.setAccessibleName(tr("New keys"))
         self.keys.keySequenceChanged.connect(self._check)
         self.list.activated.connect(lambda _: self.keys.setFocus())
-        self.assign, self.remove, self.default = _button(tr("Assign")), _button(tr("Remove")), _button(tr("Default"))
+        self.assign, self.remove, self.default = (
+            QPushButton(text, autoDefault=False) for text in (tr("Assign"), tr("Remove"), tr("Default"))
+        )
         self.assign.clicked.connect(lambda: self._assign(self.keys.keySequence()))
         self.remove.clicked.connect(lambda: self._assign(QKeySequence()))
         self.default.clicked.connect(self._propose_default)
@@ -116,32 +112,21 @@ class ShortcutEditor(QWidget):
             self.refresh()
 
 
-class PreferencesDialog(QDialog):
+class PreferencesDialog(FormDialog):
     """Two tabs: appearance and keys. *Restore defaults* acts on the current one."""
 
     def __init__(self, context: WindowContext) -> None:
-        super().__init__(context.window)
+        super().__init__(context.window, tr("Preferences"))
         self._context = context
-        self.setWindowTitle(tr("Preferences"))
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.resize(620, 460)
+        self.resize(650, 480)
         self.shortcuts = ShortcutEditor(context)
         self.tabs = QTabWidget()
         self.tabs.setAccessibleName(tr("Preferences"))
         self.tabs.addTab(self._appearance_page(), tr("Appearance"))
         self.tabs.addTab(self.shortcuts, tr("Keyboard shortcuts"))
-        self.restore, close = _button(tr("Restore defaults")), _button(tr("Close"))
-        self.restore.clicked.connect(self._restore_defaults)
-        close.clicked.connect(self.accept)
-        row = QHBoxLayout()
-        row.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, DOCK_PADDING)
-        row.addWidget(self.restore)
-        row.addStretch(1)
-        row.addWidget(close)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(self.tabs)
-        column.addLayout(row)
+        self.body.addWidget(self.tabs)
+        self.tabs.setFocus()
+        self.restore = self.add_button(tr("Restore defaults"), self._restore_defaults)
 
     def _appearance_page(self) -> QWidget:
         settings, appearance = self._context.settings, self._context.appearance

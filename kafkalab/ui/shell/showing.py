@@ -39,6 +39,7 @@ class Showing(QObject):
                 tr("Inspector"),
                 self._toggle_inspector,
                 menu="View",
+                order=31,
                 tip=tr("The facts of what is selected"),
                 checkable=True,
             )

@@ -9,6 +9,7 @@ from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QApplication
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.style import CHOICES
 from kafkalab.ui.widgets.actions import Action
@@ -19,19 +20,32 @@ def add_window_actions(context: WindowContext) -> None:
     """Register the actions."""
     add, window, keys = context.registry.add, context.window, QKeySequence.StandardKey
     # Windows has no standard keys for Quit and Preferences.
-    add(Action("app.quit", tr("Quit"), window.close, menu="File", shortcut="Ctrl+Q"))
-    add(Action("edit.preferences", tr("Preferences…"), partial(_show_preferences, context), menu="Edit", shortcut="Ctrl+,"))
-    add(Action("help.keys", tr("Keyboard shortcuts"), partial(_show_preferences, context, shortcuts=True), menu="Help"))
+    add(Action("app.quit", tr("Quit"), window.close, menu="File", order=90, shortcut="Ctrl+Q"))
+    add(Action("edit.preferences", tr("Preferences…"), partial(_show_preferences, context), menu="Edit", order=90, shortcut="Ctrl+,"))
+    add(Action("help.keys", tr("Keyboard shortcuts"), partial(_show_preferences, context, shortcuts=True), menu="Help", order=11))
     tip = tr("Copies the selected row, or the details of the selection")
-    add(Action("edit.copy", tr("Copy"), partial(_copy, context), menu="Edit", shortcut=keys.Copy, tip=tip, in_palette=False))
+    add(Action("edit.copy", tr("Copy"), partial(_copy, context), menu="Edit", order=20, shortcut=keys.Copy, tip=tip, in_palette=False))
     add(
         Action(
             "window.full",
             tr("Full screen"),
             lambda: window.setWindowState(window.windowState() ^ Qt.WindowState.WindowFullScreen),
             menu="View",
+            order=61,
             shortcut=keys.FullScreen,
             checkable=True,
+        )
+    )
+    add(
+        Action(
+            "bootstrap.copy",
+            tr("Copy bootstrap address"),
+            lambda: QGuiApplication.clipboard().setText(context.bootstrap),
+            menu="Edit",
+            order=21,
+            on=[LinkKind.CLUSTER],
+            shortcut="Ctrl+Shift+C",
+            why_not=lambda: "" if context.bootstrap else tr("The bootstrap address is not known yet."),
         )
     )
     _add_undo_actions(context)
@@ -50,6 +64,7 @@ def _add_undo_actions(context: WindowContext) -> None:
             tr("Undo"),
             stack.undo,
             menu="Edit",
+            order=10,
             shortcut=keys.Undo,
             label=lambda: tr("Undo: {change}").format(change=stack.undo_text) if stack.undo_text else tr("Undo"),
             why_not=lambda: why_not(stack.undo_text, tr("There is nothing to undo.")),
@@ -61,6 +76,7 @@ def _add_undo_actions(context: WindowContext) -> None:
             tr("Redo"),
             stack.redo,
             menu="Edit",
+            order=10,
             shortcut=keys.Redo,
             label=lambda: tr("Redo: {change}").format(change=stack.redo_text) if stack.redo_text else tr("Redo"),
             why_not=lambda: why_not(stack.redo_text, tr("There is nothing to redo.")),
@@ -88,7 +104,9 @@ def _add_appearance_actions(context: WindowContext) -> None:
                 f"theme.{choice}",
                 tr("Theme: {name}").format(name=tr(name)),
                 partial(appearance.choose_theme, choice),
-                menu="Theme",
+                menu="View",
+                order=60,
+                submenu=tr("Theme"),
                 checkable=True,
             )
         )

@@ -7,12 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import KW_ONLY, dataclass
+from typing import Final
 
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from kafkalab.ui.theme.plain_text import caption, visible_lines, without_mnemonic
+
+ORDER_OF_OTHERS: Final = 50
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +29,12 @@ class Action:
     _: KW_ONLY
     menu: str = ""
     """One of the menu bar, or else the section of context menus: Records, Topic, Group or Clients."""
+    bar: str = ""
+    """The menu of the bar that has it, if ``menu`` is a section of context menus."""
+    order: int = ORDER_OF_OTHERS
+    """Its place in the menu, from 10 to 99. A separator stands between different tens."""
+    submenu: str = ""
+    """The title of its submenu in the bar, which stands at the place of its first action."""
     on: Collection[str] = ()
     """The kinds of things, and the keys of the places, whose context menu and ⋯ offer it."""
     shortcut: str | QKeySequence.StandardKey | None = None
@@ -54,8 +63,11 @@ class ActionRegistry(QObject):
         self.restriction: Callable[[str], str] = lambda name: ""
         """Why the cluster does not allow the action of this id at all; empty if it does."""
 
-    def add(self, action: Action) -> QAction:
-        """Register an action."""
+    def add(self, *actions: Action) -> QAction:
+        """Register actions, and return the ``QAction`` of the last one."""
+        return [self._add(action) for action in actions][-1]
+
+    def _add(self, action: Action) -> QAction:
         assert action.id not in self._actions, f"the action {action.id} exists already"
         shown = QAction(caption(action.title), self._owner)
         shown.setObjectName(action.id)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Final
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Signal
 
 from kafkalab.records.formats import FormatChoice, FormatKind, automatic
 from kafkalab.ui.language import tr, translatable
@@ -115,8 +115,7 @@ class FormatChooser(Chooser):
                 if entry == ASK_FILE
                 else RegistryDialog(self.window(), self._store, self._choice, f"{self._topic}-{self._part}", self._for_writing)
             )
-            dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-            dialog.chosen.connect(self.choose)
+            dialog.succeeded.connect(self.choose)
             dialog.open()
         elif entry != self._choice.kind:
             self.choose(

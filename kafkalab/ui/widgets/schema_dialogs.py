@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QWidget
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress
 from kafkalab.records.formats.languages import kind_of_file
@@ -16,19 +16,17 @@ from kafkalab.records.formats.schema import Schema
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.widgets.basic import Chooser, completer
 from kafkalab.ui.widgets.file_field import FileField
+from kafkalab.ui.widgets.form import FormDialog, LatestCheck
 from kafkalab.ui.widgets.format_store import FormatStore
-from kafkalab.ui.widgets.work_dialog import LatestCheck, WorkDialog
 
 _Loaded = tuple[FormatChoice, Schema, str]
 
 
-class _SchemaDialog(WorkDialog):
-    """Shows an example of the schema. Only a choice that has been loaded can be taken."""
-
-    chosen = Signal(object)  # FormatChoice
+class _SchemaDialog(FormDialog):
+    """Shows an example of the schema. Results in a ``FormatChoice``, which must have been loaded."""
 
     def __init__(self, parent: QWidget, store: FormatStore, title: str, message: str) -> None:
-        super().__init__(parent, title, tr("Use", "a schema"))
+        super().__init__(parent, title, tr("Use", "a schema"), width=560)
         self._check = LatestCheck(self, store.jobs, self._load)
         self._choice: FormatChoice | None = None
         self.message = Chooser(tr("Message type"))
@@ -44,8 +42,7 @@ class _SchemaDialog(WorkDialog):
 
     def submit(self) -> None:
         if self._choice is not None:
-            self.chosen.emit(self._choice)
-            self.accept()
+            self.succeed(self._choice)
 
     def _load(self) -> None:
         raise NotImplementedError
@@ -80,10 +77,7 @@ class SchemaFileDialog(_SchemaDialog):
         self.file.edit.setText(choice.schema_file)
         self.file.edit.textChanged.connect(self._edited)
         self.form.insertRow(0, tr("File"), self.file)
-        again = QPushButton(tr("Read again"), autoDefault=False)
-        again.clicked.connect(self._edited)
-        self.foot.insertWidget(0, again)
-        self.file.setFocus()
+        self.add_button(tr("Read again"), self._edited)
         self._load()
 
     def _load(self) -> None:
@@ -122,13 +116,9 @@ class RegistryDialog(_SchemaDialog):
         for row, (title, field) in enumerate(rows):
             self.form.insertRow(row, title, field)
             field.textChanged.connect(self._edited if field is self.subject else self._disconnect)
-        self.connect_button = QPushButton(tr("Connect"))
-        self.connect_button.clicked.connect(self._connect)
-        self.forget_button = QPushButton(tr("Forget registry"), autoDefault=False)
-        self.forget_button.clicked.connect(self._forget)
+        self.connect_button = self.add_button(tr("Connect"), self._connect)
+        self.forget_button = self.add_button(tr("Forget registry"), self._forget)
         self.forget_button.setEnabled(bool(known.url))
-        self.foot.insertWidget(0, self.connect_button)
-        self.foot.insertWidget(1, self.forget_button)
         self.url.setFocus()
         self._disconnect()
         if known.url:

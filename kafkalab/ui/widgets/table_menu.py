@@ -7,15 +7,15 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QModelIndex, Qt
+from PySide6.QtCore import QModelIndex
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QDialog, QFormLayout, QLineEdit, QMenu, QTableView
+from PySide6.QtWidgets import QLineEdit, QMenu, QTableView
 
 from kafkalab.ui.itemmodels.export import TABLE_FILTERS, Format, Rows, as_csv, as_json, as_markdown, as_text, plain, table_of, write_table
 from kafkalab.ui.itemmodels.row_filter import column_name, term_for
 from kafkalab.ui.language import tr
-from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.basic import label, warning_box
+from kafkalab.ui.widgets.form import FormDialog
 from kafkalab.ui.widgets.saving import ExportCancelled, ask_path, with_progress, write_failure
 
 
@@ -67,11 +67,7 @@ def _export(table: QTableView, path: Path) -> None:
 
 def _open_row(table: QTableView, headers: list[str], rows: Rows) -> None:
     """Show a row as it is now, so that it can be compared with another one, or with itself later."""
-    dialog = QDialog(table.window())
-    dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-    dialog.setWindowTitle(window_title(f"{table.accessibleName()}: {rows[0][0]}"))
-    dialog.setMinimumWidth(360)
-    form = QFormLayout(dialog)
+    dialog = FormDialog(table.window(), f"{table.accessibleName()}: {rows[0][0]}", width=360)
     for header, text in zip(headers, rows[0], strict=True):
-        form.addRow(label(header, "muted"), label(text, "mono", selectable=True, wrap=True))
+        dialog.form.addRow(label(header, "muted"), label(text, "mono", selectable=True, wrap=True))
     dialog.show()

@@ -147,7 +147,7 @@ def test_the_copied_program_writes_where_the_chosen_one_does(
     live.trigger("clients.copy_as")
     dialog = live.window.findChild(SnippetDialog)
     assert dialog.topic.text() == "plain"
-    dialog.copy_button.click()
+    dialog.submit_button.click()
     (tmp_path / "copied.py").write_text(QGuiApplication.clipboard().text(), encoding="utf-8")
     runpy.run_path(str(tmp_path / "copied.py"))["producer"].close()
     assert capsys.readouterr().out.startswith("written to partition")

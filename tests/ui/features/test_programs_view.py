@@ -41,15 +41,15 @@ def dialog_of(live: LiveWindow, action: str, typed: dict[str, str]) -> ProgramDi
 
 def test_a_producer_is_added_crashed_changed_and_removed(live: LiveWindow) -> None:
     dialog = dialog_of(live, "programs.add_producer", {"topic": "fresh", "linger.ms": "long", "queue.buffering.max.kbytes": "1"})
-    assert dialog.problem.text().startswith("✕ linger.ms: Enter a whole number") and not dialog.start_button.isEnabled()
+    assert dialog.status.text().startswith("✕ linger.ms: Enter a whole number") and not dialog.submit_button.isEnabled()
     dialog.fields["linger.ms"].setText("100 000")
-    assert dialog.problem.text() == "The topic will be created with 3 partitions."
-    dialog.start_button.click()
+    assert dialog.status.text() == "The topic will be created with 3 partitions."
+    dialog.submit_button.click()
     view, programs = live.context.content(CLIENTS, "programs"), live.context.services["programs"]
     live.wait(lambda: states(live) == ["▲ buffer full"] and "Records in the buffer: 10," in view.gauges.accessibleDescription())
     live.trigger("programs.crash")
     live.wait(lambda: "10 records were in the buffer" in view.note.text())
-    dialog_of(live, "programs.edit", {"linger.ms": "0", "partition": "2"}).start_button.click()
+    dialog_of(live, "programs.edit", {"linger.ms": "0", "partition": "2"}).submit_button.click()
     live.wait(lambda: "(A, B" in view.lanes.accessibleDescription())
     assert view.lanes.accessibleDescription().startswith("fresh-0: 0; fresh-1: 0; fresh-2: ")
     live.lab.alter_topic("fresh", {"max.message.bytes": 100})
@@ -84,5 +84,5 @@ def test_no_program_starts_while_the_window_closes(live: LiveWindow) -> None:
     dialog = dialog_of(live, "programs.add_producer", {"topic": "late"})
     programs = live.context.services["programs"]
     live.window.leave()
-    dialog.start_button.click()
+    dialog.submit_button.click()
     assert [programs.state_of(one) for one in programs.all] == [ProgramState.STOPPED]

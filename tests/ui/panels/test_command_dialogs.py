@@ -2,17 +2,36 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from pathlib import Path
+
 import pytest
+from PySide6.QtCore import QSettings
+from PySide6.QtWidgets import QMainWindow
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.bridge.calls import COMMANDS, Call, call, link_of, party
+from kafkalab.ui.bridge.calls import COMMANDS, Call, call, party
+from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.bridge.settings import WindowSettings
+from kafkalab.ui.features.faults.dialogs import JumpClockDialog, LinkFaultDialog
+from kafkalab.ui.features.orders.dialog import AnyCommandDialog
+from kafkalab.ui.features.topics.move_dialogs import ReassignDialog
+from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.faults import CLIENTS
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.shell.dialogs.any_command import AnyCommandDialog
-from kafkalab.ui.shell.dialogs.command_dialogs import ALL_OTHERS, CommandDialog, JumpClockDialog, LinkFaultDialog, ReassignDialog
+from kafkalab.ui.shell.context import WindowContext
 from tests.ui.window.fakes import NotingHost
 
-PARTIES = [(101, "controller 101"), (1, "broker 1"), (2, "broker 2")]
+
+@pytest.fixture
+def context(qtbot: QtBot, model: ClusterModel, healthy: object, tmp_path: Path) -> Iterator[WindowContext]:
+    """The context of a window without features."""
+    window, gateway = QMainWindow(), CommandGateway(NotingHost())
+    qtbot.addWidget(window)
+    made = WindowContext(window, model, gateway, WindowSettings(QSettings(str(tmp_path / "window.ini"), QSettings.Format.IniFormat)))
+    window.setCentralWidget(made.stage)
+    yield made
+    gateway.close()
 
 
 def name_of(node_id: int) -> str:
@@ -96,51 +115,47 @@ def test_the_python_on_show_is_valid_for_the_lab() -> None:
         assert host.asked[0] == host.asked[1]
 
 
-def test_isolate_offers_all_other_ends(qtbot: QtBot) -> None:
-    dialog = LinkFaultDialog(None, "isolate", PARTIES, 2)
-    qtbot.addWidget(dialog)
-    assert (dialog.a, dialog.b) == (2, ALL_OTHERS)
+def test_isolate_offers_all_other_ends(context: WindowContext) -> None:
+    dialog = LinkFaultDialog(context, "isolate", 2)
+    assert (dialog.first.currentData(), dialog.second.currentText()) == (2, "all other nodes")
     assert dialog.python() == "lab.isolate(2)"
-    dialog.set_values(b=CLIENTS)
+    dialog.second.setCurrentText("clients")
     assert dialog.python() == "lab.isolate(2, 'clients')"
     # Clients are not isolated from one another, nor a node from itself.
-    dialog.set_values(a=CLIENTS)
-    assert dialog.a == CLIENTS and dialog.b in (101, 1, 2)
+    dialog.first.setCurrentText("clients")
+    assert dialog.first.currentData() == CLIENTS and dialog.second.currentData() in context.cluster.nodes
 
 
-def test_figures_have_defaults_and_limits(qtbot: QtBot) -> None:
-    delay = LinkFaultDialog(None, "delay", PARTIES, 1, 2)
-    lose = LinkFaultDialog(None, "lose", PARTIES, 1, 2)
-    slow = LinkFaultDialog(None, "slow", PARTIES, 1, 2)
-    for dialog in (delay, lose, slow):
-        qtbot.addWidget(dialog)
+def test_figures_have_defaults_and_limits(context: WindowContext) -> None:
+    delay = LinkFaultDialog(context, "delay", 1, 2)
+    lose = LinkFaultDialog(context, "lose", 1, 2)
+    slow = LinkFaultDialog(context, "slow", 1, 2)
     assert delay.python() == "lab.delay(1, 2, 100)"
-    delay.set_values(ms=-5, jitter=10, one_way=True)
+    delay.figures[0].setValue(-5)
+    delay.figures[1].setValue(10)
+    delay.one_way.setChecked(True)
     assert delay.python() == "lab.delay(1, 2, 1, 10, one_way=True)"
     assert lose.python() == "lab.lose(1, 2, 0.1)"
-    lose.set_values(percent=400)
+    lose.figures[0].setValue(400)
     assert lose.python() == "lab.lose(1, 2, 1)"
     assert slow.python() == "lab.slow(1, 2, 10000)"
 
 
-def test_a_dialog_stays_open_until_the_cluster_answers(qtbot: QtBot) -> None:
-    dialog = LinkFaultDialog(None, "cut", PARTIES, 1, 2)
-    qtbot.addWidget(dialog)
-    asked: list[Call] = []
-    dialog.submitted.connect(asked.append)
+def test_a_dialog_stays_open_until_the_cluster_answers(context: WindowContext) -> None:
+    dialog = LinkFaultDialog(context, "cut", 1, 2)
     dialog.submit()
     dialog.submit()
-    assert [link_of(one) for one in asked] == [Link.between(1, 2)], "once, however often it is clicked"
+    assert [one.link for one in context.gateway.under_way] == [Link.between(1, 2)], "once, however often it is clicked"
     dialog.refused("There is no node 2")
     dialog.submit()
-    assert len(asked) == 2
+    assert len(context.gateway.under_way) == 2
 
 
-def test_the_default_corrects_a_wrong_clock(qtbot: QtBot) -> None:
-    dialog = JumpClockDialog(None, 1, "broker 1", 30.0)
-    qtbot.addWidget(dialog)
+def test_the_default_corrects_a_wrong_clock(context: WindowContext) -> None:
+    context.cluster.nodes[1].clock_offset_s = 30.0
+    dialog = JumpClockDialog(context, context.cluster.nodes[1])
     assert dialog.python() == "lab.jump_clock(1, -30)"
-    dialog.set_seconds(0)
+    dialog.seconds.setValue(0)
     assert dialog.fault() == "Enter a number other than 0." and not dialog.python()
 
 
@@ -156,35 +171,33 @@ def test_the_default_corrects_a_wrong_clock(qtbot: QtBot) -> None:
         ("2, 3", ""),
     ],
 )
-def test_replicas_are_checked_while_the_user_types(qtbot: QtBot, text: str, fault: str) -> None:
-    dialog: CommandDialog = ReassignDialog(None, "orders", 0, (1, 2), {1, 2, 3})
-    qtbot.addWidget(dialog)
-    assert isinstance(dialog, ReassignDialog)
-    dialog.set_replicas(text)
+def test_replicas_are_checked_while_the_user_types(context: WindowContext, text: str, fault: str) -> None:
+    partition = context.cluster.topics["orders"].partitions[0]
+    partition.replica_ids = (1, 2)
+    dialog = ReassignDialog(context, partition)
+    dialog.replicas.setText(text)
     assert dialog.fault() == fault
     assert dialog.python() == ("" if fault else "lab.reassign('orders', 0, [2, 3])")
 
 
-def test_a_command_without_a_dialog_of_its_own_asks_for_its_arguments(qtbot: QtBot) -> None:
-    dialog = AnyCommandDialog(None, COMMANDS["alter_topic"], PARTIES, {"name": "orders"})
-    qtbot.addWidget(dialog)
+def test_a_command_without_a_dialog_of_its_own_asks_for_its_arguments(context: WindowContext) -> None:
+    dialog = AnyCommandDialog(context, COMMANDS["alter_topic"], {"name": "orders"})
     assert dialog.form.labelForField(dialog.focusWidget()).text() == "Config"
     assert dialog.fault() == "The config is missing." and not dialog.python()
     dialog.set_value("config", "retention.ms=60000\ncleanup.policy=")
-    assert dialog.asked().values["config"] == {"retention.ms": "60000", "cleanup.policy": None}
+    assert dialog.read().values["config"] == {"retention.ms": "60000", "cleanup.policy": None}
     dialog.set_value("config", "retention.ms")
     assert "key=value" in dialog.fault()
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_every_command_can_be_asked_for_in_a_dialog(qtbot: QtBot, name: str) -> None:
+def test_every_command_can_be_asked_for_in_a_dialog(context: WindowContext, name: str) -> None:
     values = {"node_id": 2, "a": 1, "b": 2, "seconds": 5, "ms": 5, "probability": 0.5, "bytes_per_second": 9}
     values |= {"name": "orders", "topic": "orders", "partition": 1, "replicas": "2,1", "config": "retention.ms=1"}
     values |= {"total": 4, "before": "0=5", "plan": "orders-0=2,1", "group": "billing", "offsets": "orders-0=5"}
     values |= {"principal": "User:alice", "operation": "Read", "resource_type": "Topic"}
-    dialog = AnyCommandDialog(None, COMMANDS[name], PARTIES, values)
-    qtbot.addWidget(dialog)
+    dialog = AnyCommandDialog(context, COMMANDS[name], values)
     assert dialog.fault() == ""
     host = NotingHost()
-    dialog.asked().carry_out(host)
+    dialog.read().carry_out(host)
     assert host.asked[0][0] == name

@@ -9,7 +9,7 @@ from PySide6.QtCore import QUrl
 from PySide6.QtGui import QColor, QImage
 from pytestqt.qtbot import QtBot
 
-from kafkalab.ui.shell.dialogs.manual import ManualDialog, manual_dir
+from kafkalab.ui.shell.manual import ManualDialog, manual_dir
 
 
 def test_pages_open_and_lead_back(qtbot: QtBot) -> None:
@@ -43,7 +43,7 @@ def test_other_addresses_open_elsewhere(qtbot: QtBot, monkeypatch: pytest.Monkey
     folder = manual_dir()
     assert folder is not None
     opened: list[str] = []
-    monkeypatch.setattr("kafkalab.ui.shell.dialogs.manual.QDesktopServices.openUrl", lambda url: opened.append(url.toString()))
+    monkeypatch.setattr("kafkalab.ui.shell.manual.QDesktopServices.openUrl", lambda url: opened.append(url.toString()))
     dialog = ManualDialog(None, folder)
     qtbot.addWidget(dialog)
     dialog.follow(QUrl("https://kafka.apache.org/"))

@@ -21,6 +21,7 @@ from kafkalab.ui.features.groups.heading import group_line
 from kafkalab.ui.features.groups.members_tab import GroupsView, rebalances
 from kafkalab.ui.features.topics.log_tab import TopicView
 from kafkalab.ui.features.topics.replica_bars import FIGURES_HEIGHT, _row_height, round_up, tail_span
+from kafkalab.ui.features.traffic.controls import RATE_MAX, TrafficControls, rate_of, step_of
 from kafkalab.ui.features.transactions.view import TransactionsView
 from kafkalab.ui.itemmodels.export import as_csv, as_json, table_of, write_table
 from kafkalab.ui.itemmodels.facts import band_table, group_table, replica_table
@@ -36,7 +37,6 @@ from kafkalab.ui.widgets.basic import ElidedLabel
 from kafkalab.ui.widgets.pictures import write_picture
 from kafkalab.ui.widgets.row_table import RowTable
 from kafkalab.ui.widgets.state_diagram import StateDiagram, in_order, spaced
-from kafkalab.ui.widgets.traffic import RATE_MAX, TrafficControls, rate_of, step_of
 from tests.support.window.telemetry_samples import SampleCluster
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")

@@ -18,6 +18,7 @@ from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.engine.cluster.errors import HostError, PortInUse
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.log.files.clean_shutdown import CLEAN_SHUTDOWN_FILE
+from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.model.states import HealthLevel, NodeState
 
@@ -95,11 +96,11 @@ def test_a_run_over_a_real_cluster(qtbot: QtBot, tmp_path: Path) -> None:
             is_at_work = group is not None and group.state == "Stable" and model.produce_rate > 0
             if "kill" not in seen and is_at_work and model.health.level is HealthLevel.HEALTHY:
                 seen["kill"] = "asked"
-                window.commands.act("kill", 2)
+                window.gateway.do(call("kill", 2))
             elif seen.get("kill") == "done" and model.nodes[2].state is NodeState.KILLED and "restart" not in seen:
                 seen["notice"] = model.notice.text if model.notice is not None else ""
                 seen["restart"] = "asked"
-                window.commands.act("restart", 2)
+                window.gateway.do(call("restart", 2))
             elif seen.get("restart") == "done" and model.health.level is HealthLevel.HEALTHY and "left" not in seen:
                 seen["timeline"] = [row.headline for row in model.timeline]
                 seen["bootstrap"] = window.top_bar.bootstrap.address()

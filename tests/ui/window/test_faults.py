@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 from PySide6.QtCore import QCoreApplication, QEvent, QSettings
@@ -15,6 +16,8 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.bridge.calls import COMMANDS
 from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.features.faults.dialogs import DiskDialog, LinkFaultDialog, NodeDialog
+from kafkalab.ui.features.orders.dialog import AnyCommandDialog
 from kafkalab.ui.itemmodels.roles import RemarkRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
@@ -22,8 +25,8 @@ from kafkalab.ui.model.faults import CLIENTS
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
-from kafkalab.ui.shell.dialogs.any_command import AnyCommandDialog
-from kafkalab.ui.shell.dialogs.command_dialogs import DiskDialog, LinkFaultDialog
+from kafkalab.ui.shell.palette_entries import palette_entries
+from kafkalab.ui.widgets.form import FormDialog
 from tests.support.window import telemetry_samples as samples
 from tests.ui.window.fakes import NotingHost, NotingTraffic
 
@@ -64,6 +67,11 @@ def _done(qtbot: QtBot, window: MainWindow, act: Callable[[], object]) -> None:
         act()
 
 
+def _dialog(window: MainWindow) -> Any:
+    (dialog,) = [one for one in window.findChildren(FormDialog) if one.isVisible()]
+    return dialog
+
+
 def _actions(menu: QMenu) -> dict[str, QAction]:
     return {action.text(): action for action in menu.actions() if action.text()}
 
@@ -98,19 +106,32 @@ def test_every_link_fault_is_an_action_with_its_python(window: MainWindow) -> No
 def test_figures_are_entered_in_a_dialog(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
     window.selection.select(Link.between(1, 2))
     window.registry["link.delay"].trigger()
-    dialog = window.commands.faults.dialog
-    assert isinstance(dialog, LinkFaultDialog) and (dialog.a, dialog.b) == (1, 2)
-    dialog.set_values(ms=250, one_way=True)
+    dialog = _dialog(window)
+    assert isinstance(dialog, LinkFaultDialog) and (dialog.first.currentData(), dialog.second.currentData()) == (1, 2)
+    dialog.figures[0].setValue(250)
+    dialog.one_way.setChecked(True)
     _done(qtbot, window, dialog.submit)
     assert host.asked == [("delay", 1, 2, 250.0, 0.0, True)]
-    qtbot.waitUntil(lambda: not dialog.isVisible())
+    qtbot.waitUntil(lambda: not any(one.isVisible() for one in window.findChildren(FormDialog)))
+
+
+def test_a_fault_asks_for_its_node_when_none_is_selected(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
+    window.registry["node.kill"].trigger()
+    question = _dialog(window)
+    assert isinstance(question, NodeDialog) and question.windowTitle() == "Kill a node" and not window.gateway.under_way
+    question.node.setCurrentText("broker 3")
+    _done(qtbot, window, question.submit)
+    assert host.asked == [("kill", 3)] and window.selection.link == Link.node(3)
+    window.selection.select(Link.cluster())
+    window.registry["link.isolate"].trigger()
+    _dialog(window).submit()
+    assert _dialog(window).python() == "lab.isolate(1)"
 
 
 def test_a_refusal_stays_in_the_dialog(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
     window.selection.select(Link.node(1))
     window.registry["clock.jump"].trigger()
-    dialog = window.commands.faults.dialog
-    assert dialog is not None
+    dialog = _dialog(window)
     host.refuses = "There is no node 1."
     _done(qtbot, window, dialog.submit)
     assert dialog.isVisible() and not window.stage.banner.text()
@@ -135,7 +156,7 @@ def test_heal_is_enabled_only_for_faulty_links(
     _done(qtbot, window, heal.click)
     _done(qtbot, window, window.registry["link.heal"].trigger)
     _done(qtbot, window, window.registry["link.heal_all"].trigger)
-    _done(qtbot, window, lambda: window.commands.take_notice_action(NoticeAction("Heal all links", "heal", Link.cluster())))
+    _done(qtbot, window, lambda: window.context.take_notice_action(NoticeAction("Heal all links", "heal", Link.cluster())))
     assert host.asked == [("heal", 2, 3), ("heal", 2, None), ("heal", None, None), ("heal", None, None)]
     assert window.sidebar.model.index_of(Link.node(2)).data(RemarkRole) == "2 cuts"
 
@@ -157,7 +178,7 @@ def test_a_link_has_facts_of_its_own(window: MainWindow, cluster: samples.Sample
 
 
 def test_a_node_is_isolated_from_all_of_a_kind_at_once(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
-    entries = {entry.title: entry for entry in window.commands.faults.palette_entries()}
+    entries = {entry.title: entry for entry in palette_entries(window.context)}
     _done(qtbot, window, entries["Isolate broker 2 from the other brokers"].run)
     _done(qtbot, window, entries["Isolate broker 2 from the controllers"].run)
     assert host.asked == [("isolate", 2, one) for one in (1, 3, 101, 102, 103)]
@@ -166,7 +187,7 @@ def test_a_node_is_isolated_from_all_of_a_kind_at_once(qtbot: QtBot, window: Mai
 
 
 def test_the_palette_isolates_by_name(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
-    entries = {entry.title: entry for entry in window.commands.palette_entries()}
+    entries = {entry.title: entry for entry in palette_entries(window.context)}
     assert entries["Isolate broker 1 from clients"].kind == "lab.isolate(1, 'clients')"
     _done(qtbot, window, entries["Isolate broker 1 from controller 102"].run)
     assert host.asked == [("isolate", 1, 102)]
@@ -177,13 +198,14 @@ def test_disks_break_and_power_fails_from_the_window(qtbot: QtBot, window: MainW
     window.registry.refresh()
     assert window.registry["disk.break"].text() == "Break the disk of broker 2…"
     window.registry["disk.break"].trigger()
-    dialog = window.commands.faults.dialog
+    dialog = _dialog(window)
     assert isinstance(dialog, DiskDialog) and dialog.python() == "lab.fill_disk(2)"
-    dialog.set_values("read_only", 2)
+    dialog.kind.setCurrentIndex(dialog.kind.findData("broken"))
+    assert dialog.python() == "lab.break_disk(2)" and dialog.read().text(window.cluster.node_name) == "Break the disk of broker 2"
+    dialog.kind.setCurrentIndex(dialog.kind.findData("read_only"))
+    dialog.directory.setCurrentText("2")
     assert dialog.python() == "lab.break_disk(2, 2, kind='read_only')"
     _done(qtbot, window, dialog.submit)
-    dialog.set_values("broken")
-    assert dialog.python() == "lab.break_disk(2)" and dialog.asked().text(window.cluster.node_name) == "Break the disk of broker 2"
     _done(qtbot, window, window.registry["disk.heal"].trigger)
     _done(qtbot, window, window.registry["node.power_loss"].trigger)
     assert host.asked == [("break_disk", 2, 2, "read_only"), ("heal_disk", 2), ("power_loss", 2, 0)]
@@ -200,9 +222,8 @@ def test_leaders_are_elected_and_replicas_moved(
     assert "already leads" in window.registry["partition.elect"].toolTip()
     assert "Unclean elections are for" in window.registry["partition.elect_unclean"].toolTip()
     window.registry["partition.reassign"].trigger()
-    dialog = window.commands.faults.dialog
-    assert dialog is not None
-    dialog.set_replicas("2, 3")  # type: ignore[attr-defined]
+    dialog = _dialog(window)
+    dialog.replicas.setText("2, 3")
     _done(qtbot, window, dialog.submit)
     cluster.reassign("orders", 0, (), (1,))
     window.apply(cluster.feed(model))
@@ -265,7 +286,7 @@ def _menus_for(window: MainWindow, command: str) -> list[QAction]:
 def test_settings_of_the_selected_topic_are_changed(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
     window.selection.select(Link.topic("orders"))
     window.registry["command.alter_topic"].trigger()
-    dialog = window.commands.faults.dialog
+    dialog = _dialog(window)
     assert isinstance(dialog, AnyCommandDialog)
     dialog.set_value("config", "segment.ms=60000")
     _done(qtbot, window, dialog.submit)
@@ -273,7 +294,7 @@ def test_settings_of_the_selected_topic_are_changed(qtbot: QtBot, window: MainWi
 
 
 def test_a_typed_order_that_deletes_records_asks_first(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
-    entry = window.commands.faults.typed_entry("empty-topic unseen")
+    entry = window.context.read_order("empty-topic unseen")
     assert entry is not None
     entry.run()
     (dialog,) = window.findChildren(ConfirmDialog)

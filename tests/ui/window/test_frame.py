@@ -13,12 +13,14 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu
 from pytestqt.qtbot import QtBot
 
+from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.topics.log_tab import TopicView
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.appearance import use_saved_scale
-from kafkalab.ui.shell.dialogs.manual import ManualDialog
 from kafkalab.ui.shell.docks import INSPECTOR, SIDEBAR, TIMELINE
+from kafkalab.ui.shell.manual import ManualDialog
+from kafkalab.ui.shell.palette_entries import palette_entries
 from kafkalab.ui.shell.preferences import PreferencesDialog
 from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC
 from kafkalab.ui.theme.tokens import CONTRAST_DARK
@@ -43,7 +45,7 @@ def test_a_tab_is_built_when_it_is_shown_unless_it_is_withheld(window: MainWindo
     context.restrict(pages=lambda view, tab: "Not here." if tab == "more" else "", actions=lambda name: "Not now.")
     context.show_page(CLUSTER, "more")
     assert [one.accessibleName() for one in page.findChildren(EmptyState)] == ["Not here."] and not page.built
-    assert {entry.reason for entry in window.commands.palette_entries() if entry.title.startswith(("Kill", "Isolate"))} == {"Not now."}
+    assert {entry.reason for entry in palette_entries(window.context) if entry.title.startswith(("Kill", "Isolate"))} == {"Not now."}
     context.restrict(pages=lambda view, tab: "", actions=lambda name: "")
     assert page.content().isVisible() and window.registry["help.about"].isEnabled()
 
@@ -159,7 +161,7 @@ def test_the_strip_cancels_background_work(window: MainWindow) -> None:
 
 def test_a_kill_is_undone_by_a_restart_and_a_restart_by_a_kill(qtbot: QtBot, window: MainWindow, host: NotingHost) -> None:
     undo = window.registry["edit.undo"].trigger
-    for step in (lambda: window.commands.act("kill", 1), lambda: window.commands.act("restart", 2), undo, undo):
+    for step in (lambda: window.gateway.do(call("kill", 1)), lambda: window.gateway.do(call("restart", 2)), undo, undo):
         step()
         qtbot.waitUntil(lambda: not window.gateway.under_way, timeout=60_000)
     assert host.asked == [("kill", 1), ("restart", 2), ("kill", 2), ("restart", 1)]

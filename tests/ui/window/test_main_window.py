@@ -16,7 +16,9 @@ from pytestqt.qtbot import QtBot
 from kafkalab import __version__
 from kafkalab.engine.telemetry.levels import ConnectionKey, SegmentFacts, SegmentsKey, SegmentsLevel
 from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.features.clients.connect_dialog import ConnectDialog
 from kafkalab.ui.features.topics.topic_dialogs import CreateTopicDialog
+from kafkalab.ui.features.traffic.controls import TrafficControls
 from kafkalab.ui.itemmodels.export import write_table
 from kafkalab.ui.itemmodels.palette import ReasonRole
 from kafkalab.ui.main_window import MainWindow
@@ -24,7 +26,6 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
-from kafkalab.ui.shell.dialogs.connect import ConnectDialog
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, NODE, TOPIC, TOPICS
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.theme.tokens import DARK, LIGHT
@@ -116,7 +117,7 @@ def test_all_clients_are_shown_whatever_was_filtered_before(window: MainWindow, 
     window.context.content(CLIENTS).findChild(QLineEdit).setText("nothing has this name")
     assert window.facts_of(CLIENTS).rowCount() == 0
     window.stage.show_page(CLIENTS, "connections")
-    window.commands.take_notice_action(NoticeAction("and 36 more clients", "clients", Link.cluster()))
+    window.context.take_notice_action(NoticeAction("and 36 more clients", "clients", Link.cluster()))
     assert window.stage.current == CLIENTS
     ids = {window.facts_of(CLIENTS).index(row, 0).data() for row in range(window.facts_of(CLIENTS).rowCount())}
     assert len(ids) == model.client_count == 4
@@ -173,8 +174,8 @@ def test_an_empty_cluster_shows_empty_panels_and_no_errors(qtbot: QtBot, make_wi
         window.stage.show_page(*name)
         QApplication.processEvents()
     assert window.top_bar.pill.text() == "Starting"
-    assert not window.registry["node.kill"].isEnabled()
-    assert "Select" in window.registry["node.kill"].toolTip()
+    assert window.registry["node.kill"].text() == "Kill a node…"
+    assert not window.registry["link.heal"].isEnabled() and "Select" in window.registry["link.heal"].toolTip()
 
 
 def test_it_follows_the_cluster(qtbot: QtBot, window: MainWindow, model: ClusterModel, cluster: samples.SampleCluster) -> None:
@@ -303,8 +304,8 @@ def test_context_menus_offer_the_same_actions(window: MainWindow) -> None:
         "disk.heal",
         "node.power_loss",
         "link.heal",
-        "quorum.add",
         "broker.add",
+        "quorum.add",
         "quorum.remove",
         "broker.remove",
     ]
@@ -346,7 +347,7 @@ def test_a_topic_is_created_through_the_dialog(qtbot: QtBot, window: MainWindow,
         dialog.submit()
     dialog.configs.setPlainText("retention.ms=60000")
     closed = []
-    dialog.accepted.connect(lambda: closed.append(window.selection.link))
+    dialog.succeeded.connect(lambda _: closed.append(window.selection.link))
     _asked(qtbot, gateway, lambda: (dialog.submit(), dialog.submit()))
     assert not gateway.under_way
     assert host.asked == [("create_topic", "fresh", 4, 2, {"retention.ms": "60000"})]
@@ -397,7 +398,7 @@ def test_the_sample_traffic_is_switched_and_set(qtbot: QtBot, window: MainWindow
     assert gateway.workload_running
     assert window.registry["traffic.toggle"].text() == "Stop sample traffic"
     window.registry["traffic.settings"].trigger()
-    _asked(qtbot, gateway, lambda: window.traffic.controls.acks_wanted.emit("1"))
+    _asked(qtbot, gateway, lambda: window.inspector.findChild(TrafficControls).acks_wanted.emit("1"))
     status = gateway.workload_status()
     assert isinstance(status, NotingTraffic) and status.acks == "1"
     _asked(qtbot, gateway, window.registry["traffic.toggle"].trigger)
@@ -412,11 +413,11 @@ def test_only_the_sample_producer_has_the_samples_controls(
     own = replace(next(one for one in model.connections.values() if one.client_key == sample.key).level, client_id="my-shop")
     model.apply([], {ConnectionKey(1, 9_999): own}, 0, model.now_ms)
     window.selection.select(sample.link)
-    assert not window.traffic.controls.isHidden()
+    assert not window.inspector.findChild(TrafficControls).isHidden()
     window.selection.select(Link.client("c:my-shop"))
-    assert model.clients["c:my-shop"].kind == "producer" and window.traffic.controls.isHidden()
+    assert model.clients["c:my-shop"].kind == "producer" and window.inspector.findChild(TrafficControls).isHidden()
     window.selection.select(Link.group("billing"))
-    assert window.traffic.controls.isHidden()
+    assert window.inspector.findChild(TrafficControls).isHidden()
 
 
 def test_the_bootstrap_address_is_copied(qtbot: QtBot, window: MainWindow) -> None:

@@ -186,7 +186,7 @@ def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
 
     context.show_page(CLUSTER, "acls")
     live.wait(lambda: context.content(CLUSTER, "acls").panel.model.rowCount())
-    window.commands.faults.typed_entry(f"alter-topic orders 'compression.type={odd('setting')}'").run()
+    window.context.read_order(f"alter-topic orders 'compression.type={odd('setting')}'").run()
     live.wait(window.stage.banner.text)
     yield "refused setting", window
     window.stage.banner.dismiss()

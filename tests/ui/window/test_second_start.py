@@ -14,7 +14,7 @@ from kafkalab.app import with_free_folder
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.ui.bridge.one_window import WindowSocket, has_window, raise_window, socket_name
-from kafkalab.ui.shell.dialogs.folder_in_use import FolderInUseDialog
+from kafkalab.ui.features.clusters.folder_in_use import FolderInUseDialog
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 

@@ -39,9 +39,6 @@ class AddAclDialog(ChangeDialog):
         self.prefixed = QCheckBox(tr("All names that begin with it"))
         self.operation = Chooser(tr("Operation"))
         self.host = text_field(tr("Host"), tr("an IP address; empty for all"), FIELD_WIDTH)
-        for field in (self.principal, self.permission, self.resource_type, self.name, self.prefixed, self.operation, self.host):
-            field.setFixedWidth(FIELD_WIDTH)
-            self.form.addRow(field.accessibleName(), field)
         connected = (one.level.principal for one in context.cluster.connections.values())
         _complete(self.principal, {EVERY_USER, *connected, *(acl.principal for acl in listing.acls)})
         self.resource_type.currentIndexChanged.connect(self._follow_type)
@@ -51,11 +48,8 @@ class AddAclDialog(ChangeDialog):
             self.resource_type.setCurrentText(proposed.resource_type.word)
             self.name.setText(proposed.resource_name)
             self.operation.setCurrentText(proposed.operation.word)
-        for line in (self.principal, self.name, self.host):
-            line.textChanged.connect(self.check)
-        for chooser in (self.permission, self.resource_type, self.operation):
-            chooser.currentIndexChanged.connect(self.check)
-        self.prefixed.toggled.connect(self.check)
+        for field in (self.principal, self.permission, self.resource_type, self.name, self.prefixed, self.operation, self.host):
+            self.add_field(field.accessibleName(), field).setFixedWidth(FIELD_WIDTH)
 
     def _follow_type(self) -> None:
         kind, cluster = list(OPERATIONS)[self.resource_type.currentIndex()], self._context.cluster
@@ -88,7 +82,7 @@ class AddAclDialog(ChangeDialog):
         )
         return AclChange(checked(acl), adds=True)
 
-    def change(self) -> Call:
+    def read(self) -> Call:
         return self._asked_change().call
 
     def tool(self) -> Sequence[str]:

@@ -5,12 +5,12 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from kafkalab.ui.features.clients.heading import client_heading, diagnose
 from kafkalab.ui.features.clients.roster import Roster
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.shell.details import add_details
 from kafkalab.ui.shell.page_head import Heading
@@ -50,10 +50,22 @@ def install(context: WindowContext) -> None:
 
         SnippetDialog(context, sample_for(context, roster.chosen)).open()
 
+    def show_ways_in() -> None:
+        from kafkalab.ui.features.clients.connect_dialog import ConnectDialog
+
+        gateway = context.gateway
+        ConnectDialog(context.window, gateway.ways_in(), context.theme, is_open=gateway.is_open(), access=gateway.access()).open()
+
+    def show_all(_: Link) -> None:
+        context.show_page(CLIENTS, "all")
+        for field in context.stage.tab.findChildren(QLineEdit):
+            field.clear()
+
     def show_program(client_id: str) -> None:
         roster.choose(next((entry for key, entry in roster.entries.items() if key.client_id == client_id), None))
         context.show_page(CLIENT, "requests")
 
+    context.notice_handlers["clients"] = show_all
     context.services["clients.show_program"] = show_program
     context.diagnoses[LinkKind.CLIENT] = partial(diagnose, context.cluster)
     buttons = ["programs.add_producer", "programs.add_consumer"]
@@ -90,6 +102,17 @@ def install(context: WindowContext) -> None:
             on=[CLIENTS, *TOPIC_KINDS, LinkKind.CLIENT, LinkKind.GROUP],
             tip=tr("A producer or consumer for this cluster in Python, Java, Go, JavaScript or a shell"),
             why_not=lambda: "" if context.gateway.bootstrap_servers() else tr("The cluster is not running."),
-        )
+        ),
+        Action(
+            "clients.connect",
+            tr("Connect a client…"),
+            show_ways_in,
+            menu="Clients",
+            bar="Cluster",
+            order=11,
+            on=[CLIENTS],
+            shortcut="Ctrl+Shift+B",
+            tip=tr("Addresses for clients on this machine, in containers and elsewhere"),
+        ),
     )
     context.add_inspector_button([LinkKind.CLIENT], "clients.copy_as")

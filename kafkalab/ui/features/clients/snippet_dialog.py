@@ -6,10 +6,10 @@ import sys
 from dataclasses import replace
 from typing import Final
 
-from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QButtonGroup, QDialog, QDialogButtonBox, QHBoxLayout, QLineEdit, QVBoxLayout
+from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QLineEdit
 
+from kafkalab.ui.features.clients.code_view import CodeView
 from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample, lacks_login
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.client_entries import ClientEntry
@@ -17,7 +17,7 @@ from kafkalab.ui.model.connecting import OWN_SECURITY_TIP
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.widgets.basic import Chooser, label, segment_button
-from kafkalab.ui.widgets.code_view import CodeView
+from kafkalab.ui.widgets.form import FormDialog
 
 LANGUAGE_KEY: Final = "clients/language"
 
@@ -41,23 +41,19 @@ def sample_for(context: WindowContext, entry: ClientEntry | None) -> Sample:
     return replace(sample, topic=topic, produces=False, group_id=entry.group_id or sample.group_id)
 
 
-class SnippetDialog(QDialog):
+class SnippetDialog(FormDialog):
     """The code follows each change of the fields."""
 
     def __init__(self, context: WindowContext, sample: Sample) -> None:
-        super().__init__(context.window)
+        super().__init__(context.window, tr("Copy as a program"), tr("Copy"))
+        self.close_button.setText(tr("Close"))
         self._context = context
         self._sample = sample
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setWindowTitle(tr("Copy as a program"))
         self.code = CodeView()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        column.addLayout(self._language_row())
-        column.addLayout(self._field_row())
-        column.addWidget(self.code, 1)
-        column.addLayout(self._button_row())
+        self.body.addLayout(self._language_row())
+        self.body.addLayout(self._field_row())
+        self.body.addWidget(self.code, 1)
+        self.languages[self._language].setFocus()
         self.resize(820, 580)
         self._show_code()
 
@@ -101,18 +97,6 @@ class SnippetDialog(QDialog):
             row.addWidget(field, 1)
         return row
 
-    def _button_row(self) -> QHBoxLayout:
-        self.note = label("", "warn", wrap=True)
-        buttons = QDialogButtonBox(self)
-        buttons.addButton(tr("Close"), QDialogButtonBox.ButtonRole.RejectRole).clicked.connect(self.reject)
-        self.copy_button = buttons.addButton(tr("Copy"), QDialogButtonBox.ButtonRole.AcceptRole)
-        self.copy_button.setDefault(True)
-        self.copy_button.clicked.connect(self._copy)
-        row = QHBoxLayout()
-        row.addWidget(self.note, 1)
-        row.addWidget(buttons)
-        return row
-
     @property
     def _language(self) -> str:
         return next(name for name, button in self.languages.items() if button.isChecked())
@@ -129,15 +113,15 @@ class SnippetDialog(QDialog):
         self._group_label.setHidden(sample.produces)
         self.code.setPlainText(LANGUAGES[self._language](sample))
         if lacks_login(sample, self._language):
-            self.note.setText(tr(OWN_SECURITY_TIP).format(protocol=sample.access.protocol))
+            self.say(tr(OWN_SECURITY_TIP).format(protocol=sample.access.protocol), "warn")
         elif sample.topic not in self._context.cluster.topics:
-            self.note.setText(tr("The cluster has no topic of this name."))
+            self.say(tr("The cluster has no topic of this name."), "warn")
         elif not sample.produces and sample.group_id in self._context.cluster.groups:
-            self.note.setText(tr("This group exists: the program will take partitions from its members and move its offsets."))
+            self.say(tr("This group exists: the program will take partitions from its members and move its offsets."), "warn")
         else:
-            self.note.clear()
+            self.say("")
 
-    def _copy(self) -> None:
+    def submit(self) -> None:
         QGuiApplication.clipboard().setText(self.code.toPlainText())
         self._context.settings.put(LANGUAGE_KEY, self._language)
         self.accept()

@@ -4,12 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 from dataclasses import replace
-from itertools import pairwise
 from typing import Final
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QIcon
-from PySide6.QtWidgets import QCheckBox, QDialog, QDialogButtonBox, QFormLayout, QLayout, QLineEdit, QSpinBox, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QSpinBox, QWidget
 
 from kafkalab.ui.bridge.calls import HostError
 from kafkalab.ui.bridge.jobs import Job, Jobs
@@ -26,111 +23,29 @@ from kafkalab.ui.bridge.saved_clusters import (
     free_name,
     why_not_name,
 )
-from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import format_bytes
-from kafkalab.ui.theme.plain_text import caption, visible_lines, window_title
+from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.widgets.basic import Chooser, ElidedLabel, label, set_role
 from kafkalab.ui.widgets.file_field import FileField
+from kafkalab.ui.widgets.form import FormDialog
 
-WIDTH: Final = 460
+WIDTH: Final = 492
 PORT_MAX: Final = 65_535
 
 Work = Callable[[Job], object]
 
 
-class ClusterForm(QDialog):
-    """Fields, a note, a line for errors and progress, and the buttons."""
+class _LibraryForm(FormDialog):
+    """:meth:`read` returns the work on the saved clusters."""
 
-    succeeded = Signal(object)
-    """The result of the work, after the dialog has closed."""
-
-    def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, title: str, button: str) -> None:
-        super().__init__(parent)
-        self.setWindowTitle(window_title(title))
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, title: str, verb: str, note: str = " ") -> None:
+        super().__init__(parent, title, verb, note, width=WIDTH)
         self._jobs = jobs
         self._library = switcher.library
-        self._is_working = False
-        self._fields = QWidget()
-        self._fields.setFixedWidth(WIDTH)
-        self.form = QFormLayout(self._fields)
-        self.form.setContentsMargins(0, 0, 0, 0)
-        self.note = label("", "muted", wrap=True)
-        self.status = label("", "error", selectable=True, wrap=True)
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
-        self.cancel = buttons.button(QDialogButtonBox.StandardButton.Cancel)
-        self.cancel.setIcon(QIcon())
-        self.confirm = buttons.addButton(button, QDialogButtonBox.ButtonRole.AcceptRole)
-        self.confirm.setDefault(True)
-        buttons.accepted.connect(self._submit)
-        buttons.rejected.connect(self.reject)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSizeConstraint(QLayout.SizeConstraint.SetFixedSize)
-        for part in (self._fields, self.note, self.status, buttons):
-            column.addWidget(part)
 
-    def open(self) -> None:
-        """Show it with the focus in the first field. A dialog without one only confirms a deletion, which Return must not do."""
-        items = (self.form.itemAt(number) for number in range(self.form.count()))
-        fields = [widget for item in items if item and (widget := item.widget()) and widget.focusPolicy() & Qt.FocusPolicy.TabFocus]
-        for before, after in pairwise([*fields, self.confirm, self.cancel]):
-            self.setTabOrder(before, after)
-        super().open()
-        (self.findChild(QLineEdit) or self.cancel).setFocus()
-
-    def work(self) -> Work:
-        """Read the fields, and return what to do in the background.
-
-        :raises HostError: when a field is wrong.
-        """
-        raise NotImplementedError
-
-    def _line(self, title: str, text: str) -> QLineEdit:
-        field = QLineEdit(text)
-        field.selectAll()
-        field.textChanged.connect(self._check)
-        self.form.addRow(title, field)
-        return field
-
-    def _check(self) -> Work | None:
-        try:
-            work = self.work()
-        except HostError as error:
-            self._show_error(error)
-            return None
-        self.status.clear()
-        return work
-
-    def _submit(self) -> None:
-        if not self._is_working and (work := self._check()) is not None:
-            self._set_working(True)
-            self._jobs.start(
-                work,
-                owner=self,
-                on_result=self._succeed,
-                on_error=self._show_error,
-                on_progress=self._show_progress,
-                on_end=lambda: self._set_working(False),
-            )
-
-    def _set_working(self, is_working: bool) -> None:
-        self._is_working = is_working
-        # Read-only instead of disabled, so that a field keeps the focus for the correction.
-        for field in self.findChildren(QLineEdit):
-            field.setReadOnly(is_working)
-
-    def _show_progress(self, text: str) -> None:
-        set_role(self.status, "muted")
-        self.status.setText(text)
-
-    def _show_error(self, error: Exception) -> None:
-        set_role(self.status, "error")
-        self.status.setText(f"✕ {tr_message(str(error))}")
-
-    def _succeed(self, result: object) -> None:
-        self.accept()
-        self.succeeded.emit(result)
+    def carry_out(self, asked: Work) -> None:
+        self.start(self._jobs, asked, on_item=self.say)
 
 
 def _checked_name(text: str, taken: Collection[str]) -> str:
@@ -140,13 +55,13 @@ def _checked_name(text: str, taken: Collection[str]) -> str:
     return name
 
 
-class NewClusterForm(ClusterForm):
+class NewClusterForm(_LibraryForm):
     """Results in the new entry."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, taken: Collection[str], preset: str) -> None:
         super().__init__(parent, jobs, switcher, tr("New cluster"), tr("Create and open"))
         self._taken = taken
-        self.name = self._line(tr("Name"), "")
+        self.name = self.add_field(tr("Name"), QLineEdit())
         self.preset = Chooser(tr("Preset"))
         for key, one in PRESETS.items():
             self.preset.addItem(tr(one.title), key)
@@ -182,7 +97,7 @@ class NewClusterForm(ClusterForm):
             self.name.setText(free_name(tr(preset.title), self._taken))
             self.name.selectAll()
 
-    def work(self) -> Work:
+    def read(self) -> Work:
         name, preset = _checked_name(self.name.text(), self._taken), self.preset.currentData()
         options = replace(
             PRESETS[preset].options,
@@ -194,7 +109,7 @@ class NewClusterForm(ClusterForm):
         return lambda _: self._library.create(name, options, preset)
 
 
-class AttachForm(ClusterForm):
+class AttachForm(_LibraryForm):
     """Tries an address, and results in its entry. With ``edited`` it changes that entry."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, taken: Collection[str], edited: SavedCluster | None = None) -> None:
@@ -203,30 +118,28 @@ class AttachForm(ClusterForm):
         self._taken = taken
         self._edited = edited
         self._switcher = switcher
-        self.address = self._line(tr("Bootstrap servers"), edited.address if edited else "")
+        self.address = self.add_field(tr("Bootstrap servers"), QLineEdit(edited.address if edited else ""))
         self.address.setPlaceholderText("localhost:9092")
-        self.name = self._line(tr("Name"), edited.name if edited else "")
+        self.name = self.add_field(tr("Name"), QLineEdit(edited.name if edited else ""))
         self.name.setPlaceholderText(tr("the address"))
         self.properties = FileField(tr("Client properties"), tr("Client properties") + " (*.properties *.conf *.config)")
         self.properties.edit.setText(edited.properties_file if edited else "")
         self.properties.edit.setPlaceholderText(tr("only for TLS or SASL"))
         self.properties.setToolTip(tr("The file that Kafka's tools take with --command-config. KafkaLab keeps only its path."))
-        self.properties.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        self.properties.edit.textChanged.connect(self._check)
-        self.form.addRow(tr("Client properties"), self.properties)
+        self.add_field(tr("Client properties"), self.properties)
         self.read_only = QCheckBox(tr("Read-only: change nothing in this cluster"))
         self.read_only.setChecked(edited is None or edited.is_read_only)
         self.form.addRow("", self.read_only)
         self.note.setText(tr("KafkaLab connects as a client. It creates and writes nothing unless you ask it to."))
 
-    def work(self) -> Work:
+    def read(self) -> Work:
         properties_file, is_read_only, edited = str(self.properties.path() or ""), self.read_only.isChecked(), self._edited
         address = bootstrap_address(self.address.text(), has_properties=bool(properties_file))
         name = _checked_name(self.name.text().strip() or free_name(address, self._taken), self._taken)
 
         def attach(job: Job) -> SavedCluster:
             if edited is None or (edited.address, edited.properties_file) != (address, properties_file):
-                job.report(tr("Connecting to {address}…").format(address=address))
+                job.send(tr("Connecting to {address}…").format(address=address))
                 self._switcher.check_address(address, job.cancelled, properties_file)
             if edited is None:
                 return self._library.attach(name, address, is_read_only=is_read_only, properties_file=properties_file)
@@ -237,58 +150,63 @@ class AttachForm(ClusterForm):
         return attach
 
 
-class RenameForm(ClusterForm):
+class RenameForm(_LibraryForm):
     """Results in the changed entry."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, taken: Collection[str], entry: SavedCluster) -> None:
-        super().__init__(parent, jobs, switcher, tr("Rename cluster"), tr("Rename"))
+        super().__init__(parent, jobs, switcher, tr("Rename cluster"), tr("Rename"), tr("Its folder stays where it is."))
         self._taken = taken
         self._entry = entry
-        self.name = self._line(tr("Name"), entry.name)
-        self.note.setText(tr("Its folder stays where it is."))
+        self.name = self.add_field(tr("Name"), QLineEdit(entry.name))
 
-    def work(self) -> Work:
+    def read(self) -> Work:
         renamed = replace(self._entry, name=_checked_name(self.name.text(), self._taken))
         return lambda _: self._library.save(renamed)
 
 
-class DuplicateForm(ClusterForm):
+class DuplicateForm(_LibraryForm):
     """Results in the copy's entry; for the cluster that runs, in the :class:`Switch` that copies it."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, taken: Collection[str], row: Listed) -> None:
         super().__init__(parent, jobs, switcher, tr("Duplicate cluster"), tr("Duplicate"))
         self._taken = taken
         self._entry = row.entry
-        self._is_running = row.is_open and not row.entry.address
-        self.name = self._line(tr("Name of the copy"), free_name(row.entry.name, taken))
-        if self._is_running:
+        self._is_live = row.is_open and not row.entry.address
+        self.name = self.add_field(tr("Name of the copy"), QLineEdit(free_name(row.entry.name, taken)))
+        if self._is_live:
             self.note.setText(tr("The cluster is stopped and copied with all its records. Then the copy opens."))
         else:
             self.note.setText(
                 tr("Only the address is copied.") if row.entry.address else tr("The copy has all topics, records and groups.")
             )
 
-    def work(self) -> Work:
+    def read(self) -> Work:
         name, entry = _checked_name(self.name.text(), self._taken), self._entry
 
         def copy(job: Job) -> SavedCluster:
             def progress(done: int, total: int) -> None:
                 job.check()
-                job.report(tr("{done} of {total} copied").format(done=format_bytes(done), total=format_bytes(total)))
+                job.report((done, total))
 
             return self._library.duplicate(entry, name, progress)
 
-        return (lambda _: Switch(entry, copy_name=name)) if self._is_running else copy
+        return (lambda _: Switch(entry, copy_name=name)) if self._is_live else copy
+
+    def progressed(self, done: int, total: int) -> None:
+        super().progressed(done, total)
+        self.say(tr("{done} of {total} copied").format(done=format_bytes(done), total=format_bytes(total)))
 
 
-class DeleteForm(ClusterForm):
+class DeleteForm(_LibraryForm):
     """Results in whether the folder had to stay because of other files."""
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, row: Listed) -> None:
         super().__init__(parent, jobs, switcher, tr("Delete cluster"), tr("Delete"))
         entry = self._entry = row.entry
-        set_role(self.confirm, "danger")
-        self.cancel.setDefault(True)
+        set_role(self.submit_button, "danger")
+        # Return must not delete.
+        self.close_button.setDefault(True)
+        self.close_button.setFocus()
         self.form.addRow(label(tr("Delete {name}?").format(name=entry.name), "heading", wrap=True))
         self.form.addRow(ElidedLabel(entry.address or str(entry.folder), "mono-muted"))
         self.with_files = QCheckBox(
@@ -306,6 +224,6 @@ class DeleteForm(ClusterForm):
         else:
             self.note.setText(tr("Only its entry in this list is deleted."))
 
-    def work(self) -> Work:
+    def read(self) -> Work:
         with_files = self.with_files.isChecked()
         return lambda _: self._library.delete(self._entry, with_files=with_files)

@@ -10,16 +10,17 @@ from typing import Any, Final
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
-from PySide6.QtWidgets import QDialog, QFileDialog, QHBoxLayout, QPushButton, QSizePolicy, QVBoxLayout
+from PySide6.QtWidgets import QFileDialog, QHBoxLayout, QPushButton, QSizePolicy, QVBoxLayout
 
 from kafkalab.ui.bridge.saved_clusters import PRESETS, Listed, SavedCluster, Switch, Switcher, tell_window
 from kafkalab.ui.features.clusters.columns import COLUMNS, WIDTHS
-from kafkalab.ui.features.clusters.forms import AttachForm, ClusterForm, DeleteForm, DuplicateForm, NewClusterForm, RenameForm
+from kafkalab.ui.features.clusters.forms import AttachForm, DeleteForm, DuplicateForm, NewClusterForm, RenameForm
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import Banner, label
+from kafkalab.ui.widgets.form import FormDialog
 
 SIZE: Final = QSize(1020, 540)
 CARD_WIDTH_MIN: Final = 180
@@ -47,13 +48,13 @@ class _Card(QPushButton):
         return QSize(CARD_WIDTH_MIN, self._column.totalHeightForWidth(CARD_WIDTH_MIN))
 
 
-class StartPage(QDialog):
+class StartPage(FormDialog):
     """The open cluster goes on behind it until another one is opened."""
 
     def __init__(self, context: WindowContext, switcher: Switcher) -> None:
-        super().__init__(context.window)
-        self.setWindowTitle(tr("Clusters"))
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        super().__init__(context.window, tr("Clusters"), tr("Open cluster"))
+        self.close_button.setText(tr("Close"))
+        self.status.hide()
         self.resize(SIZE)
         self._jobs = context.jobs
         self._switcher = switcher
@@ -62,14 +63,13 @@ class StartPage(QDialog):
             context, "clusters", tr("Saved clusters"), COLUMNS, lambda row: row.entry.key, widths=WIDTHS
         )
         self.list.current_changed.connect(self._follow_selection)
-        self.list.activated.connect(self._open_selected)
+        self.list.activated.connect(self.submit)
         cards = QHBoxLayout()
         for key, preset in PRESETS.items():
             cards.addWidget(_Card(tr(preset.title), tr(preset.summary), partial(self.ask_new, key)), 1)
         sentence = tr("Any Kafka cluster by its address: records, topics, groups and lag.")
         cards.addWidget(_Card(tr("Attach to a cluster"), sentence, self.ask_attach), 1)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
+        column = self.body
         column.setSpacing(10)
         column.addWidget(label(tr("New cluster"), "heading"))
         column.addLayout(cards)
@@ -77,16 +77,10 @@ class StartPage(QDialog):
         column.addWidget(label(tr("Saved clusters"), "heading"))
         column.addWidget(self.list, 1)
         column.addWidget(self.banner)
-        self._buttons = QHBoxLayout()
-        column.addLayout(self._buttons)
-        self.duplicate_button = self._button(tr("Duplicate…"), self._ask_duplicate)
-        self.edit_button = self._button(tr("Rename…"), self._ask_edit)
-        self.delete_button = self._button(tr("Delete…"), self._ask_delete)
-        self._buttons.addStretch(1)
-        self._button(tr("Open a folder…"), self._choose_folder)
-        self._button(tr("Close"), self.reject)
-        self.open_button = self._button(tr("Open cluster"), self._open_selected)
-        self.open_button.setDefault(True)
+        self.duplicate_button = self.add_button(tr("Duplicate…"), self._ask_duplicate)
+        self.edit_button = self.add_button(tr("Rename…"), self._ask_edit)
+        self.delete_button = self.add_button(tr("Delete…"), self._ask_delete)
+        self.add_button(tr("Open a folder…"), self._choose_folder)
         for keys, button in (("F2", self.edit_button), ("Del", self.delete_button), ("Ctrl+D", self.duplicate_button)):
             QShortcut(QKeySequence(keys), self).activated.connect(button.click)
         QShortcut(QKeySequence.StandardKey.HelpContents, self).activated.connect(lambda: context.show_help("clusters.md"))
@@ -94,13 +88,6 @@ class StartPage(QDialog):
         self.list.table.setFocus()
         self._follow_selection()
         self._reload(switcher.current)
-
-    def _button(self, text: str, run: Callable[[], object]) -> QPushButton:
-        button = QPushButton(text)
-        button.setAutoDefault(False)
-        button.clicked.connect(lambda *_: run())
-        self._buttons.addWidget(button)
-        return button
 
     # --- the list ------------------------------------------------------------------------------------
 
@@ -127,7 +114,7 @@ class StartPage(QDialog):
         unselected = tr("Select a cluster first.") if row is None else ""
         busy = tr("Another process uses this cluster. Stop it there first.") if row and row.is_used_elsewhere else unselected
         reasons = {
-            self.open_button: unselected,
+            self.submit_button: unselected,
             self.edit_button: unselected,
             self.duplicate_button: tr("Only a KafkaLab cluster with an intact folder can be copied.")
             if row and (row.is_of_kafka or row.is_missing or row.problem)
@@ -156,7 +143,7 @@ class StartPage(QDialog):
         if chosen := QFileDialog.getExistingDirectory(self, tr("The folder of a cluster")):
             self.open_folder(Path(chosen))
 
-    def _open_selected(self) -> None:
+    def submit(self) -> None:
         if (row := self.list.current) is not None:
             self._open(row.entry)
 
@@ -191,7 +178,7 @@ class StartPage(QDialog):
         """Ask for an address, and attach to it."""
         self._ask(AttachForm(self, self._jobs, self._switcher, self._names()), self._open)
 
-    def _ask(self, form: ClusterForm, then: Callable[[Any], None]) -> None:
+    def _ask(self, form: FormDialog, then: Callable[[Any], None]) -> None:
         self.banner.dismiss()
         form.succeeded.connect(then)
         form.open()

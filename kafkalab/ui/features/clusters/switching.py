@@ -38,9 +38,9 @@ def install_switching(context: WindowContext, switcher: Switcher) -> None:
         context.window.setWindowTitle(window_title(f"{marked.format(name=entry.name)} – KafkaLab"))
 
     add, tip = context.registry.add, tr("Opens, creates and attaches clusters")
-    show = add(Action("clusters.show", tr("Clusters…"), page, menu="File", shortcut="Ctrl+O", tip=tip))
-    add(Action("clusters.new", tr("New cluster…"), lambda: page().ask_new(), menu="File", shortcut="Ctrl+Shift+N"))
-    add(Action("clusters.attach", tr("Attach to a cluster…"), lambda: page().ask_attach(), menu="File", shortcut="Ctrl+Shift+A"))
+    show = add(Action("clusters.show", tr("Clusters…"), page, menu="File", order=10, shortcut="Ctrl+O", tip=tip))
+    add(Action("clusters.new", tr("New cluster…"), lambda: page().ask_new(), menu="File", order=10, shortcut="Ctrl+Shift+N"))
+    add(Action("clusters.attach", tr("Attach to a cluster…"), lambda: page().ask_attach(), menu="File", order=10, shortcut="Ctrl+Shift+A"))
     context.add_drop_handler(tr("Open as a cluster"), holds_cluster, lambda folder: page().open_folder(folder))
     button = QPushButton()
     button.setToolTip(visible_lines(tip))

@@ -29,10 +29,9 @@ class RemoveMembersDialog(ChangeDialog):
         for one in group.members:
             self.member.addItem(f"{names[one.member_id]} · {one.client_host}", one.member_id)
         self.member.addItem(tr("All members"), None)
-        self.member.currentIndexChanged.connect(self.check)
-        self.form.addRow(tr("Member"), self.member)
+        self.add_field(tr("Member"), self.member)
 
-    def change(self) -> Call:
+    def read(self) -> Call:
         return call("remove_members", self._group.group_id, self.member.currentData())
 
     def check(self) -> None:

@@ -1,9 +1,10 @@
-"""Adds the page of a node."""
+"""Adds the page of a node, and the actions that change the cluster's nodes."""
 
 from __future__ import annotations
 
 from functools import partial
 
+from kafkalab.ui.features.nodes.actions import add_actions
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
@@ -45,6 +46,7 @@ def install(context: WindowContext) -> None:
         )
     )
     add_details(context, NODE)
+    add_actions(context)
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:

@@ -49,6 +49,8 @@ class _Actions:
                 tr("Add producer…"),
                 partial(self._add, "producer"),
                 menu="Clients",
+                bar="Cluster",
+                order=20,
                 on=[CLIENTS, *TOPIC_KINDS],
                 why_not=why_not,
             )
@@ -59,6 +61,8 @@ class _Actions:
                 tr("Add consumer…"),
                 partial(self._add, "consumer"),
                 menu="Clients",
+                bar="Cluster",
+                order=20,
                 on=[CLIENTS, *TOPIC_KINDS],
                 why_not=why_not,
             )
@@ -70,7 +74,9 @@ class _Actions:
                     f"programs.preset.{key}",
                     text,
                     partial(self._run_preset, preset),
-                    menu="Examples",
+                    menu="Cluster",
+                    order=21,
+                    submenu=tr("Example programs"),
                     tip=tr(preset.lesson),
                     why_not=partial(self._why_no_preset, preset),
                 )
@@ -94,6 +100,8 @@ class _Actions:
                 self._stop_all,
                 on=[CLIENTS],
                 menu="Clients",
+                bar="Cluster",
+                order=22,
                 why_not=lambda: "" if any(programs.state_of(one) in _ACTIVE for one in programs.all) else tr("No program is running."),
             )
         )

@@ -10,7 +10,7 @@ from typing import Final
 
 from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QDialog, QMenu, QPushButton, QVBoxLayout
+from PySide6.QtWidgets import QMenu, QPushButton
 
 from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail
 from kafkalab.records.search.syntax import quote
@@ -21,8 +21,8 @@ from kafkalab.ui.features.records.table import RecordsTable
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.records_focus import show_records
-from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.form import FormDialog
 from kafkalab.ui.widgets.saving import ask_path, write_failure
 
 RESEND: Final = "records.resend"
@@ -173,12 +173,11 @@ class SelectedRecord(QObject):
         menu.popup(button.mapToGlobal(button.rect().bottomLeft()))
 
     def _open_window(self, detail: Detail) -> None:
-        window, pane = QDialog(self._context.window), RecordDetail()
-        window.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        QVBoxLayout(window).addWidget(pane)
+        pane = RecordDetail()
         self._adopt(pane)
         pane.show_record(detail)
-        window.setWindowTitle(window_title(pane.title.whole_text()))
+        window = FormDialog(self._context.window, pane.title.whole_text())
+        window.body.addWidget(pane)
         window.resize(620, 600)
         window.show()
 

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.topics.heading import all_topics_heading, diagnose, topic_heading
+from kafkalab.ui.features.topics.leaders import add_leader_actions
 from kafkalab.ui.itemmodels.facts import replica_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import why_read_only
@@ -26,6 +27,7 @@ def install(context: WindowContext) -> None:
     """Add the feature to a window."""
     _add_pages(context)
     _TopicActions(context).register()
+    add_leader_actions(context)
     _add_questions(context)
     context.add_inspector_button([LinkKind.TOPIC], "topics.settings", tr("Settings"))
 
@@ -107,6 +109,7 @@ class _TopicActions:
                 tr("Create topic…"),
                 self._create,
                 menu="Cluster",
+                order=10,
                 on=[LinkKind.CLUSTER, TOPICS],
                 commands=["create_topic"],
                 shortcut=QKeySequence.StandardKey.New,

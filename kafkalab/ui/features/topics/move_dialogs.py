@@ -15,6 +15,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.entities import Partition
 from kafkalab.ui.model.retention import plain_span
 from kafkalab.ui.shell.changes.amounts import parse_integer, parse_size
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
@@ -54,10 +55,7 @@ _MOVES: Final[tuple[Column[PlannedMove], ...]] = (
 
 
 def _throttle_field(dialog: ChangeDialog) -> QLineEdit:
-    field = text_field(tr("Throttle"), tr("none, or such as 10 MB/s"))
-    field.textChanged.connect(dialog.check)
-    dialog.form.addRow(tr("Throttle"), field)
-    return field
+    return dialog.add_field(tr("Throttle"), text_field(tr("Throttle"), tr("none, or such as 10 MB/s")))
 
 
 def _rate(field: QLineEdit) -> int | None:
@@ -94,7 +92,7 @@ class MoveDialog(ChangeDialog):
         self.preview.source.set_rows(rows)
         self.check()
 
-    def change(self) -> Call:
+    def read(self) -> Call:
         if not self.preview.source.rows:
             raise ValueError(self._failure)
         return self._move({row.partition: row.new for row in self.preview.source.rows})
@@ -177,5 +175,39 @@ class ThrottleDialog(ChangeDialog):
         super().__init__(context, tr("Throttle moves"), tr("Apply"), note)
         self.throttle = _throttle_field(self)
 
-    def change(self) -> Call:
+    def read(self) -> Call:
         return call("throttle_moves", _rate(self.throttle))
+
+
+class ReassignDialog(ChangeDialog):
+    """Asks for the brokers of one partition's replicas."""
+
+    def __init__(self, context: WindowContext, partition: Partition) -> None:
+        self._brokers = sorted(node.node_id for node in context.cluster.brokers)
+        note = tr(
+            "Brokers: {brokers}. The first replica is the preferred leader. Old replicas are removed once the new ones are in sync."
+        ).format(brokers=", ".join(map(str, self._brokers)))
+        title = tr("Move replicas of {topic}-{partition}").format(topic=partition.topic, partition=partition.partition)
+        super().__init__(context, title, tr("Move"), note)
+        self._name = partition.topic_partition
+        self._before = [one for one in partition.replica_ids if one not in partition.removing]
+        self.replicas = text_field(tr("Replicas, the preferred leader first"))
+        self.replicas.setText(", ".join(map(str, self._before)))
+        self.add_field(tr("&Replicas"), self.replicas)
+
+    def read(self) -> Call:
+        if not (parts := self.replicas.text().replace(",", " ").split()):
+            raise ValueError(tr("Enter at least one broker id."))
+        if wrong := next((part for part in parts if not part.isascii() or not part.isdigit()), ""):
+            raise ValueError(tr("{wrong} is not a broker id.").format(wrong=wrong))
+        ids = [int(part) for part in parts]
+        if unknown := [one for one in ids if one not in self._brokers]:
+            raise ValueError(tr("There is no broker {id}.").format(id=unknown[0]))
+        if len(set(ids)) < len(ids):
+            raise ValueError(tr("A broker can hold only one replica."))
+        if ids == self._before:
+            raise ValueError(tr("The replicas are already there."))
+        return call("reassign", *self._name, ids)
+
+    def is_untouched(self) -> bool:
+        return not self.replicas.isModified()

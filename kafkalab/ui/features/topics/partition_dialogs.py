@@ -35,10 +35,9 @@ class AddPartitionsDialog(ChangeDialog):
         self._topic, self._count = topic, len(context.cluster.topics[topic].partitions)
         self.total = text_field(tr("Partitions in all"))
         self.total.setText(str(self._count + 1))
-        self.total.textChanged.connect(self.check)
-        self.form.addRow(tr("Partitions in all"), self.total)
+        self.add_field(tr("Partitions in all"), self.total)
 
-    def change(self) -> Call:
+    def read(self) -> Call:
         if (total := parse_integer(self.total.text())) <= self._count:
             raise ValueError(
                 tr("{topic} has {count} partitions, and Kafka can only add more.").format(topic=self._topic, count=self._count)
@@ -111,7 +110,7 @@ class DeleteRecordsDialog(ChangeDialog):
         context.changed.connect(self._ask_again)
         self._ask()
 
-    def change(self) -> Call:
+    def read(self) -> Call:
         before = {str(row.partition): row.start for row in self.preview.source.rows if row.start > row.log.start}
         if not before:
             raise ValueError(self._failure)

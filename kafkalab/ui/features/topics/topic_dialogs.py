@@ -5,10 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Final
 
-from PySide6.QtWidgets import (
-    QPlainTextEdit,
-    QSpinBox,
-)
+from PySide6.QtWidgets import QPlainTextEdit, QSpinBox
 
 from kafkalab.engine.common.config.topic_config import validate_topic_configs
 from kafkalab.engine.common.errors import ApiError
@@ -71,7 +68,6 @@ class CreateTopicDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__(context, tr("Create topic"), tr("Create topic"), "")
-        self._sent_name = ""
         self._existing = frozenset(context.cluster.topics)
         self._brokers = max(1, sum(not node.is_down for node in context.cluster.brokers))
         self.name = text_field(tr("Name"), "orders", FIELD_WIDTH)
@@ -85,16 +81,13 @@ class CreateTopicDialog(ChangeDialog):
         self.configs.setFixedSize(FIELD_WIDTH, 84)
         self.configs.setTabChangesFocus(True)
         self.configs.setAccessibleName(tr("Configs, one key=value per line"))
-        self.form.addRow(tr("&Name"), self.name)
-        self.form.addRow(tr("&Partitions"), self.partitions)
-        self.form.addRow(tr("&Replication factor"), self.replication)
-        self.form.addRow(tr("&Configs"), self.configs)
-        for signal in (self.name.textChanged, self.partitions.valueChanged, self.replication.valueChanged, self.configs.textChanged):
-            signal.connect(self.check)
-        self.accepted.connect(lambda: context.show_link(Link.topic(self._sent_name)))
-        self.submitted.connect(self._remember)
+        self.add_field(tr("&Name"), self.name)
+        self.add_field(tr("&Partitions"), self.partitions)
+        self.add_field(tr("&Replication factor"), self.replication)
+        self.add_field(tr("&Configs"), self.configs)
+        self.succeeded.connect(lambda asked: context.show_link(Link.topic(asked.values["name"])))
 
-    def change(self) -> Call:
+    def read(self) -> Call:
         name, (configs, problem) = self.name.text().strip(), parse_configs(self.configs.toPlainText())
         problem = (name and name_fault(name, self._existing)) or problem or config_fault(configs)
         if problem or not name:
@@ -110,9 +103,6 @@ class CreateTopicDialog(ChangeDialog):
         )
         self.effect.setText(f"{trn('{n} broker available.', '{n} brokers available.', self._brokers)} {effect}")
         super().check()
-
-    def _remember(self, asked: Call) -> None:
-        self._sent_name = asked.values["name"]
 
 
 def ask_to_delete(context: WindowContext, name: str) -> None:

@@ -17,9 +17,9 @@ from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.theme.formats import format_bytes
 from kafkalab.ui.widgets.basic import LinkLabel, label, set_role
+from kafkalab.ui.widgets.form import LatestCheck, reason_of
 from kafkalab.ui.widgets.format_chooser import FormatChooser
 from kafkalab.ui.widgets.format_store import FormatStore
-from kafkalab.ui.widgets.work_dialog import LatestCheck, reason_of
 
 EDITED_LENGTH_MAX: Final = 200_000
 """Qt lays out a line as a whole, which stalls the window for longer texts."""

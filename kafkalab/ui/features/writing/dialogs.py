@@ -10,7 +10,7 @@ from kafkalab.records.sources import topic_source
 from kafkalab.ui.features.writing.export_dialog import ExportDialog
 from kafkalab.ui.features.writing.generate_dialog import GenerateDialog
 from kafkalab.ui.features.writing.import_dialog import ImportDialog
-from kafkalab.ui.features.writing.job_dialog import JobDialog
+from kafkalab.ui.features.writing.records_dialog import RecordsDialog
 from kafkalab.ui.features.writing.write_dialog import ResendDialog, WriteDialog
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.formats import formats_of
@@ -22,7 +22,7 @@ KEPT_MAX: Final = 8
 class Dialogs:
     def __init__(self, context: WindowContext) -> None:
         self._context = context
-        self._kept: dict[Hashable, JobDialog] = {}
+        self._kept: dict[Hashable, RecordsDialog] = {}
 
     def write(self) -> None:
         focus = self._focus()
@@ -54,7 +54,7 @@ class Dialogs:
         partition = link.partition if link is not None and link.name == topic and link.partition >= 0 else None
         return focus_of(context) or RecordsFocus(topic, partition, None, (), formats.choice(topic, "key"), formats.choice(topic, "value"))
 
-    def _show(self, key: Hashable, build: Callable[[], JobDialog]) -> None:
+    def _show(self, key: Hashable, build: Callable[[], RecordsDialog]) -> None:
         closed = [other for other, dialog in self._kept.items() if dialog.isHidden() and not dialog.is_running]
         for other in closed:
             if not self._kept[other].is_worth_keeping or other in closed[:-KEPT_MAX]:

@@ -15,7 +15,7 @@ from kafkalab.records.files.exporting import export_records
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.record import RecordSource
 from kafkalab.ui.bridge.jobs import Job
-from kafkalab.ui.features.writing.job_dialog import JobDialog
+from kafkalab.ui.features.writing.records_dialog import RecordsDialog
 from kafkalab.ui.features.writing.sending_dialog import explain
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.shell.context import WindowContext
@@ -26,7 +26,7 @@ _SUFFIXES: Final = (".jsonl", ".csv")
 _FOLDER_KEY: Final = "writing/export_folder"
 
 
-class ExportDialog(JobDialog):
+class ExportDialog(RecordsDialog):
     def __init__(self, context: WindowContext, sources: Sequence[RecordSource], formats: Mapping[str, FormatChoice]) -> None:
         super().__init__(context, tr("Export records"), tr("Export"))
         self.is_worth_keeping = False
@@ -74,7 +74,7 @@ class ExportDialog(JobDialog):
 
         self.context.settings.put(_FOLDER_KEY, str(path.parent))
         busy = tr("Exporting {topic}…").format(topic=source.topic)
-        self.start(busy, export, lambda reason: self.say(tr_message(reason), "warn") if reason else self.say(busy))
+        self.start(self.context.jobs, export, busy, lambda reason: self.say(tr_message(reason), "warn") if reason else self.say(busy))
 
     def ended(self, error: Exception | None) -> None:
         if error is None:

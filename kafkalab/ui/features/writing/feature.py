@@ -71,11 +71,24 @@ def install(context: WindowContext) -> None:
             tr("Import records…"),
             lambda: dialogs().import_file(),
             menu="Records",
+            bar="File",
+            order=20,
             on=TOPIC_KINDS,
             shortcut="Ctrl+I",
             why_not=why_not_write,
         )
     )
-    add(Action("records.export", tr("Export records…"), lambda: dialogs().export(), menu="Records", on=TOPIC_KINDS, why_not=why_not_export))
+    add(
+        Action(
+            "records.export",
+            tr("Export records…"),
+            lambda: dialogs().export(),
+            menu="Records",
+            bar="File",
+            order=20,
+            on=TOPIC_KINDS,
+            why_not=why_not_export,
+        )
+    )
     context.add_inspector_button(TOPIC_KINDS, "records.write")
     context.add_drop_handler(tr("Import records"), is_importable, take)

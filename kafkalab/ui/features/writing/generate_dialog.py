@@ -12,15 +12,15 @@ from PySide6.QtWidgets import QMenu, QPlainTextEdit, QPushButton, QSpinBox
 from kafkalab.records.formats import FormatKind
 from kafkalab.records.writing.sending import Records
 from kafkalab.records.writing.templates import GENERATORS
-from kafkalab.ui.features.writing.job_dialog import row_of
 from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
 from kafkalab.ui.features.writing.record_form import RecordForm
+from kafkalab.ui.features.writing.records_dialog import row_of
 from kafkalab.ui.features.writing.sending_dialog import BulkDialog
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.widgets.basic import hairline, label
-from kafkalab.ui.widgets.work_dialog import LatestCheck
+from kafkalab.ui.widgets.form import LatestCheck
 
 _PREVIEWED: Final = 3
 _FIRST_TEMPLATES: Final = {

@@ -15,8 +15,8 @@ from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions
 from kafkalab.records.times import format_time
 from kafkalab.records.writing.sending import Records
 from kafkalab.ui.bridge.jobs import Job
-from kafkalab.ui.features.writing.job_dialog import row_of
 from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
+from kafkalab.ui.features.writing.records_dialog import row_of
 from kafkalab.ui.features.writing.sending_dialog import CLIENT_ID, BulkDialog
 from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.shell.context import WindowContext
@@ -24,8 +24,8 @@ from kafkalab.ui.shell.formats import formats_of
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.basic import Chooser, label
 from kafkalab.ui.widgets.file_field import FileField
+from kafkalab.ui.widgets.form import LatestCheck
 from kafkalab.ui.widgets.format_chooser import FormatChooser
-from kafkalab.ui.widgets.work_dialog import LatestCheck
 
 _LAYOUTS: Final = {
     RowLayout.AUTO: translatable("Automatic"),

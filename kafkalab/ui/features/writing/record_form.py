@@ -11,7 +11,7 @@ from kafkalab.records.times import parse_time
 from kafkalab.records.writing.drafts import Draft
 from kafkalab.ui.features.writing.content_editor import ContentEditor
 from kafkalab.ui.features.writing.headers_editor import HeadersEditor
-from kafkalab.ui.features.writing.job_dialog import row_of
+from kafkalab.ui.features.writing.records_dialog import row_of
 from kafkalab.ui.features.writing.sending_dialog import SendingDialog
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.formats import formats_of

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QDoubleSpinBox, QPushButton
+from PySide6.QtWidgets import QDoubleSpinBox
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, Throttled
@@ -13,14 +13,14 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.writing.sending import RETRY_S, Records, Sending
 from kafkalab.ui.bridge.jobs import Job
-from kafkalab.ui.features.writing.job_dialog import JobDialog, row_of
+from kafkalab.ui.features.writing.records_dialog import RecordsDialog, row_of
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.records_focus import show_written
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.basic import Chooser
-from kafkalab.ui.widgets.work_dialog import reason_of
+from kafkalab.ui.widgets.form import reason_of
 
 CLIENT_ID: Final = "kafkalab-window-writer"
 
@@ -43,7 +43,7 @@ def explain(error: Exception) -> str:
     return f"{reason_of(error)}\n{tr(advice)}" if advice else reason_of(error)
 
 
-class SendingDialog(JobDialog):
+class SendingDialog(RecordsDialog):
     def __init__(self, context: WindowContext, title: str, verb: str, topic: str) -> None:
         super().__init__(context, title, verb)
         self.sending: Sending | None = None
@@ -92,7 +92,7 @@ class SendingDialog(JobDialog):
             ) as client:
                 sending.run(client, lambda count: job.report((count, sending.count)))
 
-        self.start(tr("Writing to {topic}…").format(topic=sending.producer.topic), send, self._say_retry)
+        self.start(self.context.jobs, send, tr("Writing to {topic}…").format(topic=sending.producer.topic), self._say_retry)
 
     def next_sending(self) -> Sending:
         """:raises ValueError: with what is wrong with the input."""
@@ -146,10 +146,8 @@ class BulkDialog(SendingDialog):
         super().__init__(context, title, verb, topic)
         self._verb = verb
         self.rate = RateField()
-        self.start_over_button = QPushButton(tr("Start over"), autoDefault=False)
+        self.start_over_button = self.add_button(tr("Start over"), self.start_over)
         self.start_over_button.setToolTip(tr("The records that are written stay in the topic."))
-        self.start_over_button.clicked.connect(self.start_over)
-        self.foot.insertWidget(0, self.start_over_button)
         self.start_over_button.hide()
 
     def to_send(self) -> tuple[Records, int]:

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from kafkalab.ui.bridge.calls import COMMANDS, PYTHON_PREFIX
-from kafkalab.ui.language import tr
+from kafkalab.ui.bridge.calls import COMMANDS, tip_of
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.actions import Action
@@ -14,7 +13,7 @@ from kafkalab.ui.widgets.actions import Action
 def add_change(context: WindowContext, action: Action) -> None:
     """Add an action that changes the cluster. Its first command gives it its menu and its tooltip."""
     command = next(iter(action.commands))
-    marks, tip = COMMANDS[command].marks, f"{tr(COMMANDS[command].marks.tip)} {PYTHON_PREFIX}lab.{command}(…)"
+    marks, tip = COMMANDS[command].marks, tip_of(command, f"lab.{command}(…)")
     context.registry.add(
         replace(action, menu=marks.menu, tip=tip, why_not=lambda: why_read_only(context.cluster.attachment) or action.why_not())
     )

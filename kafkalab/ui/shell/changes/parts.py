@@ -1,9 +1,9 @@
-"""Small widgets of the tabs and dialogs for topics and groups."""
+"""Small widgets of the tabs and dialogs that change the cluster."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Sequence
-from typing import Generic
+from typing import Final, Generic
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QSizePolicy, QVBoxLayout, QWidget
@@ -12,9 +12,11 @@ from kafkalab.ui.itemmodels.tables import Column, Row, SortedTable, TableModel
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.changes.tool_lines import command_line
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, set_role
+from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, ElidedLabel, set_role
 from kafkalab.ui.widgets.copy_box import CopyBox
 from kafkalab.ui.widgets.row_table import RowTable
+
+FIELD_WIDTH: Final = 200
 
 
 class PlainTable(RowTable, Generic[Row]):
@@ -68,13 +70,20 @@ class StatusLine(ElidedLabel):
         set_role(self, role)
 
 
-def text_field(name: str, placeholder: str = "", width: int = 200) -> QLineEdit:
+def text_field(name: str, placeholder: str = "", width: int = FIELD_WIDTH) -> QLineEdit:
     """An input field of a fixed width."""
     field = QLineEdit()
     field.setAccessibleName(name)
     field.setPlaceholderText(placeholder)
     field.setFixedWidth(width)
     return field
+
+
+def chooser(name: str) -> Chooser:
+    """A combo box as wide as the other fields."""
+    made = Chooser(name)
+    made.setMinimumWidth(FIELD_WIDTH)
+    return made
 
 
 def stage_column(page: QWidget) -> QVBoxLayout:

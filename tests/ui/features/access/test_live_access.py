@@ -67,7 +67,7 @@ def test_a_refusal_is_explained_allowed_and_undone(live: LiveWindow, alice: RawC
     assert page.reason.text() == "User:alice was refused Read on Group billing: DENY · User:* · All · Group bill*"
     assert "--remove --deny-principal" in page.tool_line.words()
     page.allow.click()
-    open_dialog(live)._do.click()
+    open_dialog(live).submit_button.click()
     live.wait(lambda: page.allow.text() == "Allow" and live.context.undo.undo_text)
     page.tool_line.click()
     assert " --add --allow-principal User:alice --operation Read --group billing " in QApplication.clipboard().text()
@@ -92,13 +92,13 @@ def test_acls_are_added_and_removed_and_the_card_shows_throttling(live: LiveWind
     dialog.operation.setCurrentText("AlterConfigs")
     assert "User:alice" in dialog.fault()
     dialog.principal.setText("User:alice")
-    dialog._do.click()
+    dialog.submit_button.click()
     live.wait(lambda: page.panel.source.rows and live.context.undo.undo_text)
     quota = {"entity": [{"entity_type": "user", "entity_name": "alice"}], "ops": [{"key": "producer_byte_rate", "value": 1}]}
     assert not alice.ask(ApiKey.ALTER_CLIENT_QUOTAS, 1, {"entries": [quota]}).entries[0].error_code
     page.panel.table.selectRow(0)
     page.remove.click()
-    open_dialog(live)._do.click()
+    open_dialog(live).submit_button.click()
     live.wait(lambda: not page.panel.source.rows)
 
     assert alice.ask(ApiKey.PRODUCE, 13, {"acks": 1, "topic_data": [{"partition_data": [{"records": bytes(1_000)}]}]}).throttle_time

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QDialog
 
 from kafkalab.engine.client.configs import describe_topic
 from kafkalab.ui.bridge.calls import COMMANDS
-from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
+from kafkalab.ui.features.nodes.remove_broker import RemoveBrokerDialog
 from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
@@ -28,7 +28,7 @@ KEEP_ALL_DATA = (
 
 
 def type_order(live: LiveWindow, order: str) -> None:
-    entry = live.window.commands.faults.typed_entry(order)
+    entry = live.window.context.read_order(order)
     assert entry is not None
     entry.run()
 

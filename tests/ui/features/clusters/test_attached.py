@@ -115,23 +115,23 @@ def test_wrong_addresses_are_explained_and_read_only_changes_nothing(qtbot: QtBo
         form = user.dialog(AttachForm)
         for text, reason in (("", "Enter the address"), ("127.0.0.1:99999", "not an address"), (f"SSL://{dead}", "client properties")):
             form.address.setText(text)
-            form.confirm.click()
+            form.submit_button.click()
             assert reason in form.status.text()
         form.address.setText(f"127.0.0.1:{web.getsockname()[1]}")
-        form.confirm.click()
+        form.submit_button.click()
         with web.accept()[0] as connection:
             connection.sendall(b"HTTP/1.1 400 Bad Request\r\n\r\n")
             yield lambda: "Kafka" in form.status.text()
         form.address.setText(f" bootstrap.servers=PLAINTEXT://{lab.bootstrap_servers} ")
         form.name.setText("Staging")
-        form.confirm.click()
+        form.submit_button.click()
         yield user.sees("Staging")
         assert [entry.name for entry in user.session.switcher.library.entries()] == ["Default", "Staging"]
         assert "read-only" in user.why_not("topic.create") and "read-only" in (yield from user.do(call("create_topic", "orders")))
         assert "orders" not in lab.describe().topics
         (yield from user.start_page("Staging")).edit_button.click()
         user.dialog(AttachForm).read_only.setChecked(False)
-        user.dialog(AttachForm).confirm.click()
+        user.dialog(AttachForm).submit_button.click()
         yield lambda: not user.why_not("topic.create")
 
     with Lab(brokers=1, controllers=1, combined=True) as lab, socket.socket() as unused, socket.create_server(("127.0.0.1", 0)) as web:

@@ -19,10 +19,10 @@ from kafkalab.engine.security.failures import Reason
 from kafkalab.engine.telemetry.wording.clients import HANDSHAKE_CAUSES
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
+from kafkalab.ui.features.clients.connect_dialog import ConnectDialog
+from kafkalab.ui.features.clients.login_lines import LoginLines
 from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
 from kafkalab.ui.features.clusters.forms import AttachForm
-from kafkalab.ui.shell.dialogs.connect import ConnectDialog
-from kafkalab.ui.shell.dialogs.login_lines import LoginLines
 from kafkalab.ui.shell.stage import TOPIC
 from tests.support.window.whole_program import Steps, User, use_program
 
@@ -71,11 +71,11 @@ def test_views_traffic_and_programs_work(qtbot: QtBot, tmp_path: Path) -> None:
             (user.session.gateway.access().properties_file, "unknown authority"),
         ):
             form.properties.edit.setText(str(path))
-            form.confirm.click()
-            yield lambda reason=reason: reason in form.status.text() and not form.address.isReadOnly()
+            form.submit_button.click()
+            yield lambda reason=reason: reason in form.status.text() and form.address.isEnabled()
         form.properties.edit.setText(str(other.access.properties_file))
         form.read_only.setChecked(False)
-        form.confirm.click()
+        form.submit_button.click()
         yield user.sees("Staging")
         assert not (yield from user.do(call("create_topic", "orders", 1)))
         programs = user.session.window.context.services["programs"]

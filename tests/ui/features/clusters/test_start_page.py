@@ -13,7 +13,7 @@ from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.clusters.forms import AttachForm, DeleteForm, DuplicateForm, NewClusterForm, RenameForm
-from kafkalab.ui.features.clusters.remove_broker import RemoveBrokerDialog
+from kafkalab.ui.features.nodes.remove_broker import RemoveBrokerDialog
 from kafkalab.ui.model.links import Link
 from tests.support.window.whole_program import Steps, User, use_program
 
@@ -45,11 +45,11 @@ def test_clusters_are_changed_copied_made_renamed_and_deleted(home: Path) -> Non
         page.ask_attach()
         attach = user.dialog(AttachForm)
         attach.address.setText(first.gateway.bootstrap_servers())
-        attach.confirm.click()
+        attach.submit_button.click()
         yield lambda: "cluster of this window" in attach.status.text()
         attach.reject()
         page.duplicate_button.click()
-        user.dialog(DuplicateForm).confirm.click()
+        user.dialog(DuplicateForm).submit_button.click()
         yield user.sees("Default 2")
         yield lambda: set(user.session.cluster.nodes) == {2, 101} and "orders" in user.session.cluster.topics
         yield lambda: not isValid(first)
@@ -61,29 +61,29 @@ def test_clusters_are_changed_copied_made_renamed_and_deleted(home: Path) -> Non
         form.preset.setCurrentText("One node")
         form.port.setValue(0)
         form.name.setText("default")
-        form.confirm.click()
+        form.submit_button.click()
         assert "Another cluster is called default" in form.status.text()
         form.name.setText("../주문: <b>")
-        form.confirm.click()
+        form.submit_button.click()
         yield user.sees("../주문: <b>")
         assert set(user.session.cluster.nodes) == {1} and "orders" not in user.session.cluster.topics
 
         page = yield from user.start_page("../주문: <b>")
         page.edit_button.click()
         user.dialog(RenameForm).name.setText("Shop")
-        user.dialog(RenameForm).confirm.click()
+        user.dialog(RenameForm).submit_button.click()
         yield lambda: user.session.window.windowTitle() == "Shop – KafkaLab"
         page.reject()
 
         page = yield from user.start_page("Default 2")
         lock = DirLock(copy)
-        page.open_button.click()
+        page.submit_button.click()
         yield lambda: "Another process uses" in page.banner.text()
         lock.release()
         page.open_folder(home)
         yield lambda: "contains no cluster" in page.banner.text()
         page.delete_button.click()
-        user.dialog(DeleteForm).confirm.click()
+        user.dialog(DeleteForm).submit_button.click()
         yield lambda: [row.entry.name for row in page.list.source.rows] == ["Default", "Shop"]
         assert not copy.exists() and (home / "data" / "cluster" / "cluster.json").exists()
 
@@ -98,7 +98,7 @@ def test_a_copy_that_fails_leads_back_to_the_original(home: Path, monkeypatch: p
     def script(user: User) -> Steps:
         yield user.sees("mine")
         (yield from user.start_page("mine")).duplicate_button.click()
-        user.dialog(DuplicateForm).confirm.click()
+        user.dialog(DuplicateForm).submit_button.click()
         yield lambda: "No space left" in user.banner
         yield user.sees("mine")
         assert not list((home / "data" / "clusters").iterdir())

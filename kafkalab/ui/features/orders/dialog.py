@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any, Final
 
 from PySide6.QtWidgets import QCheckBox, QComboBox, QLineEdit, QPlainTextEdit, QWidget
@@ -10,34 +10,36 @@ from PySide6.QtWidgets import QCheckBox, QComboBox, QLineEdit, QPlainTextEdit, Q
 from kafkalab.ui.bridge.calls import Call, Command, Kind, Parameter, party
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.faults import CLIENTS
-from kafkalab.ui.shell.dialogs.command_dialogs import FIELD_WIDTH, CommandDialog, chooser
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
+from kafkalab.ui.shell.changes.parts import chooser, text_field
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
 
 SETTINGS_LINES: Final = 4
 SETTINGS_HINT: Final = "retention.ms=60000"
 
 
-class AnyCommandDialog(CommandDialog):
+class AnyCommandDialog(ChangeDialog):
     """Asks for the arguments. An empty field means the command's default.
 
     :param given: initial values by argument name.
     """
 
-    def __init__(self, parent: QWidget | None, command: Command, parties: Sequence[tuple[int, str]], given: Mapping[str, Any]) -> None:
+    def __init__(self, context: WindowContext, command: Command, given: Mapping[str, Any]) -> None:
         title = tr_message(command.title)
         # Only in English is the first word the verb.
-        super().__init__(parent, title, title.split()[0] if title == command.title else title, tr(command.marks.tip))
+        super().__init__(context, title, title.split()[0] if title == command.title else title, tr(command.marks.tip))
         self._command = command
         self._fields: dict[str, QWidget] = {}
         for one in command.parameters:
             if one.name != "timeout":
-                field = self._fields[one.name] = self._make_field(one, parties)
+                field = self._fields[one.name] = self._make_field(one)
                 name = _name_of(one)
-                self.form.addRow(name[0].upper() + name[1:], field)
                 if one.name in given:
                     self.set_value(one.name, given[one.name])
+                self.add_field(name[0].upper() + name[1:], field)
         if unfilled := [field for name, field in self._fields.items() if name not in given]:
             unfilled[0].setFocus()
-        self.check()
 
     def set_value(self, name: str, value: Any) -> None:
         """Fill a field."""
@@ -51,25 +53,19 @@ class AnyCommandDialog(CommandDialog):
         elif isinstance(field, QLineEdit):
             field.setText(str(value))
 
-    def fault(self) -> str:
-        """The first error in the fields."""
-        try:
-            self._read()
-        except ValueError as error:
-            return str(error)
-        return ""
-
     def is_untouched(self) -> bool:
         """Whether the user has typed nothing yet."""
         edits = [field for field in self._fields.values() if isinstance(field, QLineEdit)]
         texts = [field for field in self._fields.values() if isinstance(field, QPlainTextEdit)]
         return not any(field.isModified() for field in edits) and not any(field.document().isModified() for field in texts)
 
-    def asked(self) -> Call:
-        """The command with the arguments from the fields."""
-        return self._read()
+    def send(self, asked: Call) -> None:
+        send = super().send
+        # The user may cancel while the question is prepared.
+        order = Order(asked, lambda: send(asked) if self._is_open else None, lambda: self.accept() if self._is_open else None)
+        self._context.questions.carry_out(order)
 
-    def _read(self) -> Call:
+    def read(self) -> Call:
         named: dict[str, Any] = {}
         for one in self._command.parameters:
             field = self._fields.get(one.name)
@@ -93,41 +89,32 @@ class AnyCommandDialog(CommandDialog):
                 raise ValueError(tr("The {field} is missing.").format(field=_name_of(one)))
         return self._command.call(**named)
 
-    def _make_field(self, one: Parameter, parties: Sequence[tuple[int, str]]) -> QWidget:
+    def _make_field(self, one: Parameter) -> QWidget:
         name = _name_of(one)
         if one.kind in (Kind.NODE, Kind.PARTY):
             nodes = chooser(name)
             if not one.is_needed:
                 nodes.addItem("–", None)
-            for node_id, words in [*parties, *([(CLIENTS, tr("clients"))] if one.kind is Kind.PARTY else [])]:
-                nodes.addItem(words, node_id)
-            nodes.currentIndexChanged.connect(self.check)
+            for node in sorted(self._context.cluster.nodes.values(), key=lambda node: (not node.is_controller, node.node_id)):
+                nodes.addItem(node.name, node.node_id)
+            if one.kind is Kind.PARTY:
+                nodes.addItem(tr("clients"), CLIENTS)
             return nodes
         if one.choices:
             kinds = chooser(name)
             for choice in one.choices:
                 kinds.addItem(choice.replace("_", " "), choice)
-            kinds.currentIndexChanged.connect(self.check)
             return kinds
         if one.kind is Kind.FLAG:
-            flag = QCheckBox()
-            flag.toggled.connect(self.check)
-            return flag
+            return QCheckBox()
         if one.kind is Kind.SETTINGS:
             text = QPlainTextEdit()
             text.setTabChangesFocus(True)
             text.setPlaceholderText(f"{SETTINGS_HINT}\n" + tr("One setting per line. Leave the value empty to restore the default."))
             text.setFixedHeight(text.fontMetrics().lineSpacing() * SETTINGS_LINES + 12)
             text.setAccessibleName(name)
-            text.textChanged.connect(self.check)
             return text
-        line = QLineEdit()
-        line.setMinimumWidth(FIELD_WIDTH)
-        line.setAccessibleName(name)
-        if not one.is_needed and one.default is not None:
-            line.setPlaceholderText(str(one.default))
-        line.textChanged.connect(self.check)
-        return line
+        return text_field(name, "" if one.is_needed or one.default is None else str(one.default))
 
 
 def _name_of(one: Parameter) -> str:

@@ -8,10 +8,11 @@ from typing import Final
 
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QDesktopServices, QImage, QTextCursor, QTextDocument, QTextFormat
-from PySide6.QtWidgets import QDialog, QHBoxLayout, QPushButton, QTextBrowser, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QTextBrowser, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.resources import resources_dir
+from kafkalab.ui.widgets.form import FormDialog
 
 FIRST_PAGE: Final = "index.md"
 MARGIN_PX: Final = 16
@@ -52,32 +53,23 @@ class _Browser(QTextBrowser):
         return picture
 
 
-class ManualDialog(QDialog):
+class ManualDialog(FormDialog):
     """Shows one page at a time. Web links open in the user's browser."""
 
     def __init__(self, parent: QWidget | None, folder: Path) -> None:
-        super().__init__(parent)
-        self.setWindowTitle(tr("KafkaLab manual"))
-        self.resize(860, min(720, self.screen().availableSize().height() - 80))
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        super().__init__(parent, tr("KafkaLab manual"))
+        self.resize(868, min(720, self.screen().availableSize().height() - 80))
         self.browser = _Browser()
         self.browser.setOpenLinks(False)
         self.browser.setAccessibleName(tr("Manual"))
         self.browser.anchorClicked.connect(self.follow)
         self.browser.sourceChanged.connect(lambda: _space_out(self.browser.document()))
-        contents, back = QPushButton(tr("Contents")), QPushButton(tr("Back"))
-        contents.clicked.connect(lambda: self.show_page(FIRST_PAGE))
-        back.clicked.connect(self.browser.backward)
+        self.add_button(tr("Contents"), lambda: self.show_page(FIRST_PAGE))
+        back = self.add_button(tr("Back"), self.browser.backward)
         back.setEnabled(False)
         self.browser.backwardAvailable.connect(back.setEnabled)
-        row = QHBoxLayout()
-        row.addWidget(contents)
-        row.addWidget(back)
-        row.addStretch(1)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(12, 12, 12, 12)
-        column.addLayout(row)
-        column.addWidget(self.browser)
+        self.body.addWidget(self.browser)
+        self.browser.setFocus()
         self._folder = folder
         self.show_page(FIRST_PAGE)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from typing import Final, Protocol
+from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import QSignalBlocker, Qt, QTimer, Signal
 from PySide6.QtWidgets import QButtonGroup, QGridLayout, QHBoxLayout, QPushButton, QSlider, QSpinBox, QVBoxLayout, QWidget
@@ -13,48 +13,15 @@ from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
 from kafkalab.ui.widgets.basic import label, segment_button
 
+if TYPE_CHECKING:
+    from kafkalab.workload.status import WorkloadStatus
+
 RATE_MIN: Final = 1
 RATE_MAX: Final = 50_000
 STEPS: Final = 200
 ACKS: Final = ("0", "1", "all")
 SETTLE_MS: Final = 250
 """The rate is applied this long after the slider's last step."""
-
-
-class TrafficStatus(Protocol):
-    """The state of the sample traffic: ``workload.traffic.WorkloadStatus``."""
-
-    @property
-    def running(self) -> bool:
-        """Whether it runs."""
-
-    @property
-    def client_id(self) -> str:
-        """The producer's client id."""
-
-    @property
-    def rate_per_s(self) -> float:
-        """Target rate, in records per second."""
-
-    @property
-    def acks(self) -> str:
-        """The producer's ``acks``."""
-
-    @property
-    def acknowledged(self) -> int:
-        """Records that the brokers acknowledged."""
-
-    @property
-    def failed(self) -> int:
-        """Records that the producer gave up on."""
-
-    @property
-    def consumed(self) -> int:
-        """Records that the group has read."""
-
-    @property
-    def last_error(self) -> str:
-        """The latest error, or an empty string."""
 
 
 def rate_of(step: int) -> int:
@@ -133,7 +100,7 @@ class TrafficControls(QWidget):
         column.addWidget(self._error)
         self.show_status(None)
 
-    def show_status(self, status: TrafficStatus | None) -> None:
+    def show_status(self, status: WorkloadStatus | None) -> None:
         """Show the state; None before the first start."""
         if status is None:
             self._counters.setText(tr("Real clients over TCP: one producer with keys and a group of three consumers, on topic orders."))

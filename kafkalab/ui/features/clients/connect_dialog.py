@@ -6,34 +6,31 @@ from collections.abc import Sequence
 from typing import Final
 
 from PySide6.QtCore import QSize
-from PySide6.QtGui import QIcon
-from PySide6.QtWidgets import QDialog, QDialogButtonBox, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from kafkalab.engine.client.security import PLAINTEXT, ClusterAccess
+from kafkalab.ui.features.clients.login_lines import LoginLines
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.connecting import OPEN_TIP, OWN_SECURITY_TIP, WayIn
-from kafkalab.ui.shell.dialogs.login_lines import LoginLines
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.copy_box import CopyBox
+from kafkalab.ui.widgets.form import FormDialog
 
 WIDTH: Final = 560
 SIZE_WITH_LOGIN: Final = QSize(1080, 440)
 
 
-class ConnectDialog(QDialog):
+class ConnectDialog(FormDialog):
     """Shows the address for each kind of client, or what has to be set to get one."""
 
     def __init__(
         self, parent: QWidget | None, ways: Sequence[WayIn], theme: Theme, *, is_open: bool, access: ClusterAccess | None = None
     ) -> None:
         """``is_open``: other machines can connect."""
-        super().__init__(parent)
-        self.setWindowTitle(tr("Connect a client"))
-        self.setMinimumWidth(WIDTH)
-        page, sides, column = QVBoxLayout(self), QHBoxLayout(), QVBoxLayout()
-        page.setContentsMargins(16, 16, 16, 16)
-        page.addLayout(sides, 1)
+        super().__init__(parent, tr("Connect a client"), width=WIDTH)
+        sides, column = QHBoxLayout(), QVBoxLayout()
+        self.body.addLayout(sides, 1)
         sides.setSpacing(24)
         sides.addLayout(column, 1)
         column.setSpacing(4)
@@ -62,12 +59,8 @@ class ConnectDialog(QDialog):
         elif access is not None and access.protocol != PLAINTEXT.protocol:
             column.addWidget(label(tr(OWN_SECURITY_TIP).format(protocol=access.protocol), "warn", wrap=True))
         column.addStretch(1)
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        buttons.button(QDialogButtonBox.StandardButton.Close).setIcon(QIcon())
-        buttons.rejected.connect(self.reject)
-        page.addWidget(buttons)
         # Qt's own choice is at most two thirds of the screen, which cuts off wrapped lines.
-        self.resize(self.minimumWidth(), page.totalHeightForWidth(self.minimumWidth()))
+        self.resize(self.minimumWidth(), self.column.totalHeightForWidth(self.minimumWidth()))
 
     def _box(self, words: str, name: str, tip: str, theme: Theme) -> CopyBox:
         made = CopyBox()

@@ -2,18 +2,16 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import Qt
-
 from kafkalab.ui.bridge.calls import COMMANDS, Call, Several, call
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Node
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.dialogs.command_dialogs import CommandDialog
 from kafkalab.ui.theme.formats import format_bytes, format_count
 from kafkalab.ui.widgets.basic import label
 
 
-class RemoveBrokerDialog(CommandDialog):
+class RemoveBrokerDialog(ChangeDialog):
     """Closes at once, so that the user can watch the replicas move. Offers a new broker if a partition is on all others already."""
 
     def __init__(self, context: WindowContext, node: Node) -> None:
@@ -21,9 +19,7 @@ class RemoveBrokerDialog(CommandDialog):
         brokers = len(context.cluster.brokers)
         crowded = next((one for one in reversed(hosted) if len(one.replica_ids) - len(one.removing) >= brokers), None)
         button = tr("Remove") if crowded is None else tr("Replace by a new broker")
-        super().__init__(context.window, tr("Remove {node}").format(node=node.name), button, tr(COMMANDS["remove_broker"].marks.tip))
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self._gateway = context.gateway
+        super().__init__(context, tr("Remove {node}").format(node=node.name), button, tr(COMMANDS["remove_broker"].marks.tip))
         removal = call("remove_broker", node.node_id)
         self._steps: Call | Several = removal
         size_bytes = sum(one.replicas[node.node_id].size_bytes for one in hosted)
@@ -33,14 +29,10 @@ class RemoveBrokerDialog(CommandDialog):
             self._steps = Several(calls, tr("Replace {node}").format(node=node.name), "; ".join(one.python for one in calls))
             text = tr("Topic {topic} has a replica on every broker, so another broker must take this one's place.")
             self.form.addRow(label(text.format(topic=crowded.topic), "warn", wrap=True))
-        self.check()
 
-    def fault(self) -> str:
-        return ""
+    def read(self) -> Call | Several:
+        return self._steps
 
-    def python(self) -> str:
-        return self._steps.python
-
-    def submit(self) -> None:
-        self._gateway.do(self._steps)
+    def carry_out(self, asked: Call | Several) -> None:
+        self._context.gateway.do(asked)
         self.accept()

@@ -1,0 +1,52 @@
+"""The dialog for a data folder that another process uses."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from pathlib import Path
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.form import FormDialog
+
+
+class Choice(StrEnum):
+    """What the user chose."""
+
+    SHOW = "show"
+    OTHER_FOLDER = "other folder"
+    TRY_AGAIN = "try again"
+    LEAVE = "leave"
+
+
+class FolderInUseDialog(FormDialog):
+    """Names the process that uses the folder. :attr:`choice` has the user's choice once the dialog is closed.
+
+    :param pid: that process, 0 if it is not known.
+    :param has_window: whether it has a window.
+    :param can_show: whether that window can be brought to the front from here.
+    """
+
+    def __init__(self, folder: Path, pid: int, *, has_window: bool, can_show: bool, parent: QWidget | None = None) -> None:
+        super().__init__(parent, "KafkaLab", tr("Show that window") if can_show else tr("Try again"), is_kept=True)
+        self.choice = Choice.LEAVE
+        self._usual = Choice.SHOW if can_show else Choice.TRY_AGAIN
+        if has_window:
+            heading = tr("This cluster is open in another window")
+            advice = tr("Two clusters cannot share a data folder. Continue in that window, or choose another folder for a new cluster.")
+        else:
+            heading = tr("Process {pid} is using this cluster's files") if pid else tr("Another process is using this cluster's files")
+            advice = tr("It has no window; it may be kafkalab serve. Stop it and try again, or choose another folder.")
+        for text, role in ((heading.format(pid=pid), "heading"), (advice, ""), (str(folder), "mono-muted")):
+            self.body.addWidget(label(text, role, wrap=True))
+        self.add_button(tr("Choose another folder…"), lambda: self._choose(Choice.OTHER_FOLDER))
+        self.submit_button.setFocus()
+
+    def submit(self) -> None:
+        self._choose(self._usual)
+
+    def _choose(self, choice: Choice) -> None:
+        self.choice = choice
+        self.accept()

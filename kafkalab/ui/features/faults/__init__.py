@@ -1,0 +1,1 @@
+"""Breaks nodes, links, disks and clocks, and heals them."""

@@ -1,0 +1,197 @@
+"""The dialogs for faults of links, disks and clocks."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from PySide6.QtCore import QSignalBlocker, Qt
+from PySide6.QtWidgets import QAbstractSpinBox, QCheckBox, QDoubleSpinBox
+
+from kafkalab.ui.bridge.calls import Call, call, party
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.entities import Node
+from kafkalab.ui.model.faults import CLIENTS
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
+from kafkalab.ui.shell.changes.parts import FIELD_WIDTH, chooser
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.form import FormDialog
+
+WIDTH: Final = 460
+DELAY_MS_MAX: Final = 600_000
+RATE_MAX: Final = 1_000_000_000
+JUMP_S_MAX: Final = 10 * 365 * 86_400
+DIRECTORIES_MAX: Final = 8
+FULL: Final = "full"
+DISK_KINDS: Final = (
+    (translatable("full: writes fail"), FULL),
+    (translatable("broken: reads and writes fail"), "broken"),
+    (translatable("read-only"), "read_only"),
+    (translatable("missing"), "vanished"),
+)
+ISOLATE, CUT, DELAY, LOSE, SLOW = "isolate", "cut", "delay", "lose", "slow"
+TITLES: Final[Mapping[str, str]] = {
+    ISOLATE: translatable("Isolate"),
+    CUT: translatable("Cut one direction"),
+    DELAY: translatable("Delay a link"),
+    LOSE: translatable("Lose packets on a link"),
+    SLOW: translatable("Slow down a link"),
+}
+_BUTTONS: Final[Mapping[str, str]] = {
+    ISOLATE: translatable("Isolate", "a fault of a link"),
+    CUT: translatable("Cut", "a fault of a link"),
+    DELAY: translatable("Delay", "a fault of a link"),
+    LOSE: translatable("Lose packets", "a fault of a link"),
+    SLOW: translatable("Slow down", "a fault of a link"),
+}
+_NOTES: Final[Mapping[str, str]] = {
+    ISOLATE: translatable(
+        "Connections stay open, but nothing arrives, not even the closing of a connection. Both ends notice only by timeouts."
+    ),
+    CUT: translatable("Nothing arrives in this direction; the other still works. No request is answered, so both ends notice by timeouts."),
+    DELAY: translatable("All data arrives later by the delay ± jitter, in the order in which it was sent."),
+    LOSE: translatable(
+        "As in TCP, a lost packet is sent again after 200 ms, then after 400 ms more, and so on. Later data on its connection waits."
+    ),
+    SLOW: translatable("Limits the bytes per second of each connection."),
+}
+
+
+class LinkFaultDialog(ChangeDialog):
+    """Asks for the ends of a link and for the fault's figures.
+
+    :param kind: one of ``isolate``, ``cut``, ``delay``, ``lose``, ``slow``.
+    :param b: None proposes all other nodes, or else the first of them.
+    """
+
+    def __init__(self, context: WindowContext, kind: str, a: int, b: int | None = None) -> None:
+        super().__init__(context, tr(TITLES[kind]), tr(_BUTTONS[kind], "a fault of a link"), tr(_NOTES[kind]), width=WIDTH)
+        self._kind = kind
+        self._parties = {node.node_id: node.name for node in [*context.cluster.controllers, *context.cluster.brokers]} | {
+            CLIENTS: tr("clients")
+        }
+        self.first = chooser(tr("From", "sender") if kind == CUT else tr("Between"))
+        self.second = chooser(tr("To", "receiver") if kind == CUT else tr("And"))
+        for node_id, name in self._parties.items():
+            self.first.addItem(name, node_id)
+        self.first.setCurrentIndex(max(self.first.findData(a), 0))
+        self._fill_others(b)
+        self.first.currentIndexChanged.connect(lambda _: self._fill_others(self.second.currentData()))
+        self.add_field(tr("&From", "sender") if kind == CUT else tr("&Isolate") if kind == ISOLATE else tr("&Between"), self.first)
+        self.add_field(tr("&To", "receiver") if kind == CUT else tr("&from") if kind == ISOLATE else tr("&and"), self.second)
+        self.figures: list[QDoubleSpinBox] = []
+        if kind == DELAY:
+            self._add_figure(tr("&Delay"), 100, 1, DELAY_MS_MAX, " ms")
+            self._add_figure(tr("&Jitter"), 0, 0, DELAY_MS_MAX, " ms")
+        elif kind == LOSE:
+            self._add_figure(tr("&Probability"), 10, 0.1, 100, " %", decimals=1)
+        elif kind == SLOW:
+            self._add_figure(tr("&Limit"), 10_000, 1, RATE_MAX, tr(" bytes/s"))
+        self.one_way = QCheckBox(tr("Only data from the first to the second"))
+        if self.figures:
+            self.add_field("", self.one_way)
+
+    def read(self) -> Call:
+        if not self.second.count():
+            raise ValueError(tr("There is no other node."))
+        ends = [party(end) for end in (self.first.currentData(), self.second.currentData()) if end is not None]
+        if not self.figures:
+            return call(self._kind, *ends)
+        figures = [round(field.value() / 100, 4) if self._kind == LOSE else field.value() for field in self.figures]
+        return call(self._kind, *ends, *figures, one_way=self.one_way.isChecked())
+
+    def _add_figure(self, title: str, value: float, least: float, most: float, suffix: str, decimals: int = 0) -> None:
+        self.figures.append(self.add_field(title, _number(title, value, least, most, suffix, decimals)))
+
+    def _fill_others(self, wanted: int | None) -> None:
+        """Offer all ends but the first. Clients cannot be isolated from all nodes at once."""
+        first = self.first.currentData()
+        with QSignalBlocker(self.second):
+            self.second.clear()
+            if self._kind == ISOLATE and first != CLIENTS:
+                self.second.addItem(tr("all other nodes"), None)
+            for node_id, name in self._parties.items():
+                if node_id != first:
+                    self.second.addItem(name, node_id)
+            self.second.setCurrentIndex(max(self.second.findData(wanted), 0))
+
+
+class JumpClockDialog(ChangeDialog):
+    """Asks by how much to set a node's wall clock."""
+
+    def __init__(self, context: WindowContext, node: Node) -> None:
+        note = tr("Only the wall clock jumps. Timers, sessions and timeouts are not affected.")
+        super().__init__(context, tr("Set the clock of {name}").format(name=node.name), tr("Set the clock"), note, width=WIDTH)
+        self._node_id = node.node_id
+        self.seconds = _number(
+            tr("Seconds forward; negative sets the clock back"), -node.clock_offset_s or 3_600, -JUMP_S_MAX, JUMP_S_MAX, tr(" s"), 1
+        )
+        self.add_field(tr("&Forward by"), self.seconds)
+
+    def read(self) -> Call:
+        if not self.seconds.value():
+            raise ValueError(tr("Enter a number other than 0."))
+        return call("jump_clock", self._node_id, self.seconds.value())
+
+
+class DiskDialog(ChangeDialog):
+    """Asks what fails on a node's disk, and in which log directory."""
+
+    def __init__(self, context: WindowContext, node: Node) -> None:
+        note = tr(
+            "A log directory goes offline when a write to it fails. The node stops when none is left. After healing the "
+            "disk, restart the node to use the directory again."
+        )
+        super().__init__(context, tr("Break the disk of {name}").format(name=node.name), tr("Break"), note, width=WIDTH)
+        self._node_id = node.node_id
+        self.kind = chooser(tr("Fault"))
+        for words, kind in DISK_KINDS:
+            self.kind.addItem(tr(words), kind)
+        self.directory = chooser(tr("Log directory"))
+        self.directory.addItem(tr("all"), 0)
+        for number in range(1, DIRECTORIES_MAX + 1):
+            self.directory.addItem(str(number), number)
+        self.add_field(tr("&Fault"), self.kind)
+        self.add_field(tr("Log &directory"), self.directory)
+
+    def read(self) -> Call:
+        # The cluster refuses a directory that does not exist.
+        directory = int(self.directory.currentData()) or None
+        kind = str(self.kind.currentData())
+        if kind == FULL:
+            return call("fill_disk", self._node_id, directory)
+        return call("break_disk", self._node_id, directory, kind=kind)
+
+
+class NodeDialog(FormDialog):
+    """Asks for one of some nodes, and results in its link."""
+
+    def __init__(self, context: WindowContext, title: str, nodes: Sequence[Node]) -> None:
+        super().__init__(context.window, title, tr("Continue"), width=320)
+        self.node = self.add_field(tr("Node"), chooser(tr("Node")))
+        for node in nodes:
+            self.node.addItem(node.name, node.node_id)
+
+    def submit(self) -> None:
+        self.succeed(Link.node(self.node.currentData()))
+
+
+def dialog_for(context: WindowContext, command: str, node: Node, link: Link) -> ChangeDialog:
+    """The dialog of a command for a node, or for a link that begins at it."""
+    if command in TITLES:
+        return LinkFaultDialog(context, command, node.node_id, link.other_id if link.kind is LinkKind.LINK else None)
+    return JumpClockDialog(context, node) if command == "jump_clock" else DiskDialog(context, node)
+
+
+def _number(name: str, value: float, least: float, most: float, suffix: str, decimals: int) -> QDoubleSpinBox:
+    made = QDoubleSpinBox()
+    made.setDecimals(decimals)
+    made.setRange(least, most)
+    made.setValue(value)
+    made.setSuffix(suffix)
+    made.setStepType(QAbstractSpinBox.StepType.AdaptiveDecimalStepType)
+    made.setAlignment(Qt.AlignmentFlag.AlignRight)
+    made.setMinimumWidth(FIELD_WIDTH)
+    made.setAccessibleName(name.replace("&", ""))
+    return made

@@ -1,0 +1,66 @@
+"""The isolations that the palette and context menus offer by name."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtWidgets import QMenu
+
+from kafkalab.ui.bridge.calls import PYTHON_PREFIX, Call, Several, call, link_of, party
+from kafkalab.ui.itemmodels.palette import PaletteEntry
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.plain_text import caption, visible_lines
+
+PAIRS_OFFERED_MAX: Final = 8
+"""With more nodes, the palette offers no single links: there would be hundreds."""
+
+
+def _isolations(cluster: ClusterModel, node_id: int) -> list[Call | Several]:
+    """The offered isolations of a node: from all other nodes, from all of a kind, from clients, and from each node."""
+    others = [other for other in sorted(cluster.nodes) if other != node_id]
+    found: list[Call | Several] = [call("isolate", node_id)] if others else []
+    for nodes, from_all, from_others in (
+        (cluster.controllers, tr("Isolate {node} from the controllers"), tr("Isolate {node} from the other controllers")),
+        (cluster.brokers, tr("Isolate {node} from the brokers"), tr("Isolate {node} from the other brokers")),
+    ):
+        ids = [node.node_id for node in nodes if node.node_id != node_id]
+        # A kind with one node, or with all other nodes, has a row already.
+        if 1 < len(ids) < len(others):
+            words = (from_others if len(ids) < len(nodes) else from_all).format(node=cluster.node_name(node_id))
+            code = f"for node in {ids}: lab.isolate({node_id}, node)"
+            found.append(Several([call("isolate", node_id, other) for other in ids], words, code))
+    return [*found, call("isolate", node_id, "clients"), *(call("isolate", node_id, other) for other in others)]
+
+
+def isolation_entries(context: WindowContext) -> list[PaletteEntry]:
+    """Entries for isolating and healing particular links. The palette takes all else from the registry."""
+    if context.registry.restriction("link.cut"):
+        return []
+    cluster = context.cluster
+    nodes = sorted(cluster.nodes)
+    few = len(nodes) <= PAIRS_OFFERED_MAX
+    offered = [one for node_id in nodes for one in _isolations(cluster, node_id) if few or link_of(one).other_id < 0]
+    offered += [call("heal", party(link.a), party(link.b)) for link in cluster.faults.links]
+    name_of = cluster.node_name
+    return [PaletteEntry(tr_message(one.text(name_of)), one.python, partial(context.gateway.do, one), is_fault=True) for one in offered]
+
+
+def add_isolations(context: WindowContext, menu: QMenu, link: Link) -> None:
+    """Add the submenu for the node for which a thing stands."""
+    node = context.node_of(link)
+    if node is None or context.registry.restriction("link.cut"):
+        return
+    choices = menu.addMenu(caption(tr("Isolate {node} from").format(node=node.name)))
+    choices.setToolTipsVisible(True)
+    separated = False
+    for isolation in _isolations(context.cluster, node.node_id):
+        if link_of(isolation).other_id >= 0 and not separated and not isinstance(isolation, Several):
+            choices.addSeparator()
+            separated = True
+        # In a language that puts the other party elsewhere in the sentence, the entry is the whole sentence.
+        text = tr_message(isolation.text(context.cluster.node_name)).removeprefix(f"{choices.title()} ")
+        choices.addAction(text, partial(context.gateway.do, isolation)).setToolTip(visible_lines(f"{PYTHON_PREFIX}{isolation.python}"))

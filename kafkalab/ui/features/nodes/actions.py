@@ -1,0 +1,120 @@
+"""The actions that add and remove brokers and controllers, and restart the nodes that are down."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from kafkalab.ui.bridge.calls import COMMANDS, Call, call, tip_of
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.widgets.actions import Action
+
+
+def add_actions(context: WindowContext) -> None:
+    """Register the actions, and the question before a broker is removed."""
+    cluster, do = context.cluster, context.gateway.do
+
+    def why_no_change() -> str:
+        return "" if cluster.quorum.leader_id >= 0 else tr("The quorum has no leader.")
+
+    def why_broker_stays() -> str:
+        link, node = context.selection.link, context.node
+        if link is None or link.kind is not LinkKind.NODE or node is None or not node.is_broker:
+            return tr("Select a broker first.")
+        if node.is_controller:
+            return tr("Node {node} is a controller, and cannot be removed as a broker.").format(node=node.node_id)
+        return why_no_change() if len(cluster.brokers) > 1 else tr("It is the only broker. Add another one first.")
+
+    def why_controller_stays() -> str:
+        if (node := context.node) is None or not node.is_controller:
+            return tr("Select a controller first.")
+        if node.is_broker:
+            return tr("{node} is also a broker.").format(node=node.name)
+        return why_no_change() or ("" if len(cluster.controllers) > 1 else tr("It is the only controller."))
+
+    def removal(command: str) -> Call:
+        return call(command, 103 if (node := context.node) is None else node.node_id)
+
+    def removal_label() -> str:
+        return (
+            tr("Remove controller")
+            if why_controller_stays() or (node := context.node) is None
+            else tr("Remove {node}").format(node=node.name)
+        )
+
+    context.questions.add("remove_broker", partial(_ask_about_removal, context))
+    context.registry.add(
+        Action(
+            "broker.add",
+            tr("Add broker"),
+            lambda: do(call("add_broker")),
+            menu="Cluster",
+            order=40,
+            on=[LinkKind.CLUSTER, LinkKind.NODE],
+            commands=["add_broker"],
+            tip=tip_of("add_broker", "lab.add_broker()"),
+            why_not=why_no_change,
+        ),
+        Action(
+            "quorum.add",
+            tr("Add controller"),
+            lambda: do(call("add_controller")),
+            menu="Cluster",
+            order=40,
+            on=[LinkKind.CLUSTER, LinkKind.NODE, LinkKind.QUORUM],
+            commands=["add_controller"],
+            tip=tip_of("add_controller", "lab.add_controller()"),
+            why_not=why_no_change,
+        ),
+        Action(
+            "quorum.remove",
+            tr("Remove controller"),
+            lambda: why_controller_stays() or do(removal("remove_controller")),
+            menu="Node",
+            on=[LinkKind.NODE, LinkKind.QUORUM],
+            commands=["remove_controller"],
+            destroys=True,
+            tip=lambda: tip_of("remove_controller", removal("remove_controller").python),
+            why_not=why_controller_stays,
+            label=removal_label,
+        ),
+        Action(
+            "broker.remove",
+            tr("Remove broker…"),
+            lambda: None if why_broker_stays() else context.order(removal("remove_broker")),
+            menu="Node",
+            on=[LinkKind.NODE],
+            commands=["remove_broker"],
+            destroys=True,
+            tip=tr(COMMANDS["remove_broker"].marks.tip),
+            why_not=why_broker_stays,
+        ),
+        Action(
+            "cluster.restart_down",
+            tr("Restart all nodes that are down"),
+            partial(_restart_down, context),
+            menu="Cluster",
+            on=[LinkKind.CLUSTER],
+            tip=tr("Controllers start first, so that brokers find a quorum."),
+            why_not=lambda: "" if any(node.is_down for node in cluster.nodes.values()) else tr("All nodes are running."),
+        ),
+    )
+
+
+def _restart_down(context: WindowContext) -> None:
+    busy = {command.link for command in context.gateway.under_way}
+    for node in sorted(context.cluster.nodes.values(), key=lambda node: (not node.is_controller, node.node_id)):
+        if node.is_down and node.link not in busy:
+            context.gateway.do(call("restart", node.node_id))
+
+
+def _ask_about_removal(context: WindowContext, order: Order) -> None:
+    from kafkalab.ui.features.nodes.remove_broker import RemoveBrokerDialog
+    from kafkalab.ui.shell.changes.change_dialog import confirm
+
+    if (node := context.cluster.nodes.get(order.asked.values["node_id"])) is not None and not node.is_controller:
+        RemoveBrokerDialog(context, node).open()
+    else:
+        confirm(context, order.asked, tr("Remove"))

@@ -1,0 +1,58 @@
+"""Gives each command that no other feature carries out an action, and reads orders that are typed into the palette."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from kafkalab.ui.bridge.calls import COMMANDS, Command, Kind, parse_order, tip_of
+from kafkalab.ui.itemmodels.palette import PaletteEntry
+from kafkalab.ui.language import tr_message
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.widgets.actions import Action
+
+
+def install(context: WindowContext) -> None:
+    """The actions are added when all other features have added theirs."""
+    context.installed.connect(partial(_add_other_commands, context))
+    context.read_order = partial(_typed_entry, context)
+
+
+def _add_other_commands(context: WindowContext) -> None:
+    offered = {name for action in context.registry for name in action.commands}
+    for one in COMMANDS.values():
+        if one.name not in offered:
+            context.registry.add(
+                Action(
+                    f"command.{one.name}",
+                    f"{tr_message(one.title)}…",
+                    partial(_ask_for_arguments, context, one),
+                    menu=one.marks.menu,
+                    order=59,
+                    on={"Topic": [LinkKind.TOPIC], "Group": [LinkKind.GROUP]}.get(one.marks.menu, []),
+                    commands=[one.name],
+                    tip=tip_of(one.name, f"lab.{one.name}(…)"),
+                )
+            )
+
+
+def _typed_entry(context: WindowContext, text: str) -> PaletteEntry | None:
+    try:
+        typed = parse_order(text)
+    except ValueError:
+        return None
+    return PaletteEntry(tr_message(typed.text(context.cluster.node_name)), typed.python, partial(context.order, typed))
+
+
+def _ask_for_arguments(context: WindowContext, command: Command) -> None:
+    """Open the general dialog for a command, with the selected thing filled in."""
+    from kafkalab.ui.features.orders.dialog import AnyCommandDialog
+
+    link, node = context.selection.link, context.node or next(iter(context.cluster.brokers), None)
+    given: dict[str, object] = {}
+    for one in command.parameters:
+        if one.kind in (Kind.NODE, Kind.PARTY) and node is not None:
+            given[one.name] = node.node_id
+        elif one.name in ("name", "topic") and link is not None and link.kind in TOPIC_KINDS:
+            given[one.name] = link.name
+    AnyCommandDialog(context, command, given).open()

@@ -1,0 +1,112 @@
+"""The actions that elect leaders, and move the replicas of one partition."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Final
+
+from kafkalab.ui.bridge.calls import PYTHON_PREFIX, Call, call, tip_of
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.entities import Partition
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import TOPICS
+from kafkalab.ui.widgets.actions import Action
+
+_KINDS: Final = (LinkKind.PARTITION, LinkKind.REPLICA)
+
+
+def add_leader_actions(context: WindowContext) -> None:
+    """Register the actions."""
+    selected = partial(_selected, context)
+
+    def name() -> str:
+        return tr("a partition") if (one := selected()) is None else str(one.topic_partition)
+
+    def why_not(reason: Callable[[Partition], str]) -> str:
+        return tr("Select a partition first.") if (one := selected()) is None else reason(one)
+
+    def asked(command: str, *args: object, **named: object) -> Call:
+        return call(command, *(("orders", 0) if (one := selected()) is None else one.topic_partition), *args, **named)
+
+    def ask_for_replicas() -> None:
+        from kafkalab.ui.features.topics.move_dialogs import ReassignDialog
+
+        if (one := selected()) is not None:
+            ReassignDialog(context, one).open()
+
+    context.registry.add(
+        Action(
+            "cluster.elect",
+            tr("Elect preferred leaders"),
+            lambda: context.gateway.do(call("elect_leaders")),
+            menu="Cluster",
+            on=[LinkKind.CLUSTER, TOPICS],
+            commands=["elect_leaders"],
+            tip=tr("Makes the first replica of each partition its leader, if it is in sync.") + f" {PYTHON_PREFIX}lab.elect_leaders()",
+            why_not=lambda: "" if context.cluster.topics else tr("There are no partitions yet."),
+        ),
+        Action(
+            "partition.elect",
+            tr("Elect preferred leader"),
+            lambda: context.order(asked("elect_leaders")) if selected() else None,
+            menu="Topic",
+            on=_KINDS,
+            tip=lambda: tr("Makes the first replica the leader, if it is in sync.") + f" {PYTHON_PREFIX}{asked('elect_leaders').python}",
+            why_not=partial(why_not, _why_no_election),
+            label=lambda: tr("Elect preferred leader of {partition}").format(partition=name()),
+        ),
+        Action(
+            "partition.elect_unclean",
+            tr("Elect any leader (unclean)"),
+            lambda: context.order(asked("elect_leaders", unclean=True)) if selected() else None,
+            menu="Topic",
+            on=_KINDS,
+            destroys=True,
+            tip=lambda: (
+                tr("Makes any live replica the leader. Records that it lacks are lost.")
+                + f" {PYTHON_PREFIX}{asked('elect_leaders', unclean=True).python}"
+            ),
+            why_not=partial(why_not, _why_not_unclean),
+            label=lambda: tr("Elect any leader of {partition} (unclean)").format(partition=name()),
+        ),
+        Action(
+            "partition.reassign",
+            tr("Move replicas…"),
+            ask_for_replicas,
+            menu="Topic",
+            on=_KINDS,
+            commands=["reassign"],
+            tip=lambda: tip_of("reassign", asked("reassign", [2, 3, 1] if (one := selected()) is None else one.replica_ids).python),
+            why_not=partial(why_not, lambda _: ""),
+            label=lambda: tr("Move replicas of {partition}…").format(partition=name()),
+        ),
+        Action(
+            "partition.reassign_back",
+            tr("Cancel move"),
+            lambda: why_not(_why_not_back) or context.gateway.do(asked("reassign", None)),
+            menu="Topic",
+            on=_KINDS,
+            tip=tr("Removes the replicas that were being added, and keeps those that were being removed."),
+            why_not=partial(why_not, _why_not_back),
+        ),
+    )
+
+
+def _selected(context: WindowContext) -> Partition | None:
+    link = context.selection.link
+    return context.cluster.partition(link.name, link.partition) if link is not None and link.kind in _KINDS else None
+
+
+def _why_no_election(one: Partition) -> str:
+    preferred = one.replica_ids[0] if one.replica_ids else -1
+    return "" if one.leader != preferred else tr("Broker {id}, the preferred leader, already leads.").format(id=preferred)
+
+
+def _why_not_unclean(one: Partition) -> str:
+    return "" if one.leader < 0 else tr("Broker {id} leads. Unclean elections are for partitions without a leader.").format(id=one.leader)
+
+
+def _why_not_back(one: Partition) -> str:
+    return "" if one.is_moving else tr("The replicas of {partition} are not being moved.").format(partition=one.topic_partition)

@@ -1,0 +1,100 @@
+"""Adds the actions of the sample traffic, and its controls in the inspector and in a dialog."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QObject
+
+from kafkalab.ui.features.traffic.controls import TrafficControls
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import CLIENTS
+from kafkalab.ui.widgets.actions import Action
+from kafkalab.ui.widgets.form import FormDialog
+
+
+def install(context: WindowContext) -> None:
+    """Add the feature to a window."""
+    SampleTraffic(context)
+
+
+class SampleTraffic(QObject):
+    """Shows the controls in the inspector while the sample traffic's producer is selected."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        self._context = context
+        gateway = self._gateway = context.gateway
+        on = [LinkKind.CLUSTER, CLIENTS]
+        context.registry.add(
+            Action("traffic.start", tr("Start sample traffic"), self._start, why_not=self._why_no_start, in_palette=False),
+            Action(
+                "traffic.toggle",
+                tr("Start sample traffic"),
+                lambda: gateway.stop_workload() if gateway.workload_running else gateway.start_workload(),
+                menu="Clients",
+                bar="Cluster",
+                order=30,
+                on=on,
+                shortcut="Ctrl+T",
+                tip=tr("One producer with keys and a group of three consumers, on topic orders."),
+                label=lambda: tr("Stop sample traffic") if gateway.workload_running else tr("Start sample traffic"),
+                why_not=self._why_no_switch,
+            ),
+            Action(
+                "traffic.settings",
+                tr("Sample traffic…"),
+                self._open_dialog,
+                menu="Clients",
+                bar="Cluster",
+                order=30,
+                on=on,
+                tip=tr("Sets the rate and acks of the producer"),
+            ),
+        )
+        self.controls = self._make_controls()
+        self._dialog: tuple[FormDialog, TrafficControls] | None = None
+        context.inspector.add_extra(self.controls)
+        context.selection.changed.connect(self._refresh)
+        context.changed.connect(self._refresh)
+        context.notice_handlers["start_workload"] = lambda _: self._start()
+
+    def _start(self) -> None:
+        if reason := self._context.registry.restriction("traffic.start") or self._why_no_start():
+            self._context.tell(reason)
+        else:
+            self._gateway.start_workload()
+
+    def _why_no_switch(self) -> str:
+        if any(command.name in ("start_workload", "stop_workload") for command in self._gateway.under_way):
+            return tr("The sample traffic is starting or stopping.")
+        return "" if self._context.bootstrap else tr("The cluster is still starting.")
+
+    def _why_no_start(self) -> str:
+        return tr("The sample traffic is already running.") if self._gateway.workload_running else self._why_no_switch()
+
+    def _refresh(self) -> None:
+        status, link = self._gateway.workload_status(), self._context.selection.link
+        client = self._context.cluster.clients.get(link.name) if link is not None and link.kind is LinkKind.CLIENT else None
+        is_sample = client is not None and status is not None and client.kind == "producer" and client.client_ids == {status.client_id}
+        self.controls.setVisible(is_sample and self._gateway.workload_running)
+        if is_sample:
+            self.controls.show_status(status)
+        if self._dialog is not None and self._dialog[0].isVisible():
+            self._dialog[1].show_status(status)
+
+    def _make_controls(self) -> TrafficControls:
+        controls = TrafficControls(self._context.registry)
+        controls.rate_wanted.connect(self._gateway.set_workload_rate)
+        controls.acks_wanted.connect(self._gateway.set_workload_acks)
+        return controls
+
+    def _open_dialog(self) -> None:
+        if self._dialog is None:
+            dialog, controls = self._dialog = FormDialog(self._context.window, tr("Sample traffic"), is_kept=True), self._make_controls()
+            controls.setFixedWidth(380)
+            dialog.body.addWidget(controls)
+            # The dialog grows with the text of an error.
+            dialog.column.setSizeConstraint(dialog.column.SizeConstraint.SetFixedSize)
+        self._dialog[0].present()
+        self._refresh()

@@ -1,1 +1,0 @@
-"""The dialogs of the frame, and the bases of the features' dialogs."""

@@ -1,0 +1,302 @@
+"""The one form dialog: fields, a note, a line for errors and progress, buttons, and work in the background."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+from itertools import pairwise
+from typing import Any, Final, TypeVar
+
+from PySide6.QtCore import QObject, Qt, QTimer, Signal
+from PySide6.QtWidgets import (
+    QAbstractButton,
+    QComboBox,
+    QDialog,
+    QDialogButtonBox,
+    QDoubleSpinBox,
+    QFormLayout,
+    QHBoxLayout,
+    QLineEdit,
+    QPlainTextEdit,
+    QProgressBar,
+    QPushButton,
+    QSpinBox,
+    QVBoxLayout,
+    QWidget,
+)
+
+from kafkalab.engine.client.errors import Cancelled, ClientError
+from kafkalab.ui.bridge.calls import HostError
+from kafkalab.ui.bridge.jobs import Job, JobCancelled, Jobs
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.theme.plain_text import window_title
+from kafkalab.ui.widgets.basic import label, set_role
+
+_log = logging.getLogger(__name__)
+
+Result = TypeVar("Result")
+Field = TypeVar("Field", bound=QWidget)
+
+TYPING_PAUSE_MS: Final = 200
+_BAR_STEPS: Final = 1000
+
+
+def reason_of(error: Exception) -> str:
+    """A wrong field, or a failure of background work, in the user's language."""
+    if isinstance(error, ValueError | OSError | ClientError | HostError):
+        return tr_message(str(error))
+    _log.error("background work failed", exc_info=error)
+    return f"{type(error).__name__}: {error}"
+
+
+class LatestCheck(QObject):
+    """Background work of which only the newest matters, such as the check of a field."""
+
+    def __init__(self, owner: QObject, jobs: Jobs, begin: Callable[[], object]) -> None:
+        super().__init__(owner)
+        self._jobs = jobs
+        self._job: Job | None = None
+        self._pause = QTimer(self, singleShot=True, interval=TYPING_PAUSE_MS)
+        self._pause.timeout.connect(begin)
+
+    def soon(self) -> None:
+        """Drop the running check, and call ``begin`` once the user pauses."""
+        self.cancel()
+        self._pause.start()
+
+    def run(
+        self,
+        work: Callable[[Job], Result],
+        on_result: Callable[[Result], object],
+        on_error: Callable[[Exception], object],
+        on_progress: Callable[[Any], object] | None = None,
+    ) -> None:
+        self.cancel()
+        self._job = self._jobs.start(work, owner=self, on_result=on_result, on_error=on_error, on_progress=on_progress)
+
+    def cancel(self) -> None:
+        self._pause.stop()
+        if self._job is not None:
+            self._job.cancel()
+
+
+class FormDialog(QDialog):
+    """Subclasses add fields, and implement :meth:`read` and :meth:`carry_out`. Other widgets go into ``body``.
+
+    :param verb: the text of the default button. A dialog without one has only *Close*.
+    :param is_kept: whether the dialog outlives its closing, to be shown again.
+    """
+
+    succeeded = Signal(object)
+    """The result, after the dialog has closed."""
+
+    def __init__(
+        self, parent: QWidget | None, title: str, verb: str = "", note: str = "", *, width: int = 460, is_kept: bool = False
+    ) -> None:
+        super().__init__(parent)
+        self.setWindowTitle(window_title(title))
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose, not is_kept)
+        self.setMinimumWidth(width)
+        self.is_running = False
+        self._job: Job | None = None
+        self._result: object = None
+        self.form = QFormLayout()
+        self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
+        self.form.setLabelAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
+        self.content = QWidget()
+        self.body = QVBoxLayout(self.content)
+        self.body.setContentsMargins(0, 0, 0, 0)
+        self.body.addLayout(self.form)
+        self.note, self.status = label(note, "muted", wrap=True), label("", "muted", wrap=True)
+        self.column = QVBoxLayout(self)
+        self.column.setContentsMargins(16, 16, 16, 16)
+        self.column.setSpacing(8)
+        self.column.addWidget(self.content, 1)
+        for line in (self.note, self.status):
+            line.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
+            self.column.addWidget(line)
+        self.note.setVisible(bool(note))
+        self.status.setVisible(bool(verb))
+        self._add_foot(verb)
+
+    def _add_foot(self, verb: str) -> None:
+        self.bar = QProgressBar(textVisible=False, maximum=_BAR_STEPS)
+        self.bar.setAccessibleName(tr("Progress"))
+        self.bar.setFixedHeight(8)
+        buttons = QDialogButtonBox()
+        self.submit_button = QPushButton(verb)
+        self.close_button = buttons.addButton(tr("Cancel") if verb else tr("Close"), QDialogButtonBox.ButtonRole.RejectRole)
+        # Return must never cancel.
+        self.close_button.setAutoDefault(False)
+        buttons.accepted.connect(self.submit)
+        buttons.rejected.connect(self.reject)
+        self._foot = QHBoxLayout()
+        self._foot.addWidget(self.bar, 1)
+        self._foot.addWidget(buttons)
+        self.column.addLayout(self._foot)
+        self.stop_button = self.add_button(tr("Stop"), self.stop)
+        self.bar.hide()
+        self.stop_button.hide()
+        if verb:
+            buttons.addButton(self.submit_button, QDialogButtonBox.ButtonRole.AcceptRole)
+            self.submit_button.setDefault(True)
+
+    def add_button(self, text: str, run: Callable[[], object]) -> QPushButton:
+        """Add a button at the left of the foot, after those that are there."""
+        button = QPushButton(text, autoDefault=False)
+        button.clicked.connect(lambda *_: run())
+        self._foot.insertWidget(self._foot.count() - 1, button)
+        return button
+
+    def add_field(self, title: str, field: Field, row: int = -1) -> Field:
+        """Add a row to ``form``. Each change of its field calls :meth:`check`."""
+        self.form.insertRow(row, title, field)
+        if isinstance(field, QComboBox):
+            field.currentIndexChanged.connect(self.check)
+        elif isinstance(field, QAbstractButton):
+            field.toggled.connect(self.check)
+        elif isinstance(field, QSpinBox | QDoubleSpinBox):
+            field.valueChanged.connect(self.check)
+        elif isinstance(edit := field.focusProxy() or field, QLineEdit | QPlainTextEdit):
+            edit.textChanged.connect(self.check)
+        return field
+
+    def tab_order(self) -> list[QWidget]:
+        """The fields in the order in which the Tab key visits them."""
+        items = (self.form.itemAt(row, QFormLayout.ItemRole.FieldRole) for row in range(self.form.rowCount()))
+        widgets = (widget.focusProxy() or widget for item in items if item is not None and (widget := item.widget()) is not None)
+        return [widget for widget in widgets if widget.focusPolicy() & Qt.FocusPolicy.TabFocus and widget.isVisibleTo(self)]
+
+    def open(self) -> None:
+        """Show the dialog, with the focus in its first field unless the subclass has put it elsewhere."""
+        fields = self.tab_order()
+        # The buttons were made before the fields, so they would come first for the Tab key.
+        for before, after in pairwise(dict.fromkeys([*fields, self.submit_button if self.submit_button.text() else self.close_button])):
+            self.setTabOrder(before, after)
+        if fields and self.focusWidget() is None:
+            fields[0].setFocus(Qt.FocusReason.TabFocusReason)
+            if isinstance(fields[0], QLineEdit):
+                fields[0].selectAll()
+        super().open()
+
+    def present(self) -> None:
+        """Show the dialog beside the window, which stays usable."""
+        self.show()
+        self.raise_()
+        self.activateWindow()
+
+    # --- checking and submitting ---------------------------------------------------------------------
+
+    def read(self) -> Any:
+        """What the fields ask for. Raises ValueError or HostError for a wrong field, without a message for a missing one."""
+
+    def carry_out(self, asked: Any) -> None:
+        """Act on the value of :meth:`read`."""
+        raise NotImplementedError
+
+    def is_untouched(self) -> bool:
+        """Whether the user has typed nothing yet. Errors are not shown until then."""
+        return False
+
+    def problem(self) -> str | None:
+        """The message of :meth:`read`; None if it raises none."""
+        try:
+            self.read()
+        except (ValueError, HostError) as error:
+            return reason_of(error)
+        return None
+
+    def fault(self) -> str:
+        """Why the form cannot be submitted; empty if it can."""
+        problem = self.problem()
+        return "" if problem is None else problem or tr("Some input is missing.")
+
+    def check(self) -> None:
+        """Show the first error in the fields, and enable the default button if there is none."""
+        problem = None if self.is_untouched() else self.problem()
+        self.say(f"✕ {problem}" if problem else "", "error")
+        self.submit_button.setEnabled(not self.is_running and not self.fault())
+
+    def submit(self) -> None:
+        """Carry out what the fields ask for, or show why that is not possible."""
+        if self.is_running:
+            return
+        if self.fault():
+            self.check()
+        else:
+            self.carry_out(self.read())
+
+    def say(self, text: str, role: str = "muted") -> None:
+        """Show a text above the buttons."""
+        self.status.setText(text)
+        set_role(self.status, role)
+        # Qt does not make a window taller for a label that wraps.
+        if self.isVisible():
+            self.column.activate()
+            self.resize(self.width(), max(self.height(), self.column.minimumHeightForWidth(self.width())))
+
+    def say_failure(self, error: Exception) -> None:
+        self.say(reason_of(error), "error")
+
+    def succeed(self, result: object) -> None:
+        """Close the dialog, and pass on its result."""
+        self.accept()
+        self.succeeded.emit(result)
+
+    # --- work in the background ----------------------------------------------------------------------
+
+    def start(self, jobs: Jobs, work: Callable[[Job], object], text: str = "", on_item: Callable[[Any], object] | None = None) -> None:
+        """Lock the fields, run ``work``, and then call :meth:`ended`. ``work`` reports pairs of done and total.
+
+        The work of a modal dialog ends with *Cancel*. Any other dialog offers *Stop*, and its work goes on while it is hidden.
+        """
+        # A cancelled job delivers no outcome, but work that was complete by then must not be called stopped.
+        outcome: list[Exception | None] = []
+        focused, closing_text = self.focusWidget(), self.close_button.text()
+
+        def run(job: Job) -> None:
+            try:
+                self._result = work(job)
+                outcome.append(None)
+            except Exception as error:  # shown by the dialog
+                outcome.append(error)
+
+        def end() -> None:
+            self._show_running(False)
+            self.close_button.setText(closing_text)
+            if focused is not None:
+                focused.setFocus()
+            self.ended(outcome[0] if outcome else Cancelled())
+
+        # Otherwise the focus would move on to a button, and a key meant for a field would press it.
+        self.status.setFocus()
+        self.bar.setValue(0)
+        self._show_running(True)
+        if not self.isModal():
+            self.close_button.setText(tr("Run in background"))
+        self.say(text)
+        self._job = jobs.start(run, text=text, owner=self, on_progress=lambda pair: self.progressed(*pair), on_item=on_item, on_end=end)
+
+    def stop(self) -> None:
+        if self._job is not None:
+            self._job.cancel()
+
+    def progressed(self, done: int, total: int) -> None:
+        self.bar.show()
+        self.bar.setValue(min(_BAR_STEPS, _BAR_STEPS * done // max(1, total)))
+
+    def ended(self, error: Exception | None) -> None:
+        """Close with the result of the work, or stay open with the reason why it failed."""
+        if error is None:
+            self.succeed(self._result)
+        elif isinstance(error, Cancelled | JobCancelled):
+            self.say(tr("Stopped."), "warn")
+        else:
+            self.say(f"✕ {reason_of(error)}", "error")
+
+    def _show_running(self, is_running: bool) -> None:
+        self.is_running = is_running
+        self.content.setEnabled(not is_running)
+        self.submit_button.setEnabled(not is_running)
+        for widget in (self.bar, self.stop_button):
+            widget.setVisible(is_running and not self.isModal())
