@@ -17,6 +17,7 @@ from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.bridge.preloading import preload_next
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.features.installing import install_features
+from kafkalab.ui.itemmodels.sidebar import Place
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
@@ -137,8 +138,7 @@ class MainWindow(QMainWindow):
     # --- building ------------------------------------------------------------------------------------
 
     def _build_docks(self) -> None:
-        places = [(link, page.title) for page in self.stage.pages.values() if not page.place and (link := page.subject) is not None]
-        self.sidebar = Sidebar(self.cluster, places, self.context.diagnose)
+        self.sidebar = Sidebar(self.cluster, self._places_under(""), self.context.diagnose)
         self.sidebar.context_requested.connect(self.show_context_menu)
         self.sidebar.chosen.connect(self.show_link)
         self.timeline = TimelinePanel(self.cluster, self.selection)
@@ -153,6 +153,10 @@ class MainWindow(QMainWindow):
         self.layouts = Layouts(self.context, self.docks)
         self.showing = Showing(self.context, self.sidebar, self.docks[INSPECTOR])
         close.clicked.connect(self.showing.close_inspector)
+
+    def _places_under(self, key: str) -> list[Place]:
+        pages = (page for page in self.stage.pages.values() if page.place == key and (not key or page.kind is LinkKind.PLACE))
+        return [Place(link, page.title, page.remark, self._places_under(page.key)) for page in pages if (link := page.subject) is not None]
 
     def _build_bars(self) -> None:
         self.top_bar.link_clicked.connect(self.show_link)

@@ -6,7 +6,7 @@ and expansion survive every change.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
@@ -50,21 +50,35 @@ class _Item:
     children: list[_Item] = field(default_factory=list)
 
 
+@dataclass(frozen=True, slots=True)
+class Place:
+    """A row that is always there."""
+
+    link: Link
+    title: str
+    remark: Callable[[], str] = str
+    children: Sequence[Place] = ()
+    """The first three places have the cluster's things instead."""
+
+
 class SidebarModel(QAbstractItemModel):
     """The cluster as a tree.
 
-    :param places: the top rows with their titles: cluster, topics, clients, and any others.
+    :param places: the top rows: cluster, topics, clients, and any others.
     """
 
-    def __init__(self, cluster: ClusterModel, places: Sequence[tuple[Link, str]], parent: QObject | None = None) -> None:
+    def __init__(self, cluster: ClusterModel, places: Sequence[Place], parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._cluster = cluster
         self._show_internal = False
         self._filter = ""
         self._no_leader = cluster.no_leader
         self._root = _Item(_Face(Link.cluster(), ""), None, 0)
-        self._root.children = [_Item(_Face(link, title), self._root, row) for row, (link, title) in enumerate(places)]
+        self._root.children = [_Item(_Face(one.link, one.title), self._root, row) for row, one in enumerate(places)]
         self._by_link = {item.face.key: item for item in self._root.children}
+        self._places = [one for place in places for one in (place, *place.children)]
+        for item, place in zip(self._root.children, places, strict=True):
+            self._sync(item, [_Face(one.link, one.title) for one in place.children])
 
     # --- updating -----------------------------------------------------------------------------
 
@@ -106,7 +120,9 @@ class SidebarModel(QAbstractItemModel):
             self._sync_clients()
 
     def tick(self, now_ms: float) -> None:
-        """Update lags, and the times since nodes went down."""
+        """Update lags, the remarks of places, and the times since nodes went down."""
+        for place in self._places:
+            self._set_face(self._by_link[place.link], _Face(place.link, place.title, remark=place.remark()))
         for group in self._cluster.groups.values():
             if (item := self._by_link.get(group.link)) is not None:
                 self._set_face(item, _group_face(group))

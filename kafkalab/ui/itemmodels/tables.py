@@ -221,3 +221,11 @@ def _sort_key(value: object) -> tuple[int, Any]:
 def _natural(text: str) -> str:
     """A text in which ``orders-2`` sorts before ``orders-10``."""
     return re.sub(r"\d+", lambda digits: digits[0].zfill(20), text.casefold())
+
+
+def text_table(headers: Sequence[str], rows: Sequence[Sequence[str]], parent: QObject | None = None) -> TableModel[Sequence[str]]:
+    """A table of texts."""
+    columns = [Column[Sequence[str]](header, lambda row, at=at: row[at]) for at, header in enumerate(headers)]  # type: ignore[misc]
+    model: TableModel[Sequence[str]] = TableModel(columns, tuple, lambda _: None, parent)
+    model.set_rows(rows)
+    return model

@@ -22,6 +22,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.appearance import Appearance
 from kafkalab.ui.shell.inspector import InspectorPanel
 from kafkalab.ui.shell.page_head import Diagnosis
@@ -88,8 +89,6 @@ class WindowContext(QObject):
         self.inspector = InspectorPanel(cluster, self.selection, self.registry)
         self.services: dict[str, object] = {}
         """What features offer to each other, by name."""
-        self.diagnoses: dict[LinkKind, Callable[[Link], Diagnosis | None]] = {}
-        """What is wrong with a thing, by its kind. The sidebar marks the things that have a diagnosis."""
         self.notice_handlers: dict[str, Callable[[Link], object]] = {"why": self.explanation_requested.emit}
         """What the buttons of notices and diagnoses do, by ``NoticeAction.action``."""
         self.submenus: defaultdict[str, list[Callable[[QMenu, Link], object]]] = defaultdict(list)
@@ -98,6 +97,7 @@ class WindowContext(QObject):
         self.read_order: Callable[[str], PaletteEntry | None] = lambda text: None
         """The palette's entry for a complete order such as ``delay 1 2 100``."""
         self.drop_handlers: list[DropHandler] = []
+        self._diagnoses: defaultdict[LinkKind, list[Callable[[Link], Diagnosis | None]]] = defaultdict(list)
         self._tab_of: dict[LinkKind, tuple[str, str]] = {}
         self._why_no_page: Callable[[str, str], str] = lambda view, tab: ""
         self.appearance.theme_changed.connect(self.theme_changed)
@@ -146,7 +146,7 @@ class WindowContext(QObject):
     # --- adding to the window ------------------------------------------------------------------
 
     def add_page(self, page: Page) -> None:
-        """Add a page, to which tabs can be added before and after. The sidebar lists it if it is a place."""
+        """Add a page, to which tabs can be added before and after. The sidebar lists it unless it is the page of a kind of things."""
         self.stage.add_page(page)
         if page.kind is not LinkKind.PLACE:
             self._tab_of[page.kind] = page.key, ""
@@ -167,6 +167,10 @@ class WindowContext(QObject):
         self.stage.add_tab(page, tab)
         self._tab_of.update(dict.fromkeys(shows, (page, key)))
         return tab
+
+    def add_diagnosis(self, kind: LinkKind, diagnose: Callable[[Link], Diagnosis | None]) -> None:
+        """Say what is wrong with things of a kind, on their page and by a mark in the sidebar. Any feature may, for any kind."""
+        self._diagnoses[kind].append(diagnose)
 
     def adopt(self, widget: QWidget) -> QWidget:
         """Keep a widget up to date: its ``set_theme`` is called if it has one, and a view or picture follows the model."""
@@ -240,8 +244,9 @@ class WindowContext(QObject):
         self.link_shown.emit(link)
 
     def diagnose(self, link: Link) -> Diagnosis | None:
-        """What is wrong with a thing."""
-        return self.diagnoses[link.kind](link) if link.kind in self.diagnoses and self.cluster.exists(link) else None
+        """What is wrong with a thing: the gravest diagnosis that a feature has."""
+        found = filter(None, (diagnose(link) for diagnose in self._diagnoses[link.kind])) if self.cluster.exists(link) else ()
+        return min(found, key=lambda one: (one.tone is not Tone.ERROR, one.tone is not Tone.WARN), default=None)
 
     def order(self, asked: Call) -> None:
         """Carry out a command, after its question if it has one."""

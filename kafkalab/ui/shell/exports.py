@@ -9,8 +9,7 @@ from pathlib import Path
 from PySide6.QtCore import QAbstractItemModel, Qt
 
 from kafkalab.ui.itemmodels.export import TABLE_FILTERS, table_of, write_table
-from kafkalab.ui.itemmodels.facts import text_table
-from kafkalab.ui.itemmodels.tables import SortedTable
+from kafkalab.ui.itemmodels.tables import SortedTable, text_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.facts import facts_of

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import QAbstractItemModel
 from PySide6.QtWidgets import QTableView
 
-from kafkalab.ui.itemmodels.facts import text_table
+from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
 

@@ -50,6 +50,7 @@ class Heading:
     title: str
     facts: Sequence[str] = ()
     diagnosis: Diagnosis | None = None
+    """Shown if no feature has a diagnosis of the page's thing."""
 
 
 def _fit_whole_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:

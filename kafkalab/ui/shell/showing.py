@@ -58,7 +58,8 @@ class Showing(QObject):
         self._subject = subject
         heading, stage = page.heading(), context.stage
         stage.head.show_heading(heading)
-        if (found := None if stage.tab.has_own_notice else heading.diagnosis) is not None:
+        found = None if stage.tab.has_own_notice else (subject and context.diagnose(subject)) or heading.diagnosis
+        if found is not None:
             here = page.key, stage.tab.key
             found = replace(found, actions=tuple(one for one in found.actions if one.action != "show" or context.home_of(one.link) != here))
         stage.show_diagnosis(found)

@@ -10,7 +10,7 @@ from PySide6.QtGui import QColor, QFont, QPainter, QPolygon
 from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QLineEdit, QStyle, QStyleOptionViewItem, QTreeView, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.roles import ColourRole, GlyphRole, Index, LinkRole, RemarkRole, ToneRole
-from kafkalab.ui.itemmodels.sidebar import TOPICS, SidebarModel
+from kafkalab.ui.itemmodels.sidebar import TOPICS, Place, SidebarModel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet
 from kafkalab.ui.model.cluster import ClusterModel
@@ -118,7 +118,7 @@ class Sidebar(QWidget):
     context_requested = Signal(object, QPoint)
     chosen = Signal(object)  # Link
 
-    def __init__(self, cluster: ClusterModel, places: Sequence[tuple[Link, str]], diagnose: Callable[[Link], Diagnosis | None]) -> None:
+    def __init__(self, cluster: ClusterModel, places: Sequence[Place], diagnose: Callable[[Link], Diagnosis | None]) -> None:
         super().__init__()
         self._diagnose = diagnose
         self._following = False

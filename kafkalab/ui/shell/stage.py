@@ -45,7 +45,7 @@ class Page:
     order: int
     kind: LinkKind = LinkKind.PLACE
     place: str = ""
-    """For the page of a thing: the key of the page that lists such things."""
+    """The key of the page under which the sidebar lists this page, or its things; empty for a place at the top."""
     thing: Callable[[], Link | None] | None = None
     """The thing on show; None for a place."""
     parts: Collection[LinkKind] = ()
@@ -56,6 +56,8 @@ class Page:
     corner: QWidget | None = None
     """Stands at the end of the row of tabs."""
     help_page: str = ""
+    remark: Callable[[], str] = str
+    """For a place: a few words at the right of its row in the sidebar, such as a count."""
 
     @property
     def subject(self) -> Link | None:

@@ -169,6 +169,10 @@ class TopBar(QWidget):
         """Put a widget at the left end."""
         self._row.insertWidget(0, widget)
 
+    def add_mark(self, widget: QWidget) -> None:
+        """Put a widget after the address, such as a sign that something is switched on. Its owner shows and hides it."""
+        self._row.insertWidget(self._row.indexOf(self._open), widget)
+
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
         self.pill.set_theme(theme)

@@ -10,7 +10,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.features.groups.heading import group_line
 from kafkalab.ui.itemmodels.inspection import inspect
-from kafkalab.ui.itemmodels.sidebar import CLIENTS, SidebarModel
+from kafkalab.ui.itemmodels.sidebar import CLIENTS, Place, SidebarModel
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
@@ -257,7 +257,7 @@ def test_a_rebalance_is_measured_from_its_own_beginning() -> None:
 def test_a_member_that_left_is_no_longer_counted() -> None:
     model = ClusterModel()
     cluster = samples.running(model, members=4)
-    sidebar = SidebarModel(model, [(Link.place(key), key) for key in ("Cluster", "Topics", "Clients")])
+    sidebar = SidebarModel(model, [Place(Link.place(key), key) for key in ("Cluster", "Topics", "Clients")])
     sidebar.refresh(model.now_ms)
 
     def rows(section: int) -> list[str]:

@@ -9,14 +9,14 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.itemmodels.inspection import inspect
 from kafkalab.ui.itemmodels.roles import LinkRole, RemarkRole, ToneRole
-from kafkalab.ui.itemmodels.sidebar import CLIENTS, NODES, TOPICS, SidebarModel
+from kafkalab.ui.itemmodels.sidebar import CLIENTS, NODES, TOPICS, Place, SidebarModel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.sidebar import Sidebar
 from kafkalab.ui.theme.formats import format_count
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
-PLACES = [(Link.cluster(), "Cluster"), (Link.place("Topics"), "Topics"), (Link.place("Clients"), "Clients")]
+PLACES = [Place(Link.cluster(), "Cluster"), Place(Link.place("Topics"), "Topics"), Place(Link.place("Clients"), "Clients")]
 
 
 def _texts(tree: SidebarModel, parent: QModelIndex) -> list[str]:

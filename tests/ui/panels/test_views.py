@@ -17,14 +17,16 @@ from pytestqt.qtbot import QtBot
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupMemberLevel
+from kafkalab.ui.features.failover.facts import band_table
+from kafkalab.ui.features.groups.facts import group_table
 from kafkalab.ui.features.groups.heading import group_line
 from kafkalab.ui.features.groups.members_tab import GroupsView, rebalances
+from kafkalab.ui.features.topics.facts import replica_table
 from kafkalab.ui.features.topics.log_tab import TopicView
 from kafkalab.ui.features.topics.replica_bars import FIGURES_HEIGHT, _row_height, round_up, tail_span
 from kafkalab.ui.features.traffic.controls import RATE_MAX, TrafficControls, rate_of, step_of
 from kafkalab.ui.features.transactions.view import TransactionsView
 from kafkalab.ui.itemmodels.export import as_csv, as_json, table_of, write_table
-from kafkalab.ui.itemmodels.facts import band_table, group_table, replica_table
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Replica

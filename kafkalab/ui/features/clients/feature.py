@@ -67,7 +67,7 @@ def install(context: WindowContext) -> None:
 
     context.notice_handlers["clients"] = show_all
     context.services["clients.show_program"] = show_program
-    context.diagnoses[LinkKind.CLIENT] = partial(diagnose, context.cluster)
+    context.add_diagnosis(LinkKind.CLIENT, partial(diagnose, context.cluster))
     buttons = ["programs.add_producer", "programs.add_consumer"]
     context.add_page(Page(CLIENTS, tr("Clients"), heading_of_all, order=30, buttons=buttons, help_page=HELP_PAGE))
     context.add_tab(CLIENTS, "all", tr("Programs"), table, order=10)

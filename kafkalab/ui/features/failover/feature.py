@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.ui.itemmodels.facts import band_table
+from kafkalab.ui.features.failover.facts import band_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext

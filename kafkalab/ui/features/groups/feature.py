@@ -8,9 +8,10 @@ from typing import cast
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from kafkalab.ui.features.groups.chosen import ChosenGroup
+from kafkalab.ui.features.groups.facts import group_table
 from kafkalab.ui.features.groups.heading import diagnose, group_heading
 from kafkalab.ui.features.groups.record_times import RecordTimes
-from kafkalab.ui.itemmodels.facts import group_table, text_table
+from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.links import LinkKind
@@ -59,7 +60,7 @@ def install(context: WindowContext) -> None:
     for command in ("reset_offsets", "set_offsets", "remove_members", "delete_group"):
         context.questions.add(command, ask)
     RecordTimes(context)
-    context.diagnoses[LinkKind.GROUP] = partial(diagnose, context.cluster)
+    context.add_diagnosis(LinkKind.GROUP, partial(diagnose, context.cluster))
     context.add_tab(CLIENTS, "groups", tr("Groups"), overview, order=20, help_page="groups.md")
     context.add_page(
         Page(

@@ -22,7 +22,7 @@ def group_heading(context: WindowContext, group: Group | None) -> Heading:
     """The group's state, members and protocol."""
     if group is None:
         return Heading(tr("Group"))
-    return Heading(group.group_id, [group_line(group, context.cluster.now_ms)], context.diagnose(group.link))
+    return Heading(group.group_id, [group_line(group, context.cluster.now_ms)])
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QPushButton, QScrollArea
 from kafkalab.ui.features.groups.chosen import ChosenGroup
 from kafkalab.ui.features.groups.lanes import Span, cause_of, spans_of
 from kafkalab.ui.features.groups.lanes_plot import LanesPlot, lane_name, span_words
-from kafkalab.ui.itemmodels.facts import text_table
+from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.entities import Group

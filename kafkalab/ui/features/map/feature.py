@@ -7,7 +7,7 @@ from dataclasses import replace
 from kafkalab.ui.features.map.cluster_view import ClusterView
 from kafkalab.ui.features.map.offers import Offers
 from kafkalab.ui.features.map.rates import Rates
-from kafkalab.ui.itemmodels.facts import text_table
+from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.states import HEALTH_SIGNS, Tone
@@ -29,13 +29,13 @@ def install(context: WindowContext) -> None:
             "" if cluster.attachment else clients,
             tr("active controller {id}").format(id=cluster.quorum.leader_id) if cluster.quorum.leader_id >= 0 else "",
         )
-        return Heading(tr("Cluster"), facts, context.diagnose(Link.cluster()))
+        return Heading(tr("Cluster"), facts)
 
     def diagnose(_: Link) -> Diagnosis | None:
         found, is_grave = Diagnosis.of_notice(cluster.notice), HEALTH_SIGNS[cluster.health.level].tone is Tone.ERROR
         return replace(found, tone=Tone.ERROR) if found is not None and is_grave else found
 
-    context.diagnoses[LinkKind.CLUSTER] = diagnose
+    context.add_diagnosis(LinkKind.CLUSTER, diagnose)
     context.add_page(
         Page(
             CLUSTER,

@@ -29,9 +29,9 @@ def install(context: WindowContext) -> None:
             return Heading(tr("Node"))
         node = cluster.nodes[link.node_id]
         role = tr("active controller") if cluster.quorum.leader_id == node.node_id else ""
-        return Heading(node.name, (NODE_SIGNS[node.state].word, role, node.address), context.diagnose(link))
+        return Heading(node.name, (NODE_SIGNS[node.state].word, role, node.address))
 
-    context.diagnoses[LinkKind.NODE] = partial(diagnose, cluster)
+    context.add_diagnosis(LinkKind.NODE, partial(diagnose, cluster))
     context.add_page(
         Page(
             NODE,

@@ -8,9 +8,9 @@ from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.features.topics.facts import replica_table
 from kafkalab.ui.features.topics.heading import all_topics_heading, diagnose, topic_heading
 from kafkalab.ui.features.topics.leaders import add_leader_actions
-from kafkalab.ui.itemmodels.facts import replica_table
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.entities import Partition
@@ -68,7 +68,7 @@ def _add_pages(context: WindowContext) -> None:
     def thing() -> Link | None:
         return Link.topic(context.topic) if context.topic else None
 
-    context.diagnoses[LinkKind.TOPIC] = partial(diagnose, context.cluster)
+    context.add_diagnosis(LinkKind.TOPIC, partial(diagnose, context.cluster))
     context.add_page(
         Page(TOPICS, tr("Topics"), partial(all_topics_heading, context), order=20, primary="topic.create", help_page="topics.md")
     )

@@ -33,7 +33,7 @@ def topic_heading(context: WindowContext) -> Heading:
         topic_size(topic),
         format_rate(sum(one.records.rate for one in topic.partitions.values()), tr("records")),
     )
-    return Heading(topic.name, facts, context.diagnose(topic.link))
+    return Heading(topic.name, facts)
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:

@@ -1,0 +1,66 @@
+"""A feature in a folder of its own gets a place, pages under it, a menu entry, a mark and diagnoses, with no change elsewhere."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QLabel
+
+from kafkalab.ui import features
+from kafkalab.ui.itemmodels.roles import RemarkRole
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.links import Link
+from tests.support.window.clicks import click_in_sidebar
+from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model
+
+__all__ = ["cluster", "gateway", "host", "make_window", "model"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+FEATURE = """
+from PySide6.QtWidgets import QLabel
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.shell.stage import Page
+from kafkalab.ui.widgets.actions import Action
+
+def install(context):
+    context.add_page(Page("Quotas", "Quotas", lambda: Heading("Quotas"), order=40, primary="quotas.add"))
+    context.add_page(Page("Throttled", "Throttled", lambda: Heading("Throttled"), order=41, place="Quotas", remark=lambda: "3"))
+    for page in ("Quotas", "Throttled"):
+        context.add_tab(page, "all", page, QLabel, order=10)
+    context.registry.add(Action("quotas.add", "Add quota", print, menu="Cluster", order=45, on=["Throttled"]))
+    context.add_diagnosis(LinkKind.TOPIC, lambda link: Diagnosis("It is throttled.", tone=Tone.ERROR) if link.name == "orders" else None)
+    context.add_diagnosis(LinkKind.PLACE, lambda link: Diagnosis("Three wait.") if link.name == "Throttled" else None)
+    context.top_bar.add_mark(QLabel("quotas are on", objectName="mark"))
+"""
+
+
+@pytest.fixture
+def window(make_window: MakeWindow, cluster: object, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[MainWindow]:
+    (folder := tmp_path / "features" / "scratch").mkdir(parents=True)
+    (folder / "__init__.py").touch()
+    (folder / "feature.py").write_text(FEATURE, encoding="utf-8")
+    monkeypatch.setattr(features, "__path__", [*features.__path__, str(folder.parent)])
+    yield make_window()
+    for name in ("scratch", "scratch.feature"):
+        del sys.modules[f"{features.__name__}.{name}"]
+
+
+def test_one_folder_is_enough(window: MainWindow) -> None:
+    stage, throttled = window.stage, Link.place("Throttled")
+    row = window.sidebar.model.index_of(throttled)
+    assert (row.parent().data(), row.data(), row.data(RemarkRole)) == ("Quotas", "Throttled", "3")
+    for link, headline in ((throttled, "Three wait."), (Link.topic("orders"), "It is throttled.")):
+        click_in_sidebar(window, link)
+        assert stage.page.subject == link and window.sidebar.tree.currentIndex() == window.sidebar.model.index_of(link)
+        assert stage.diagnosis.shown is not None and stage.diagnosis.shown.headline == headline
+    click_in_sidebar(window, Link.place("Quotas"))
+    assert stage.current == "Quotas" and stage.diagnosis.shown is None
+    entries = [action.objectName() for action in window.menus.by_title["Cluster"].actions()]
+    assert entries[entries.index("quotas.add") - 1] == "access.remove"
+    assert window.registry["quotas.add"] in window.context_menu(throttled).actions()
+    assert window.top_bar.findChild(QLabel, "mark").isVisible()
