@@ -31,6 +31,8 @@ FORMS_SEPARATOR = " || "
 """Between the plural forms of a translation."""
 SHOWN_ERRORS = frozenset({"HostError", "RequestRefused", "ClientError", "FormatError", "FilterError", "RegistryUnavailable"})
 """The errors whose messages the window shows."""
+CARRIERS = frozenset({"cause", "problem", "failure"})
+"""The attributes in which such texts travel to the window."""
 ENGLISH_ONLY = ("kafkalab/cli/", "kafkalab/tools/", "kafkalab/testing/", "kafkalab/scenarios/", "kafkalab/engine/simulation/")
 """The sources whose texts never reach the window."""
 
@@ -75,7 +77,7 @@ def _literal(node: ast.expr) -> str:
 @cache
 def scan(code: str) -> tuple[list[Text], list[str]]:
     """The texts of a module, and its mistakes: calls that cannot work, and texts that cannot reach their translation."""
-    if not re.search("|".join(("translatable", "language", "@command", "Voice", "cause=", *SHOWN_ERRORS)), code):
+    if not re.search("|".join(("translatable", "language", "@command", "Voice", *CARRIERS, *SHOWN_ERRORS)), code):
         return [], []
     tree = ast.parse(code)
     texts, mistakes = [], [*_unmarked(tree), *_flattened(tree)]
@@ -116,11 +118,13 @@ def _is_marked(node: ast.AST, names: Collection[str]) -> bool:
             return _is_marked(inner, names)
         case ast.IfExp(_, first, second):
             return _is_marked(first, names) or _is_marked(second, names)
+        case ast.Attribute(_, attribute):
+            return attribute in CARRIERS
     return isinstance(node, ast.Name) and node.id in names
 
 
 def _flattened(scope: ast.AST, outer: Collection[str] = ()) -> Iterator[str]:
-    """The places where a text loses its template. Names are followed within a module, but not through calls or attributes."""
+    """The places where a text loses its template. Names are followed within a module, but not through calls."""
     names, pending = set(outer), list(ast.iter_child_nodes(scope))
     own = []
     for node in pending:
@@ -131,7 +135,7 @@ def _flattened(scope: ast.AST, outer: Collection[str] = ()) -> Iterator[str]:
             case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, ast.expr() as value) if _is_marked(value, names):
                 names.add(name)
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(name), "append"), [value])) if _is_marked(value, names):
-                names.add(name)
+                names.add(f"{name}[]")
     for node in own:
         match node:
             case ast.ExceptHandler(ast.expr() as kinds, str(name)) if set(re.findall(r"\w+", ast.unparse(kinds))) & SHOWN_ERRORS:
@@ -140,6 +144,10 @@ def _flattened(scope: ast.AST, outer: Collection[str] = ()) -> Iterator[str]:
                 yield from _flattened(node, names)
             case ast.FormattedValue(part) | ast.Call(ast.Attribute(ast.Constant(), "join"), [part]) if _is_marked(part, names):
                 yield f"{node.lineno}: a text loses its template here; make it a value of another, or use joined()"
+            case ast.Subscript(part, ast.Slice()) | ast.Call(ast.Attribute(part, "replace" | "capitalize")) if _is_marked(part, names):
+                yield f"{node.lineno}: a text loses its template in this change; use edited()"
+            case ast.Call(ast.Attribute(ast.Constant(), "join"), [ast.Name(name)]) if f"{name}[]" in names:
+                yield f"{node.lineno}: the texts of this list lose their templates; use joined()"
             case ast.BinOp(left, ast.Add(), right) if _is_marked(left, names) or _is_marked(right, names):
                 yield f"{node.lineno}: a text loses its template in this sum; use joined()"
 

@@ -63,7 +63,8 @@ class ErrorRecorder:
                 error=Errors.name_of(found.code),
                 api=API_SPECS[ctx.api_key].name,
                 subject=subject[:TEXT_KEPT_MAX],
-                message=found.message[:TEXT_KEPT_MAX],
+                # A slice would drop the template of a message that the window can translate.
+                message=found.message if len(found.message) <= TEXT_KEPT_MAX else found.message[:TEXT_KEPT_MAX],
                 numbers=tuple(numbers.items()),
                 first_ms=now_ms,
                 last_ms=now_ms,

@@ -7,7 +7,7 @@ from abc import ABC, abstractmethod
 from pathlib import Path
 from typing import Any, ClassVar, Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.texts import edited, translatable
 from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.text_files import encoding_of
@@ -69,8 +69,12 @@ def without_comments(text: str) -> str:
 
 def brief(thing: object, length_max: int = 200) -> str:
     """One short line of a library's message, which may quote a whole record."""
-    text = " ".join(str(thing)[: 4 * length_max].split())
-    return text if len(text) <= length_max else text[:length_max] + "…"
+
+    def shorten(text: str) -> str:
+        text = " ".join(text[: 4 * length_max].split())
+        return text if len(text) <= length_max else text[:length_max] + "…"
+
+    return edited(str(thing), shorten)
 
 
 def brief_json(data: Any, length_max: int = 40) -> str:

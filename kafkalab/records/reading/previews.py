@@ -8,9 +8,11 @@ from functools import partial
 from itertools import islice
 from typing import Any, Final
 
+from kafkalab.engine.common.texts import edited, joined
 from kafkalab.records.decoding import Decoder, Side, compact_json
 from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats import guess
+from kafkalab.records.formats.base import Decoded
 from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, JsonNode, Row, ShownCell
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import unescaped
@@ -39,8 +41,13 @@ def row_of(record: ListedRecord, decoder: Decoder, marks: Marks) -> Row:
         _cell(headers, "headers", marks),
         record.size_bytes,
         record.standing,
-        " ".join(one.problem for one in (key, value) if one and one.problem)[:TEXT_CHARACTERS],
+        _problems(key, value),
     )
+
+
+def _problems(*parts: Decoded | None) -> str:
+    found = [edited(part.problem, lambda text: text[:TEXT_CHARACTERS]) for part in parts if part and part.problem]
+    return joined(found, " ") if found else ""
 
 
 def detail_of(record: ListedRecord, decoder: Decoder) -> Detail:
@@ -102,7 +109,7 @@ def _content(record: ListedRecord, decoder: Decoder, side: Side) -> Content | No
     decoded = decoder.decode(record, side)
     if decoded is None:
         return None
-    content = Content(decoded.label, decoded.problem[:TEXT_CHARACTERS], decoded.text[: TEXT_CHARACTERS + 1])
+    content = Content(decoded.label, _problems(decoded), decoded.text[: TEXT_CHARACTERS + 1])
     if not isinstance(decoded.data, dict | list):
         return content
     pretty = json_beginning(decoded.data, TEXT_CHARACTERS + 1, indent=2)

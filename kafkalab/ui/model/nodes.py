@@ -10,6 +10,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted
@@ -104,7 +105,7 @@ class Nodes:
         """The start failed before any process ran."""
         for node in self.by_id.values():
             self._away[node.node_id] = NodeState.STOPPED
-            node.cause = "not started"
+            node.cause = translatable("not started")
             self.refresh(node, now_ms, change)
 
     # --- state -----------------------------------------------------------------------------------

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.row_filter import column_name
 from kafkalab.ui.itemmodels.tables import Column, Row, SortedTable, TableModel
-from kafkalab.ui.language import tr, trn
+from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.table_selection import TableSelection
@@ -140,7 +140,7 @@ class TablePanel(QWidget, Generic[Row]):
             self._current_changed(QModelIndex())
         shown, total = self.model.rowCount(), self.source.rowCount()
         if self.model.problem:
-            self.count.set_text(f"✕ {self.model.problem}")
+            self.count.set_text(f"✕ {tr_message(self.model.problem)}")
         elif shown == total:
             self.count.set_text(self._summary or trn("{n} row", "{n} rows", total))
         else:

@@ -15,6 +15,7 @@ from kafkalab.records.reading.shown import TEXT_CHARACTERS
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import detail
 from kafkalab.ui.features.records.model import FIRST_ROWS, KEY, TIME, VALUE
+from kafkalab.ui.language import ENGLISH, use_language
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.records_focus import focus_of, show_records
 from kafkalab.ui.shell.stage import CLUSTER, TOPIC
@@ -246,6 +247,18 @@ def test_records_are_decoded_and_searched_by_a_schema(live, view, tmp_path):
     assert texts(live, view, VALUE)[0] == "▲ ff"
     enter(view.bar.search, "value.degrees > 20")
     assert list(map(json.loads, texts(live, view, VALUE))) == [{"degrees": 30}]
+
+
+def test_what_the_reading_process_says_is_translated(live, view, request):
+    request.addfinalizer(lambda: use_language(ENGLISH))
+    use_language("ko")
+    view.bar.value_format.choose(FormatChoice(FormatKind.INT32))
+    request.addfinalizer(lambda: view.bar.value_format.choose(FormatChoice(FormatKind.AUTO)))
+    assert texts(live, view, VALUE)[0].startswith("▲")
+    assert "바이트" in view.records.index(0, VALUE).data(Qt.ItemDataRole.ToolTipRole)
+    enter(view.bar.search, "value.amount >")
+    texts(live, view)
+    assert "필터" in view.message.text()
 
 
 def test_the_life_of_a_topic_with_the_live_tail(live, view):
