@@ -2107,11 +2107,11 @@
     <name>kafkalab/engine/protocol/names.py</name>
     <message>
       <source>There is no API '{name}'. The nearest is {nearest}.</source>
-      <translation type="unfinished" />
+      <translation>'{name}' API는 없습니다. 가장 비슷한 이름: {nearest}.</translation>
     </message>
     <message>
       <source>There is no error '{name}'. The nearest is {nearest}.</source>
-      <translation type="unfinished" />
+      <translation>'{name}' 오류는 없습니다. 가장 비슷한 이름: {nearest}.</translation>
     </message>
   </context>
   <context>
@@ -2453,6 +2453,22 @@
       <translation>
         <numerusform>멤버 {n}개</numerusform>
       </translation>
+    </message>
+    <message>
+      <source>{group} is empty</source>
+      <translation>{group} 비어 있음</translation>
+    </message>
+    <message>
+      <source>{group} is stable</source>
+      <translation>{group} 안정됨</translation>
+    </message>
+    <message>
+      <source>{group} was removed</source>
+      <translation>{group} 제거됨</translation>
+    </message>
+    <message>
+      <source>{group} is rebalancing</source>
+      <translation>{group} 리밸런스 중</translation>
     </message>
     <message>
       <source>epoch {number}</source>
@@ -2818,83 +2834,83 @@
     <name>kafkalab/engine/telemetry/wording/rules.py</name>
     <message>
       <source>Fail {requests} with {detail}</source>
-      <translation type="unfinished" />
+      <translation>{requests}에 {detail} 오류 반환</translation>
     </message>
     <message>
       <source>Delay {requests} by {detail}</source>
-      <translation type="unfinished" />
+      <translation>{requests} {detail} 지연</translation>
     </message>
     <message>
       <source>Throttle {requests} for {detail}</source>
-      <translation type="unfinished" />
+      <translation>{requests} {detail} 동안 속도 제한</translation>
     </message>
     <message>
       <source>Drop {requests}</source>
-      <translation type="unfinished" />
+      <translation>{requests} 버리기</translation>
     </message>
     <message>
       <source>Drop the response to {requests}</source>
-      <translation type="unfinished" />
+      <translation>{requests}의 응답 버리기</translation>
     </message>
     <message>
       <source>Close the connection at {requests}</source>
-      <translation type="unfinished" />
+      <translation>{requests}에서 연결 닫기</translation>
     </message>
     <message>
       <source>Corrupt a batch in the response to {requests}</source>
-      <translation type="unfinished" />
+      <translation>{requests} 응답의 배치 손상시키기</translation>
     </message>
     <message>
       <source>Hold {requests}</source>
-      <translation type="unfinished" />
+      <translation>{requests} 보류</translation>
     </message>
     <message>
       <source>Expire the member's session at {requests}</source>
-      <translation type="unfinished" />
+      <translation>{requests}에서 멤버 세션 만료시키기</translation>
     </message>
     <message>
       <source>Fence the producer at {requests}</source>
-      <translation type="unfinished" />
+      <translation>{requests}에서 프로듀서 펜싱</translation>
     </message>
     <message>
       <source>{detail} given by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 {detail} 반환</translation>
     </message>
     <message>
       <source>delayed {detail} by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 {detail} 지연</translation>
     </message>
     <message>
       <source>throttled {detail} by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 {detail} 속도 제한</translation>
     </message>
     <message>
       <source>request dropped by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 요청 버림</translation>
     </message>
     <message>
       <source>response dropped by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 응답 버림</translation>
     </message>
     <message>
       <source>connection closed by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 연결 닫음</translation>
     </message>
     <message>
       <source>batch corrupted by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 배치 손상</translation>
     </message>
     <message>
       <source>held by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 보류</translation>
     </message>
     <message>
       <source>session expired by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 세션 만료</translation>
     </message>
     <message>
       <source>producer fenced by rule {rule}</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule}에 따라 프로듀서 펜싱</translation>
     </message>
     <message>
       <source>client {name}</source>
@@ -2902,7 +2918,7 @@
     </message>
     <message>
       <source>on node {name}</source>
-      <translation type="unfinished" />
+      <translation>노드 {name}</translation>
     </message>
     <message>
       <source>topic {name}</source>
@@ -2918,75 +2934,75 @@
     </message>
     <message>
       <source>transactional id {name}</source>
-      <translation type="unfinished" />
+      <translation>트랜잭션 ID {name}</translation>
     </message>
     <message>
       <source>rule {rule} added</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule} 추가됨</translation>
     </message>
     <message>
       <source>rule {rule} removed</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule} 제거됨</translation>
     </message>
     <message>
       <source>rule {rule} switched on</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule} 켜짐</translation>
     </message>
     <message>
       <source>rule {rule} switched off</source>
-      <translation type="unfinished" />
+      <translation>규칙 {rule} 꺼짐</translation>
     </message>
     <message>
       <source>held {api} of {client} released</source>
-      <translation type="unfinished" />
+      <translation>보류한 {client}의 {api} 해제됨</translation>
     </message>
     <message>
       <source>held {api} of {client} answered with an error</source>
-      <translation type="unfinished" />
+      <translation>보류한 {client}의 {api}에 오류로 응답</translation>
     </message>
     <message>
       <source>{client} disconnected while its {api} was held</source>
-      <translation type="unfinished" />
+      <translation>{api} 보류 중 {client} 연결 끊김</translation>
     </message>
     <message>
       <source>any request</source>
-      <translation type="unfinished" />
+      <translation>모든 요청</translation>
     </message>
     <message>
       <source>once</source>
-      <translation type="unfinished" />
+      <translation>1회</translation>
     </message>
     <message>
       <source>{count} times</source>
-      <translation type="unfinished" />
+      <translation>{count}회</translation>
     </message>
     <message>
       <source>after it was handled</source>
-      <translation type="unfinished" />
+      <translation>처리한 뒤</translation>
     </message>
     <message>
       <source>from nodes</source>
-      <translation type="unfinished" />
+      <translation>노드의 요청</translation>
     </message>
     <message>
       <source>after the first {count}</source>
-      <translation type="unfinished" />
+      <translation>처음 {count}개 이후</translation>
     </message>
     <message>
       <source>with a chance of {percent:g} %</source>
-      <translation type="unfinished" />
+      <translation>확률 {percent:g} %</translation>
     </message>
     <message>
       <source>{api} of {client}: {effect}</source>
-      <translation type="unfinished" />
+      <translation>{client}의 {api}: {effect}</translation>
     </message>
     <message>
       <source>hit {number}</source>
-      <translation type="unfinished" />
+      <translation>{number}번째 적용</translation>
     </message>
     <message>
       <source>held for {duration}</source>
-      <translation type="unfinished" />
+      <translation>{duration} 동안 보류</translation>
     </message>
   </context>
   <context>

@@ -2158,6 +2158,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/nodes.py</name>
+    <message>
+      <source>not started</source>
+      <translation>시작되지 않음</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/notice.py</name>
     <message>
       <source>{names} cannot finish starting without an active controller.</source>
@@ -2920,14 +2927,6 @@
     <message>
       <source>{name} only answers reads as the coordinator for {count} partitions of {topic}</source>
       <translation>{name}이(가) {topic} 파티션 {count}개의 코디네이터로서 읽기 요청에만 응답함</translation>
-    </message>
-    <message>
-      <source>{group} was removed</source>
-      <translation>{group} 제거됨</translation>
-    </message>
-    <message>
-      <source>{group} is {state}</source>
-      <translation>{group} 상태: {state}</translation>
     </message>
   </context>
   <context>
