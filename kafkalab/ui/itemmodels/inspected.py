@@ -41,4 +41,3 @@ class Inspection:
     metrics_title: str = ""
     metrics: list[Fact] = field(default_factory=list)
     actions: list[tuple[str, str]] = field(default_factory=list)  # (name in the registry, short text or "")
-    colour: int | None = None  # topic colour index where the thing has one

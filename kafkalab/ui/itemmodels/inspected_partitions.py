@@ -36,7 +36,7 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
     partitions = topic.sorted_partitions
     leaderless = sum(one.is_leaderless for one in partitions)
     under = sum(one.is_under_replicated for one in partitions)
-    shown = Inspection(topic.name, colour=topic.colour)
+    shown = Inspection(topic.name)
     no_leader = model.no_leader
     if leaderless:
         shown.badge, shown.badge_tone = (
@@ -85,7 +85,7 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
 def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, now_ms: float, chosen: Link) -> Inspection:
     """A partition, or one of its replicas: leader, ISR, offsets, and whether a write can succeed."""
     leader = partition.serving_leader
-    shown = Inspection(str(partition.topic_partition), colour=topic.colour)
+    shown = Inspection(str(partition.topic_partition))
     glyph, word, tone = model.no_leader.glyph, model.no_leader.word, model.no_leader.tone
     shown.badge, shown.badge_tone = (tr("leader {id}").format(id=leader), Tone.TEXT) if leader >= 0 else (f"{glyph} {word}", tone)
     previous, epoch = partition.previous_leader_epoch, partition.leader_epoch

@@ -57,17 +57,13 @@ _colour = lru_cache(maxsize=None)(QColor.fromString)
 class RowDelegate(TextDelegate):
     """Draws one cell. The selection is one rounded band across the cells of its row."""
 
-    def __init__(
-        self, parent: QObject | None = None, *, padding: int = 8, height: int = ROW_HEIGHT, edge: int | None = None, bands: bool = True
-    ) -> None:
+    def __init__(self, parent: QObject | None = None, *, padding: int = 8, height: int = ROW_HEIGHT, edge: int | None = None) -> None:
         super().__init__(parent)
         self._theme = applied_theme()
         self._padding = padding
         self._height = height
         self._edge = padding if edge is None else edge
         """Left padding of the first cell."""
-        self._bands = bands
-        """Whether the selection is drawn here. A tree draws its own, below its arrows."""
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
@@ -93,7 +89,7 @@ class RowDelegate(TextDelegate):
         assert isinstance(view, QAbstractItemView), "the delegate is for rows of views"
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        if self._bands and _SELECTED in state:
+        if _SELECTED in state:
             self._paint_band(painter, area, index, view)
         inner = area.adjusted(self._padding if index.column() else self._edge, 0, -self._padding, 0)
         text, tone, is_mono, is_name, alignment, topic, glyph, remark = _cell_of(view.model(), index)
