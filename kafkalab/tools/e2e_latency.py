@@ -6,12 +6,13 @@ import sys
 import time
 from collections import Counter
 from contextlib import closing
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from confluent_kafka import KafkaError, TopicPartition
 
 from kafkalab.engine.client.errors import check
 from kafkalab.engine.client.offsets import LATEST, list_offsets, partitions_of
+from kafkalab.engine.client.topics import creation_request
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.clients import options
@@ -24,9 +25,6 @@ from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
-
-if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import CreateTopicsRequest
 
 RECEIVE_TIMEOUT_MS: Final = 60_000
 RECORDS_PER_LINE: Final = 1000
@@ -98,14 +96,7 @@ def _log_ends(call: ToolCall) -> list[TopicPartition]:
     client, topic = call.client, call.text("topic", "")
     if topic not in client.retry(client.metadata).topics:
         call.print(f'Topic "{topic}" does not exist. Will create topic with 1 partition(s) and replication factor = 1')
-        new: CreateTopicsRequest.Topic.Body = {
-            "name": topic,
-            "num_partitions": 1,
-            "replication_factor": 1,
-            "configs": [],
-            "assignments": [],
-        }
-        result = client.ask_controller(ApiKey.CREATE_TOPICS, {"topics": [new], "timeout": client.broker_timeout_ms}, "topics").topics[0]
+        result = client.ask_controller(ApiKey.CREATE_TOPICS, creation_request(client, topic, 1, 1, {}), "topics").topics[0]
         if result.error_code not in (Errors.NONE, Errors.TOPIC_ALREADY_EXISTS):
             call.print(f"Creation of topic {topic} failed")
             check(result.error_code, result.error_message)

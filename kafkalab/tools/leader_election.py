@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import ClientError
-from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.client.partition_requests import checked
+from kafkalab.engine.client.reassignments import election_request
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
@@ -21,12 +21,8 @@ from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, COMMAND_CONFIG, Optio
 from kafkalab.tools.operations.input_files import read_json, repeated
 from kafkalab.tools.operations.lookups import commas, error_data, partition_hint, partition_order, require_version
 
-if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import ElectLeadersRequest
-
 _EXAMPLE: Final = '{"partitions":[{"topic":"orders","partition":0}]}'
 _TYPES: Final = ("PREFERRED", "UNCLEAN")
-"""In the order of their numbers in ElectLeaders."""
 _SCOPES: Final = ("topic", "all-topic-partitions", "path-to-json-file")
 _REFUSALS: Final[Mapping[Errors | None, str]] = {
     Errors.REQUEST_TIMED_OUT: "Timeout waiting for election results",
@@ -54,12 +50,7 @@ def _partitions(call: ToolCall) -> list[TopicPartition] | None:
 
 
 def _elect(call: ToolCall, kind: str, partitions: list[TopicPartition] | None) -> dict[TopicPartition, Any]:
-    topics = None if partitions is None else by_topic(((one, one.partition) for one in partition_order(partitions)), "topic")
-    body: ElectLeadersRequest.Body = {
-        "election_type": _TYPES.index(kind),
-        "topic_partitions": topics,
-        "timeout": call.client.broker_timeout_ms,
-    }
+    body = election_request(call.client, None if partitions is None else partition_order(partitions), unclean=kind == "UNCLEAN")
     try:
         if kind == "UNCLEAN":
             require_version(call, ApiKey.ELECT_LEADERS, 1, "unclean elections")

@@ -12,9 +12,10 @@ from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.errors import BrokerError, TimedOut, Unreachable
 from kafkalab.engine.client.partition_requests import checked
+from kafkalab.engine.client.quorum import describe_quorum
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_from_text, uuid_to_text
+from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.command import ToolCommand
@@ -23,7 +24,9 @@ from kafkalab.tools.frame.java import parse_int, split
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import Api, DescribeQuorumRequest, DescribeQuorumResponse
+    from kafkalab.engine.protocol.messages import Api, DescribeQuorumResponse
+
+    Replica = DescribeQuorumResponse.CurrentVoter | DescribeQuorumResponse.Observer
 
 _ZERO_ID: Final = uuid.UUID(int=0)
 _VOTERS_HINT: Final = "describe --replication shows the nodes with their directory ids and roles."
@@ -48,33 +51,26 @@ def _describe(call: ToolCall) -> None:
     if call.has("status") and call.has("human-readable"):
         raise ToolError("The option --human-readable is only supported along with --replication")
     client = call.client
-    body: DescribeQuorumRequest.Body = {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
-
-    def attempt() -> tuple[Any, Any]:
-        response = checked(client.send(client.controller(), ApiKey.DESCRIBE_QUORUM, body))
-        return checked(response.topics[0].partitions[0]), response.nodes
-
     call.progress("Waiting for the leader of the quorum")
     try:
-        quorum, nodes = client.retry(attempt)
+        quorum, response = describe_quorum(client)
     except TimedOut as e:
         if not isinstance(e.__cause__, Unreachable):
             call.hint("Only the leader describes the quorum, and there is none unless a majority of the controllers runs.")
         raise
     # A leader that removes itself is an observer until that change is committed.
-    leader = next(one for one in (*quorum.current_voters, *quorum.observers) if one.replica_id == quorum.leader_id)
+    replicas: list[Replica] = [*quorum.current_voters, *quorum.observers]
+    leader = next(one for one in replicas if one.replica_id == quorum.leader_id)
     if call.has("status"):
-        _print_status(call, quorum, leader, nodes)
+        _print_status(call, quorum, leader, response.nodes)
     else:
         _print_replication(call, quorum, leader)
 
 
-def _print_status(
-    call: ToolCall, quorum: DescribeQuorumResponse.Partition, leader: DescribeQuorumResponse.CurrentVoter, nodes: Sequence[Any]
-) -> None:
+def _print_status(call: ToolCall, quorum: DescribeQuorumResponse.Partition, leader: Replica, nodes: Sequence[Any]) -> None:
     endpoints = {node.node_id: [_endpoint(one.name, one.host, one.port) for one in node.listeners] for node in nodes}
 
-    def entry(replica: DescribeQuorumResponse.CurrentVoter | DescribeQuorumResponse.Observer) -> dict[str, object]:
+    def entry(replica: Replica) -> dict[str, object]:
         details = {
             "directory_id" if call.is_json else "directoryId": replica.replica_directory_id and uuid_to_text(replica.replica_directory_id),
             "endpoints": endpoints.get(replica.replica_id),
@@ -97,7 +93,7 @@ def _print_status(
     call.print("\n".join(lines), status)
 
 
-def _print_replication(call: ToolCall, quorum: DescribeQuorumResponse.Partition, leader: DescribeQuorumResponse.CurrentVoter) -> None:
+def _print_replication(call: ToolCall, quorum: DescribeQuorumResponse.Partition, leader: Replica) -> None:
     now_ms = int(time.time() * 1000)
 
     def moment(timestamp_ms: int) -> int | str:
@@ -107,12 +103,12 @@ def _print_replication(call: ToolCall, quorum: DescribeQuorumResponse.Partition,
             call.hint("Negative ages mean that the leader's clock is ahead of this computer's.")
         return f"{now_ms - timestamp_ms} ms ago"
 
-    def row(one: DescribeQuorumResponse.CurrentVoter | DescribeQuorumResponse.Observer, status: str) -> Sequence[object]:
+    def row(one: Replica, status: str) -> Sequence[object]:
         place = one.log_end_offset, leader.log_end_offset - one.log_end_offset
         times = moment(one.last_fetch_timestamp), moment(one.last_caught_up_timestamp)
         return one.replica_id, uuid_to_text(one.replica_directory_id or _ZERO_ID), *place, *times, status
 
-    others: dict[str, Sequence[DescribeQuorumResponse.CurrentVoter | DescribeQuorumResponse.Observer]] = {
+    others: dict[str, Sequence[Replica]] = {
         "Follower": quorum.current_voters,
         "Observer": quorum.observers,
     }

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Final
 from kafkalab.engine.client.groups import fetch_offsets
 from kafkalab.engine.client.offsets import log_ranges
 from kafkalab.engine.client.partition_requests import error_of
+from kafkalab.engine.client.topics import deletion_request
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
@@ -34,7 +35,7 @@ from kafkalab.tools.group_tools.tool import Row, nested, quoted
 from kafkalab.tools.operations.lookups import commas, partition_order, partitions_in_topics
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import DeleteTopicsRequest, StreamsGroupDescribeResponse
+    from kafkalab.engine.protocol.messages import StreamsGroupDescribeResponse
 
 _STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, STATE:25, GROUP-EPOCH:15?, TARGET-ASSIGNMENT-EPOCH:25?, #MEMBERS:0"
 _MEMBER_COLUMNS: Final = (
@@ -168,11 +169,7 @@ class _StreamsGroups(NewerGroupTool):
         return topics
 
     def _delete_topics(self, topics: Sequence[str]) -> dict[str, ToolError]:
-        body: DeleteTopicsRequest.Body = {
-            "topics": [{"name": one} for one in topics],
-            "topic_names": topics,
-            "timeout": self.client.broker_timeout_ms,
-        }
+        body = deletion_request(self.client, topics)
         results = self.call.client.ask_controller(ApiKey.DELETE_TOPICS, body, "responses").responses if topics else ()
         return {one.name or "": as_tool_error(error) for one in results if (error := error_of(one))}
 

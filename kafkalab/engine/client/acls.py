@@ -2,21 +2,16 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Sequence
-from contextlib import suppress
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.errors import ClientError, check
+from kafkalab.engine.client.errors import check
 from kafkalab.engine.common.acls import Acl, AclFilter
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import CreateAclsRequest, DeleteAclsRequest
-
-SPREAD_TIMEOUT_S: Final = 10.0
-POLL_S: Final = 0.01
 
 
 def describe_acls(client: KafkaClient, wanted: AclFilter | None = None, *, node_id: int | None = None) -> list[Acl]:
@@ -55,17 +50,10 @@ def delete_acls(client: KafkaClient, filters: Sequence[AclFilter]) -> list[Acl]:
     return client.retry(attempt)
 
 
-def await_acl(client: KafkaClient, acl: Acl, *, exists: bool) -> None:
-    """Wait until the brokers know of a committed change. A broker that is down or cut off does not make the change a failure."""
-    body = filter_body(AclFilter(*acl))
-    for node_id in client.retry(lambda: client.metadata(())).brokers:
-        deadline = time.monotonic() + SPREAD_TIMEOUT_S
-        with suppress(ClientError):
-            while time.monotonic() < deadline:
-                response = client.send(node_id, ApiKey.DESCRIBE_ACLS, body, timeout_s=SPREAD_TIMEOUT_S)
-                if response.error_code or bool(response.resources) == exists:
-                    break
-                client.pause(POLL_S)
+def knows_change(client: KafkaClient, acl: Acl, *, exists: bool) -> bool:
+    """Whether a broker has applied the creation or deletion of an entry, or does not tell. One attempt."""
+    response = client.send(None, ApiKey.DESCRIBE_ACLS, filter_body(AclFilter(*acl)))
+    return bool(response.error_code) or bool(response.resources) == exists
 
 
 def creation_body(acl: Acl) -> CreateAclsRequest.Creation.Body:

@@ -13,6 +13,7 @@ routes while its error may pass::
 
 from __future__ import annotations
 
+import math
 import threading
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
@@ -41,6 +42,7 @@ RETRY_BACKOFF_S: Final = 0.02
 RETRY_BACKOFF_MAX_S: Final = 0.25
 UNKNOWN_TOPIC_GRACE_S: Final = 2.0
 """Brokers learn of a new topic at different moments. After this time an unknown topic counts as missing."""
+REQUEST_TIMEOUT_MIN_S: Final = 0.1
 GROUP_KEY: Final = 0
 TRANSACTION_KEY: Final = 1
 
@@ -71,12 +73,16 @@ class KafkaClient:
         self._client_id = client_id
         self.timeout_s = timeout_s
         self.request_timeout_s = request_timeout_s
+        self.ends_at = math.inf
+        """For a client of one task: the time by :func:`time.monotonic` that all its requests and retries share as their limit."""
         self._cancel = cancel or threading.Event()
         self._throttles = Throttles(timeout_s, on_throttle)
         self._is_closed = False
         self._lock = threading.Lock()
         self._idle: dict[Address, list[ClientConnection]] = {}
         self._failed_at: dict[Address, float] = {}
+        self._last_of_any: Address | None = None
+        self._refused_at: dict[Address, float] = {}
         self._addresses: dict[int, Address] = {}
         self._topics: dict[str, TopicMetadata] = {}
         self._coordinators: dict[tuple[int, str], int] = {}
@@ -101,6 +107,10 @@ class KafkaClient:
         """The value for a request's ``timeout`` field: the broker gives up, and says why, before the client does."""
         return int(self.request_timeout_s * 800)
 
+    @property
+    def _wait_s(self) -> float:
+        return min(self.request_timeout_s, max(REQUEST_TIMEOUT_MIN_S, self.ends_at - time.monotonic()))
+
     def is_cancelled(self) -> bool:
         """Whether the client was cancelled or closed."""
         return self._is_closed or self._cancel.is_set()
@@ -118,7 +128,7 @@ class KafkaClient:
     ) -> DecodedT:
         """Send a request to a broker, or with None to any that can be reached, and return the response."""
         with self._connection(node_id) as connection:
-            return connection.call(api_key, body, timeout_s=timeout_s, version_max=version_max)
+            return connection.call(api_key, body, timeout_s=self._wait_s if timeout_s is None else timeout_s, version_max=version_max)
 
     def version(self, node_id: int | None, api_key: ApiKey, version_max: int | None = None) -> int | None:
         """The version that :meth:`send` uses with a broker; None if it does not support the API."""
@@ -217,11 +227,35 @@ class KafkaClient:
                 spent_s = time.monotonic() - began
                 if _is_final(e, final, spent_s):
                     raise
-                if spent_s >= timeout_s:
+                if spent_s >= min(timeout_s, self.ends_at - began):
                     text = translatable("The request did not succeed within {seconds} s: {reason}")
                     raise TimedOut(text.format(seconds=f"{timeout_s:g}", reason=e)) from e
+                if isinstance(e, BrokerError) and self._last_of_any is not None:
+                    # A broker that is cut off from the controllers would give the same answer until the timeout.
+                    self._refused_at[self._last_of_any] = time.monotonic()
             self.pause(min(backoff_s, timeout_s - spent_s))
             backoff_s = min(2 * backoff_s, RETRY_BACKOFF_MAX_S)
+
+    def retry_change(self, attempt: Callable[[], object], is_done: Callable[[Errors], bool], *, final: Collection[Errors] = ()) -> None:
+        """Like :meth:`retry`, for a change that the cluster refuses once it is made.
+
+        :param is_done: whether an error means that an earlier attempt has succeeded. Only called if one may have reached the cluster.
+        """
+        is_in_doubt = False
+
+        def once() -> None:
+            nonlocal is_in_doubt
+            was_in_doubt, is_in_doubt = is_in_doubt, True
+            try:
+                attempt()
+            except Unreachable:
+                is_in_doubt = was_in_doubt
+                raise
+            except BrokerError as e:
+                if not (was_in_doubt and is_done(e.error)):
+                    raise
+
+        self.retry(once, final=final)
 
     def pause(self, seconds: float) -> None:
         """Wait between two attempts; raises :class:`Cancelled` if the client is cancelled by then."""
@@ -237,7 +271,9 @@ class KafkaClient:
     def _candidates(self, node_id: int | None) -> list[Address]:
         if node_id is None:
             known = dict.fromkeys([*self._bootstrap(), *self._addresses.values()])
-            return sorted(known, key=lambda address: (self._failed_at.get(address, 0.0), self._throttles.left_s(address)))
+            return sorted(
+                known, key=lambda one: (self._failed_at.get(one, 0.0), self._throttles.left_s(one), self._refused_at.get(one, 0.0))
+            )
         address = self._addresses.get(node_id)
         if address is None or address in self._failed_at:
             broker = self.metadata(()).brokers.get(node_id)
@@ -257,7 +293,7 @@ class KafkaClient:
                     connection.close()
             try:
                 return address, ClientConnection(
-                    address, self._client_id, self.request_timeout_s, self.is_cancelled, security=self.security, throttles=self._throttles
+                    address, self._client_id, self._wait_s, self.is_cancelled, security=self.security, throttles=self._throttles
                 )
             except Unreachable as e:
                 self._failed_at[address] = time.monotonic()
@@ -269,6 +305,8 @@ class KafkaClient:
         if self.is_cancelled():
             raise Cancelled(CANCELLED)
         address, connection = self._acquire(self._candidates(node_id))
+        if node_id is None:
+            self._last_of_any = address
         try:
             yield connection
             self._failed_at.pop(address, None)

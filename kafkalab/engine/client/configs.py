@@ -97,8 +97,16 @@ def own_values(client: KafkaClient, owner: str | int, names: Sequence[str]) -> d
     return client.retry(attempt)
 
 
-def alter_request(resource_type: int, changes: Mapping[str, Changes]) -> IncrementalAlterConfigsRequest.Body:
-    """The body of IncrementalAlterConfigs for changes by the name of the resource."""
+def has_own_values(client: KafkaClient, topic: str, values: Changes) -> bool:
+    """Whether these settings are set on a topic itself, and those with None are not. One attempt."""
+    result = client.send(None, ApiKey.DESCRIBE_CONFIGS, {"resources": [_resource(TOPIC_RESOURCE, topic, list(values))]}).results[0]
+    # The source shows whether a change has arrived: the value alone may be the default.
+    own = {config.name: config.value for config in result.configs if config.config_source == ConfigSource.TOPIC_CONFIG}
+    return all((key in own) == (value is not None) and (value is None or _same(own[key], value)) for key, value in values.items())
+
+
+def alter_at(client: KafkaClient, node_id: int | None, resource_type: int, changes: Mapping[str, Changes]) -> None:
+    """Send a node the changes of resources, by their names. One attempt."""
     resources: list[IncrementalAlterConfigsRequest.Resource.Body] = [
         {
             "resource_type": resource_type,
@@ -109,22 +117,27 @@ def alter_request(resource_type: int, changes: Mapping[str, Changes]) -> Increme
         }
         for name, own in changes.items()
     ]
-    return {"resources": resources}
+    for result in client.send(node_id, ApiKey.INCREMENTAL_ALTER_CONFIGS, {"resources": resources}).responses:
+        check(result.error_code, result.error_message)
 
 
 def alter_topics(client: KafkaClient, changes: Mapping[str, Changes]) -> None:
     """Change settings of topics. One attempt."""
-    _alter(client, None, alter_request(TOPIC_RESOURCE, changes))
+    alter_at(client, None, TOPIC_RESOURCE, changes)
 
 
 def alter_broker(client: KafkaClient, broker: int, changes: Changes) -> None:
     """Change settings of a running broker. One attempt."""
-    _alter(client, broker, alter_request(BROKER_RESOURCE, {str(broker): changes}))
+    alter_at(client, broker, BROKER_RESOURCE, {str(broker): changes})
 
 
-def _alter(client: KafkaClient, node_id: int | None, body: IncrementalAlterConfigsRequest.Body) -> None:
-    for result in client.send(node_id, ApiKey.INCREMENTAL_ALTER_CONFIGS, body).responses:
-        check(result.error_code, result.error_message)
+def _same(told: str | None, given: str) -> bool:
+    """Whether a value in a response is the one that was set: brokers drop blanks and format numbers differently."""
+    told, given = (told or "").replace(" ", "").lower(), given.replace(" ", "").lower()
+    try:
+        return told == given or float(told) == float(given)
+    except ValueError:
+        return False
 
 
 def _resource(resource_type: int, name: str, keys: Sequence[str] | None) -> DescribeConfigsRequest.Resource.Body:

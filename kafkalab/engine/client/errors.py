@@ -2,8 +2,13 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined
+
+NO_SUCH_TOPIC: Final = (Errors.UNKNOWN_TOPIC_OR_PARTITION,)
+"""Retriable where a broker answers, which may not know a new topic yet; final where the active controller does."""
 
 
 class ClientError(Exception):
@@ -40,6 +45,10 @@ class TlsFailed(AuthenticationFailed):
 
 class Unsupported(ClientError):
     """The broker has no version of an API in common with this client."""
+
+
+class VoterError(ClientError):
+    """A controller cannot join or leave the voters."""
 
 
 class TimedOut(ClientError):

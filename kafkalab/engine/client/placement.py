@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from kafkalab.engine.client.errors import ClientError
 from kafkalab.engine.common.ids import TopicPartition
@@ -22,7 +22,7 @@ def balance(current: Plan, racks: Mapping[int, str | None], replication_factor: 
     # Partition 0 of every topic comes first, so that the moves are spread over the topics.
     order = sorted(current, key=lambda one: (one.partition, one.topic))
     plan = {partition: [broker for broker in current[partition] if broker in racks] for partition in order}
-    spread = _Spread(list(plan.values()), racks)
+    spread = Spread(list(plan.values()), racks, racks.keys())
     for partition, replicas in plan.items():
         wanted = len(current[partition]) if replication_factor is None else replication_factor
         if not 1 <= wanted <= len(racks):
@@ -34,25 +34,38 @@ def balance(current: Plan, racks: Mapping[int, str | None], replication_factor: 
     return {partition: tuple(replicas) for partition, replicas in sorted(plan.items()) if replicas != list(current[partition])}
 
 
-class _Spread:
-    """Changes lists of replicas in place."""
+class Spread:
+    """Changes lists of replicas in place.
 
-    def __init__(self, partitions: list[list[int]], racks: Mapping[int, str | None]) -> None:
+    :param usable: the brokers that may get replicas.
+    """
+
+    def __init__(self, partitions: list[list[int]], racks: Mapping[int, str | None], usable: Collection[int]) -> None:
         self._partitions = partitions
         self._racks = racks
+        self._usable = usable
         self._load = Counter(broker for replicas in partitions for broker in replicas)
 
+    def replace(self, replicas: list[int], broker: int) -> None:
+        """Give a broker's place in the list to the usable broker that suits it best."""
+        place = replicas.index(broker)
+        self._remove(replicas, broker)
+        self._add(replicas, place)
+
     def resize(self, replicas: list[int], wanted: int) -> None:
+        """Remove the worst replicas, or add the best ones."""
         while len(replicas) > wanted:
-            self._remove_worst(replicas)
+            self._remove(replicas, max(reversed(replicas), key=lambda one: self._cost(one, replicas)))
         while len(replicas) < wanted:
-            self._add(replicas, self._best(replicas))
+            self._add(replicas, len(replicas))
 
     def even_out_replicas(self) -> None:
+        """Move replicas until no other broker suits one better."""
         while sum(map(self._improve, self._partitions)):
             pass
 
     def even_out_leaders(self) -> None:
+        """Reorder the lists until the brokers are first about equally often."""
         leads = Counter(replicas[0] for replicas in self._partitions)
         has_changed = True
         while has_changed:
@@ -78,16 +91,15 @@ class _Spread:
 
     def _cost(self, broker: int, replicas: Sequence[int]) -> tuple[int, int]:
         rack = self._racks[broker]
-        return 0 if rack is None else sum(self._racks[one] == rack for one in replicas if one != broker), self._load[broker]
+        return 0 if rack is None else sum(self._racks.get(one) == rack for one in replicas if one != broker), self._load[broker]
 
     def _best(self, replicas: Sequence[int]) -> int:
-        return min((broker for broker in self._racks if broker not in replicas), key=lambda one: (self._cost(one, replicas), one))
+        return min((broker for broker in self._usable if broker not in replicas), key=lambda one: (self._cost(one, replicas), one))
 
-    def _add(self, replicas: list[int], broker: int) -> None:
-        replicas.append(broker)
-        self._load[broker] += 1
+    def _add(self, replicas: list[int], place: int) -> None:
+        replicas.insert(place, self._best(replicas))
+        self._load[replicas[place]] += 1
 
-    def _remove_worst(self, replicas: list[int]) -> None:
-        worst = max(reversed(replicas), key=lambda one: self._cost(one, replicas))
-        replicas.remove(worst)
-        self._load[worst] -= 1
+    def _remove(self, replicas: list[int], broker: int) -> None:
+        replicas.remove(broker)
+        self._load[broker] -= 1

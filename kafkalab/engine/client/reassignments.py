@@ -1,13 +1,13 @@
-"""Moves of replicas (KIP-455) and their throttles (KIP-73)."""
+"""Moves of replicas (KIP-455), their throttles (KIP-73), and elections of leaders (KIP-460)."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.configs import Changes
-from kafkalab.engine.client.errors import BrokerError, ClientError
+from kafkalab.engine.client.errors import NO_SUCH_TOPIC, BrokerError, ClientError
 from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.client.partition_requests import by_partition, checked, error_of
 from kafkalab.engine.client.placement import Plan, balance
@@ -17,7 +17,11 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import AlterPartitionReassignmentsRequest, ListPartitionReassignmentsResponse
+    from kafkalab.engine.protocol.messages import (
+        AlterPartitionReassignmentsRequest,
+        ElectLeadersRequest,
+        ListPartitionReassignmentsResponse,
+    )
 
 THROTTLED_REPLICAS: Final = ("leader.replication.throttled.replicas", "follower.replication.throttled.replicas")
 THROTTLED_RATES: Final = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
@@ -76,15 +80,27 @@ def propose_plan(client: KafkaClient, topic: str | None, brokers: Sequence[int] 
     return balance({one: replicas for one, replicas in current.items() if one not in moving}, racks, replication_factor)
 
 
-def reassign(client: KafkaClient, plan: Mapping[TopicPartition, Sequence[int] | None]) -> None:
+def reassign(
+    client: KafkaClient, plan: Mapping[TopicPartition, Sequence[int] | None], *, ignored: Errors = Errors.NO_REASSIGNMENT_IN_PROGRESS
+) -> None:
     """Start moves; None cancels the move of a partition if it has one."""
 
     def attempt() -> None:
         for refusal in alter_reassignments(client, plan).values():
-            if refusal.error is not Errors.NO_REASSIGNMENT_IN_PROGRESS:
+            if refusal.error is not ignored:
                 raise refusal
 
     client.retry(attempt)
+
+
+def reassign_one(client: KafkaClient, partition: TopicPartition, replicas: Sequence[int] | None) -> None:
+    """Start a move; None cancels one, which must be in progress."""
+
+    def attempt() -> None:
+        for refusal in alter_reassignments(client, {partition: replicas}).values():
+            raise refusal
+
+    client.retry_change(attempt, lambda error: error is Errors.NO_REASSIGNMENT_IN_PROGRESS, final=NO_SUCH_TOPIC)
 
 
 def alter_reassignments(
@@ -104,3 +120,23 @@ def throttled_replicas(moves: Mapping[TopicPartition, Move]) -> dict[str, Change
         for name, brokers in zip(THROTTLED_REPLICAS, move, strict=True):
             lists.setdefault(topic, {}).setdefault(name, []).extend(f"{partition}:{broker}" for broker in brokers)
     return {topic: {name: ",".join(entries) or None for name, entries in own.items()} for topic, own in lists.items()}
+
+
+def election_request(client: KafkaClient, partitions: Iterable[TopicPartition] | None, *, unclean: bool) -> ElectLeadersRequest.Body:
+    """The body of ElectLeaders for some partitions or, with None, for all."""
+    topics = None if partitions is None else by_topic(((one, one.partition) for one in partitions), "topic")
+    return {"election_type": int(unclean), "topic_partitions": topics, "timeout": client.broker_timeout_ms}
+
+
+def elect_leaders(client: KafkaClient, partitions: Iterable[TopicPartition] | None, *, unclean: bool) -> None:
+    """Elect the preferred leaders, or with ``unclean`` any live replicas, where that is needed."""
+    body = election_request(client, partitions, unclean=unclean)
+
+    def attempt() -> None:
+        for topic in checked(client.send(client.controller(), ApiKey.ELECT_LEADERS, body)).replica_election_results:
+            for result in topic.partition_result:
+                if result.error_code != Errors.ELECTION_NOT_NEEDED:
+                    checked(result)
+
+    # Kafka calls these retriable, but a node has to come back first, and the user should know.
+    client.retry(attempt, final=(Errors.PREFERRED_LEADER_NOT_AVAILABLE, Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE))

@@ -1,15 +1,16 @@
-"""Describing the partitions of topics, adding more, and deleting their records."""
+"""Creating, describing and deleting topics, adding partitions, and deleting records."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.errors import BrokerError, ClientError, check
+from kafkalab.engine.client.configs import has_own_values
+from kafkalab.engine.client.errors import NO_SUCH_TOPIC, BrokerError, ClientError, check
 from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.client.offsets import log_ranges
-from kafkalab.engine.client.partition_requests import Outcomes, ask_leaders
+from kafkalab.engine.client.partition_requests import Outcomes, ask_leaders, checked
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
@@ -19,10 +20,15 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import (
         Api,
         CreatePartitionsRequest,
+        CreateTopicsRequest,
         DeleteRecordsResponse,
+        DeleteTopicsRequest,
         DescribeTopicPartitionsRequest,
         DescribeTopicPartitionsResponse,
+        ProduceRequest,
     )
+
+T = TypeVar("T")
 
 PAGE_PARTITIONS: Final = 2000
 """Kafka's default, for clients and for a broker's max.request.partition.size.limit."""
@@ -52,6 +58,82 @@ def described_topics(
         left, cursor = [one for one in left if one >= name], {"topic_name": name, "partition_index": index}
 
 
+def creation_request(
+    client: KafkaClient,
+    name: str,
+    partitions: int,
+    replication_factor: int,
+    configs: Mapping[str, str],
+    assignment: Sequence[Sequence[int]] = (),
+) -> CreateTopicsRequest.Body:
+    """The body of CreateTopics; -1 takes the broker's default, or the numbers of the assignment."""
+    topic: CreateTopicsRequest.Topic.Body = {
+        "name": name,
+        "num_partitions": partitions,
+        "replication_factor": replication_factor,
+        "assignments": [{"partition_index": index, "broker_ids": brokers} for index, brokers in enumerate(assignment)],
+        "configs": [{"name": key, "value": value} for key, value in configs.items()],
+    }
+    return {"topics": [topic], "timeout": client.broker_timeout_ms}
+
+
+def create_topic(client: KafkaClient, name: str, partitions: int, replication_factor: int, configs: Mapping[str, str]) -> None:
+    """Create a topic. If a response gets lost and the topic then exists in the wanted form, that is a success."""
+    body = creation_request(client, name, partitions, replication_factor, configs)
+
+    def is_as_wanted() -> bool:
+        found = client.topic(name, fresh=True).partitions
+        has_replicas = replication_factor == -1 or {len(one.replicas) for one in found} == {replication_factor}
+        return partitions in (-1, len(found)) and has_replicas and has_own_values(client, name, configs)
+
+    client.retry_change(
+        lambda: checked(client.send(client.controller(), ApiKey.CREATE_TOPICS, body).topics[0]),
+        lambda error: error is Errors.TOPIC_ALREADY_EXISTS and retry_on_new(client, is_as_wanted),
+    )
+
+
+def retry_on_new(client: KafkaClient, attempt: Callable[[], T]) -> T:
+    """Retry an attempt on partitions that the controller has created, however long a broker takes to learn of them."""
+
+    def once() -> T:
+        try:
+            return attempt()
+        except BrokerError as e:
+            raise BrokerError(Errors.LEADER_NOT_AVAILABLE if e.error is Errors.UNKNOWN_TOPIC_OR_PARTITION else e.error, e.message) from e
+
+    return client.retry(once)
+
+
+def write_first(client: KafkaClient, topic: str, batch: bytes) -> None:
+    """Write a batch with acks=all to partition 0 of a new topic. It may be written twice."""
+    data: ProduceRequest.TopicData.Body = {"name": topic, "partition_data": [{"index": 0, "records": batch}]}
+    body: ProduceRequest.Body = {"acks": -1, "timeout": client.broker_timeout_ms, "topic_data": [data]}
+
+    def attempt() -> None:
+        checked(client.send(client.leader(TopicPartition(topic, 0)), ApiKey.PRODUCE, body).responses[0].partition_responses[0])
+
+    retry_on_new(client, attempt)
+
+
+def deletion_request(client: KafkaClient, names: Sequence[str]) -> DeleteTopicsRequest.Body:
+    """The body of DeleteTopics, for all versions."""
+    return {"topics": [{"name": name} for name in names], "topic_names": names, "timeout": client.broker_timeout_ms}
+
+
+def delete_topic(client: KafkaClient, name: str) -> None:
+    """Delete a topic by name."""
+
+    def attempt() -> None:
+        result = client.send(client.controller(), ApiKey.DELETE_TOPICS, deletion_request(client, [name])).responses[0]
+        # Kafka's message speaks of a partition that the server does not host.
+        check(
+            result.error_code,
+            translatable("There is no topic {topic!r}.").format(topic=name) if result.error_code in NO_SUCH_TOPIC else result.error_message,
+        )
+
+    client.retry_change(attempt, lambda error: error in NO_SUCH_TOPIC, final=NO_SUCH_TOPIC)
+
+
 def add_partitions(client: KafkaClient, topic: str, total: int) -> None:
     """Raise the number of a topic's partitions, and wait until the new ones have leaders that respond."""
     before = len(client.retry(lambda: client.topic(topic, fresh=True)).partitions)
@@ -61,24 +143,11 @@ def add_partitions(client: KafkaClient, topic: str, total: int) -> None:
         "topics": [{"name": topic, "count": total, "assignments": None}],
         "timeout": client.broker_timeout_ms,
     }
-    is_repeated = False
-
-    def attempt() -> None:
-        nonlocal is_repeated
-        may_be_done, is_repeated = is_repeated, True
-        result = client.send(client.controller(), ApiKey.CREATE_PARTITIONS, body).results[0]
-        if not (may_be_done and result.error_code == Errors.INVALID_PARTITIONS):
-            check(result.error_code, result.error_message)
-
-    def await_leaders() -> None:
-        try:
-            log_ranges(client, [TopicPartition(topic, number) for number in range(before, total)])
-        except BrokerError as e:
-            # The partitions exist, however long a broker takes to learn of them.
-            check(Errors.LEADER_NOT_AVAILABLE if e.error is Errors.UNKNOWN_TOPIC_OR_PARTITION else e.error, e.message)
-
-    client.retry(attempt)
-    client.retry(await_leaders)
+    client.retry_change(
+        lambda: checked(client.send(client.controller(), ApiKey.CREATE_PARTITIONS, body).results[0]),
+        lambda error: error is Errors.INVALID_PARTITIONS,
+    )
+    retry_on_new(client, lambda: log_ranges(client, [TopicPartition(topic, number) for number in range(before, total)]))
 
 
 def delete_records(client: KafkaClient, before: Mapping[TopicPartition, int]) -> None:

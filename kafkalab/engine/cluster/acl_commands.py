@@ -3,19 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from contextlib import contextmanager, suppress
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.cluster.command import command
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.wire_commands import TIMEOUT_S
 from kafkalab.engine.common.acl_input import checked, parse_acl
-from kafkalab.engine.common.acls import WILDCARD, AclFilter
+from kafkalab.engine.common.acls import WILDCARD, Acl, AclFilter
 from kafkalab.engine.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.engine.client.client import KafkaClient
     from kafkalab.engine.cluster.admin import AdminClient
+
+SPREAD_TIMEOUT_S: Final = 10.0
 
 
 class AclCommands:
@@ -37,12 +39,12 @@ class AclCommands:
         timeout: float = TIMEOUT_S,
     ) -> None:
         """Add an ACL: ``add_acl("User:alice", "Read", "Topic", "orders")``. The cluster must have an authorizer."""
-        from kafkalab.engine.client.acls import await_acl, create_acls
+        from kafkalab.engine.client.acls import create_acls
 
         with _session(self._admin, translatable("Adding an ACL"), timeout) as client:
             acl = checked(parse_acl(principal, operation, resource_type, resource, prefixed=prefixed, deny=deny, host=host))
             create_acls(client, [acl])
-            await_acl(client, acl, exists=True)
+        _await_brokers(self._admin, acl, exists=True)
 
     @command("Remove an ACL of {principal}", title="Remove an ACL", tip="Removes one ACL. Connected clients are affected at once.")
     def remove_acl(
@@ -58,13 +60,13 @@ class AclCommands:
         timeout: float = TIMEOUT_S,
     ) -> None:
         """Remove the ACL that :meth:`add_acl` adds with the same arguments."""
-        from kafkalab.engine.client.acls import await_acl, delete_acls
+        from kafkalab.engine.client.acls import delete_acls
 
         with _session(self._admin, translatable("Removing an ACL"), timeout) as client:
             acl = parse_acl(principal, operation, resource_type, resource, prefixed=prefixed, deny=deny, host=host)
             if not delete_acls(client, [AclFilter(*acl)]):
                 raise HostError(translatable("There is no such ACL. All of its parts must match, including the host and the pattern."))
-            await_acl(client, acl, exists=False)
+        _await_brokers(self._admin, acl, exists=False)
 
 
 @contextmanager
@@ -74,3 +76,11 @@ def _session(admin: AdminClient, what: str, timeout_s: float) -> Iterator[KafkaC
             yield client
     except ValueError as e:
         raise HostError(str(e)) from e
+
+
+def _await_brokers(admin: AdminClient, acl: Acl, *, exists: bool) -> None:
+    from kafkalab.engine.client.acls import knows_change
+
+    # A broker that is cut off from the controllers does not make a committed change a failure.
+    with suppress(HostError):
+        admin.wait_until_applied("The change", lambda broker: knows_change(broker, acl, exists=exists), SPREAD_TIMEOUT_S)

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping
-from itertools import groupby
-from typing import TYPE_CHECKING, Any, Final
+from typing import Final
 
+from kafkalab.engine.client.placement import Plan
+from kafkalab.engine.client.quorum import ask_controller
+from kafkalab.engine.client.reassignments import reassign
 from kafkalab.engine.cluster.admin import AdminClient
-from kafkalab.engine.cluster.errors import HostError, RequestRefused
-from kafkalab.engine.cluster.evacuation import Levels, Moves, partitions_on, plan_evacuation
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.evacuation import Levels, partitions_on, plan_evacuation
 from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor, RunState, seconds_left
 from kafkalab.engine.cluster.plan.layout import BROKER
 from kafkalab.engine.cluster.snapshot import active_controller
@@ -21,9 +23,6 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey
-
-if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse
 
 REPLAN_S: Final = 1.0
 """While replicas move, the plan is made again this often: topics are created and brokers die meanwhile."""
@@ -87,14 +86,18 @@ class BrokerRemoval:
     def _is_empty(self, levels: Levels) -> bool:
         return not partitions_on(self._broker_id, levels)
 
-    def _plan(self) -> Moves:
+    def _plan(self) -> Plan:
         running = {node.node_id for node in self._supervisor.facts() if node.state == RunState.RUNNING}
         return plan_evacuation(self._broker_id, self._hub.levels(), running)
 
     def _evacuate(self) -> None:
         while True:
             if moves := self._plan():
-                self._reassign(moves)
+                with self._admin.task(
+                    translatable("Moving the replicas of broker {broker_id}").format(broker_id=self._broker_id), self._request_s
+                ) as client:
+                    # A topic that was deleted meanwhile needs no move.
+                    reassign(client, moves, ignored=Errors.UNKNOWN_TOPIC_OR_PARTITION)
             if self._wait_for_levels(self._is_empty, min(REPLAN_S, seconds_left(self._deadline))):
                 return
             if seconds_left(self._deadline) <= 0 or self._supervisor.is_closing:
@@ -103,34 +106,11 @@ class BrokerRemoval:
                 )
                 raise HostError(text.format(node=self._broker_id, count=len(partitions_on(self._broker_id, self._hub.levels()))))
 
-    def _reassign(self, moves: Moves) -> None:
-        topics: list[AlterPartitionReassignmentsRequest.Topic.Body] = [
-            {"name": topic, "partitions": [{"partition_index": key.partition, "replicas": list(moves[key])} for key in keys]}
-            for topic, keys in groupby(moves, lambda key: key.topic)
-        ]
-
-        def first_failure(response: AlterPartitionReassignmentsResponse) -> Any:
-            results = (one for topic in response.responses for one in topic.partitions)
-            # A topic that was deleted meanwhile needs no move.
-            return next((one for one in results if one.error_code not in (0, Errors.UNKNOWN_TOPIC_OR_PARTITION)), response)
-
-        body: AlterPartitionReassignmentsRequest.Body = {
-            "timeout": int(self._request_s * 1000),
-            "allow_replication_factor_change": True,
-            "topics": topics,
-        }
-        what = translatable("Moving the replicas of broker {broker_id}").format(broker_id=self._broker_id)
-        self._admin.ask(what, ApiKey.ALTER_PARTITION_REASSIGNMENTS, body, first_failure, timeout_s=self._request_s)
-
     def _unregister(self) -> None:
-        what = translatable("Unregistering broker {broker_id}").format(broker_id=self._broker_id)
-        try:
-            self._admin.ask(
-                what, ApiKey.UNREGISTER_BROKER, {"broker_id": self._broker_id}, lambda response: response, timeout_s=self._request_s
-            )
-        except RequestRefused as refusal:
-            if refusal.error is not Errors.BROKER_ID_NOT_REGISTERED:
-                raise
+        with self._admin.task(
+            translatable("Unregistering broker {broker_id}").format(broker_id=self._broker_id), self._request_s
+        ) as client:
+            ask_controller(client, ApiKey.UNREGISTER_BROKER, {"broker_id": self._broker_id}, done=Errors.BROKER_ID_NOT_REGISTERED)
         # Once this is reported, so are all partitions that were created before.
         self._wait_for_levels(lambda levels: BrokerKey(self._broker_id) not in levels, REQUEST_S_MIN)
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import logging
 import shlex
+import time
 from collections.abc import Callable, Mapping
 from functools import wraps
 from typing import TYPE_CHECKING, Any, Final
@@ -30,6 +31,7 @@ from kafkalab.engine.cluster.command import (
 )
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.wire_commands import TOPIC, WireCommands
+from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
 
@@ -113,7 +115,10 @@ def _says_reassign(call: Spoken) -> str:
 
 
 class ClientCommands(WireCommands, AclCommands):
-    """The commands that need nothing but Kafka's protocol, so an attached cluster has them too."""
+    """The commands that need nothing but Kafka's protocol, so an attached cluster has them too.
+
+    They import the client when they run: the window imports this module before its first paint.
+    """
 
     def describe(self) -> ClusterSnapshot:
         """A snapshot of the cluster."""
@@ -134,8 +139,11 @@ class ClientCommands(WireCommands, AclCommands):
         timeout: float = COMMAND_TIMEOUT_S,
     ) -> TopicSnapshot:
         """Create a topic, and wait until each partition has a leader; -1 takes the broker's default."""
+        from kafkalab.engine.client.topics import create_topic
+
         settings = {key: setting_text(value) for key, value in (config or {}).items()}
-        self._admin.create_topic(name, partitions, replication_factor, settings, timeout_s=timeout)
+        with self._admin.task(translatable("Creating topic {topic!r}").format(topic=name), timeout) as client:
+            create_topic(client, name, partitions, replication_factor, settings)
 
         def led(levels: Mapping[LevelKey, Level]) -> bool:
             topic = levels.get(TopicKey(name))
@@ -152,13 +160,23 @@ class ClientCommands(WireCommands, AclCommands):
     @command("Change settings of topic {name}", title="Change settings of topic", tip="Takes effect while the topic is in use.", menu=TOPIC)
     def alter_topic(self, name: str, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Change settings of a topic, and wait until the brokers have applied them; None removes a setting."""
+        from kafkalab.engine.client.configs import alter_topics, has_own_values
+        from kafkalab.engine.client.errors import NO_SUCH_TOPIC
+
+        what, deadline = translatable("Changing topic {topic!r}").format(topic=name), time.monotonic() + timeout
         settings = {key: None if value is None else setting_text(value) for key, value in config.items()}
-        self._admin.alter_topic(name, settings, timeout_s=timeout)
+        with self._admin.task(what, timeout) as client:
+            client.retry(lambda: alter_topics(client, {name: settings}), final=NO_SUCH_TOPIC)
+        left_s = round(max(0.1, deadline - time.monotonic()), 1)
+        self._admin.wait_until_applied(what, lambda broker: has_own_values(broker, name, settings), left_s)
 
     @command("Delete topic {name}", title="Delete topic", tip="Also deletes its records and the offsets that groups committed.", menu=TOPIC)
     def delete_topic(self, name: str, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Delete a topic, and wait until the controller has deleted it."""
-        self._admin.delete_topic(name, timeout_s=timeout)
+        from kafkalab.engine.client.topics import delete_topic
+
+        with self._admin.task(translatable("Deleting topic {topic!r}").format(topic=name), timeout) as client:
+            delete_topic(client, name)
         if not self._wait_for_levels(lambda levels: TopicKey(name) not in levels, timeout):
             raise HostError(
                 translatable("Deleting topic {topic!r} was accepted, but it was still there after {seconds:g} s.").format(
@@ -174,14 +192,17 @@ class ClientCommands(WireCommands, AclCommands):
 
         :param unclean: give partitions without a leader any live replica as leader. Records that it does not have are lost.
         """
-        partitions: list[tuple[str, int]] | None = None
+        from kafkalab.engine.client.reassignments import elect_leaders
+
+        partitions = None
         if topic is not None:
             known = self.describe().topics.get(topic)
             if known is None:
                 raise HostError(translatable("There is no topic {topic!r}.").format(topic=topic))
             numbers = range(len(known.partitions)) if partition is None else (partition,)
-            partitions = [(topic, number) for number in numbers]
-        self._admin.elect_leaders(partitions, unclean=unclean, timeout_s=timeout)
+            partitions = [TopicPartition(topic, number) for number in numbers]
+        with self._admin.task(translatable("Electing leaders"), timeout) as client:
+            elect_leaders(client, partitions, unclean=unclean)
 
     @command(_says_reassign, title="Reassign", tip="New replicas copy the log, then the old ones are removed.", menu=TOPIC)
     def reassign(self, topic: str, partition: int, replicas: Brokers | None, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
@@ -189,7 +210,10 @@ class ClientCommands(WireCommands, AclCommands):
 
         None cancels a move in progress.
         """
-        self._admin.reassign(topic, partition, replicas, timeout_s=timeout)
+        from kafkalab.engine.client.reassignments import reassign_one
+
+        with self._admin.task(translatable("Moving {topic}-{partition}").format(topic=topic, partition=partition), timeout) as client:
+            reassign_one(client, TopicPartition(topic, partition), None if replicas is None else list(replicas))
 
         def settled(levels: Mapping[LevelKey, Level]) -> bool:
             level = levels.get(PartitionKey(topic, partition))

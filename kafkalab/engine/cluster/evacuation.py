@@ -1,17 +1,16 @@
-"""Plans where the replicas of a broker go when it leaves the cluster."""
+"""Which replicas have to move when a broker leaves the cluster, and whether they can."""
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Collection, Mapping
 
+from kafkalab.engine.client.placement import Plan, Spread
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey, PartitionKey, PartitionLevel
 
 Levels = Mapping[LevelKey, Level]
-Moves = dict[PartitionKey, tuple[int, ...]]
-"""The new replicas of partitions, the preferred leader first."""
 
 
 def partitions_on(broker_id: int, levels: Levels) -> dict[PartitionKey, PartitionLevel]:
@@ -23,7 +22,7 @@ def partitions_on(broker_id: int, levels: Levels) -> dict[PartitionKey, Partitio
     }
 
 
-def plan_evacuation(broker_id: int, levels: Levels, running: Collection[int]) -> Moves:
+def plan_evacuation(broker_id: int, levels: Levels, running: Collection[int]) -> Plan:
     """Replace a broker in each of its partitions: by one in a rack that the partition lacks, then by the one with the fewest replicas.
 
     Reassignments in progress keep their targets, so an interrupted removal continues where it was.
@@ -33,23 +32,24 @@ def plan_evacuation(broker_id: int, levels: Levels, running: Collection[int]) ->
     """
     brokers = {key.broker_id: level for key, level in levels.items() if isinstance(key, BrokerKey) and isinstance(level, BrokerLevel)}
     usable = {one for one, level in brokers.items() if one != broker_id and one in running and not level.fenced}
-    load = Counter(one for level in levels.values() if isinstance(level, PartitionLevel) for one in level.replicas)
-    moves: Moves = {}
+    targets = {
+        key: [one for one in level.replicas if one not in level.removing]
+        for key, level in levels.items()
+        if isinstance(level, PartitionLevel)
+    }
+    spread = Spread(list(targets.values()), {one: level.rack for one, level in brokers.items()}, usable)
+    moves = {}
     # Topics of the user come first, so that a refusal names one of them.
     for key, level in sorted(partitions_on(broker_id, levels).items(), key=lambda item: (item[0].topic.startswith("__"), item[0])):
-        name = f"{key.topic}-{key.partition}"
+        partition, target = TopicPartition(key.topic, key.partition), targets[key]
         if not any(one in running for one in (*level.isr, *level.elr)):
             text = translatable("No running broker has all records of {partition}. Restart its brokers first, or delete the topic.")
-            raise HostError(text.format(partition=name))
-        target = [one for one in level.replicas if one not in level.removing]
+            raise HostError(text.format(partition=partition))
         if broker_id not in target:
             continue
-        racks = {brokers[one].rack for one in target if one != broker_id and one in brokers} - {None}
-        ranked = sorted((brokers[one].rack in racks, load[one], one) for one in usable.difference(target))
-        if not ranked:
+        if usable.issubset(target):
             text = translatable("No other broker in service can take the replica of {partition}. Add or restart a broker first.")
-            raise HostError(text.format(partition=name))
-        chosen = ranked[0][-1]
-        load[chosen] += 1
-        moves[key] = tuple(chosen if one == broker_id else one for one in target)
+            raise HostError(text.format(partition=partition))
+        spread.replace(target, broker_id)
+        moves[partition] = tuple(target)
     return moves

@@ -20,8 +20,11 @@ from pathlib import Path
 from random import Random, SystemRandom
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.engine.client.connection import preferred_version
 from kafkalab.engine.client.login import ADMIN
+from kafkalab.engine.client.quorum import add_voter, let_voters_change, remove_voter
 from kafkalab.engine.client.security import ClusterAccess
+from kafkalab.engine.client.topics import create_topic, delete_topic, write_first
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.broker_removal import BrokerRemoval
 from kafkalab.engine.cluster.command import BY_YOU
@@ -55,7 +58,6 @@ from kafkalab.engine.cluster.plan.layout import (
 from kafkalab.engine.cluster.plan.ports import accepts_connections
 from kafkalab.engine.cluster.plan.reach import reach_of, warning_of_reach
 from kafkalab.engine.cluster.plan.settings import node_settings
-from kafkalab.engine.cluster.quorum_admin import QuorumAdmin
 from kafkalab.engine.cluster.secure.folder import FOLDER_NAME, unmark_secure
 from kafkalab.engine.cluster.secure.users import set_passwords
 from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
@@ -66,6 +68,7 @@ from kafkalab.engine.common.missing_parts import explain_missing
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import WINDOW, DirLock, DirLocked
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.codec import make_ready
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
@@ -139,7 +142,6 @@ class LocalCluster(ClusterCommands):
         self._closing = threading.Event()
         self._closed = False
         self._admin = AdminClient(self._reachable_brokers, self._closing)
-        self._quorum = QuorumAdmin(self._admin)
         self._removing = threading.Lock()
         """Held during the removal of a broker: two at once would move replicas to each other."""
         self._old_switch_interval: float | None = None
@@ -220,7 +222,8 @@ class LocalCluster(ClusterCommands):
         """
         deadline = time.monotonic() + timeout
         # After a kill, brokers wait until their old sessions have expired: use that time to compile the codecs.
-        self._admin.make_ready(ApiKey.CREATE_TOPICS, ApiKey.METADATA, ApiKey.PRODUCE, ApiKey.DELETE_TOPICS)
+        for api_key in (ApiKey.CREATE_TOPICS, ApiKey.METADATA, ApiKey.PRODUCE, ApiKey.DELETE_TOPICS):
+            make_ready(api_key, preferred_version(api_key))
         self._wait_until_healthy(deadline, partitions=False, only_running=True)
         self._wait_until_listening(deadline)
         if self._users_to_make:
@@ -230,18 +233,23 @@ class LocalCluster(ClusterCommands):
         self._topics_to_make = ()
         brokers = sum(1 for node in self._supervisor.facts() if BROKER in node.roles and node.state == RunState.RUNNING)
         try:
-            self._admin.create_topic(READY_TOPIC, 1, min(3, brokers), {}, timeout_s=seconds_left(deadline))
+            with self._admin.task(translatable("Creating topic {topic!r}").format(topic=READY_TOPIC), seconds_left(deadline)) as client:
+                create_topic(client, READY_TOPIC, 1, min(3, brokers), {})
         except RequestRefused as e:
             # An earlier start may have ended before it could delete the topic.
             if e.error is not Errors.TOPIC_ALREADY_EXISTS:
                 raise
         try:
             record = Record(offset=0, timestamp=int(time.time() * 1000), key=None, value=b"ready", headers=())
-            self._admin.produce(READY_TOPIC, build_batch([record]), timeout_s=seconds_left(deadline))
+            with self._admin.task(translatable("Writing to topic {topic!r}").format(topic=READY_TOPIC), seconds_left(deadline)) as client:
+                write_first(client, READY_TOPIC, build_batch([record]))
             return time.monotonic()
         finally:
             try:
-                self._admin.delete_topic(READY_TOPIC, timeout_s=max(1.0, seconds_left(deadline)))
+                with self._admin.task(
+                    translatable("Deleting topic {topic!r}").format(topic=READY_TOPIC), max(1.0, seconds_left(deadline))
+                ) as client:
+                    delete_topic(client, READY_TOPIC)
             except RequestRefused as e:
                 # Another caller of this method has deleted it.
                 if e.error is not Errors.UNKNOWN_TOPIC_OR_PARTITION:
@@ -419,10 +427,14 @@ class LocalCluster(ClusterCommands):
         """
         self._check_room()
         deadline = time.monotonic() + timeout
-        self._quorum.let_voters_change(timeout)
+        with self._admin.task(translatable("Raising kraft.version"), timeout) as client:
+            let_voters_change(client)
         added = self._start_added(lambda cluster: with_controller(self.data_dir, cluster, self._rng))
         assert added.controller_listener is not None
-        self._quorum.add(added.node_id, added.controller_listener.local_address, max(1.0, seconds_left(deadline)))
+        with self._admin.task(
+            translatable("Adding controller {node_id}").format(node_id=added.node_id), max(1.0, seconds_left(deadline))
+        ) as client:
+            add_voter(client, added.node_id, added.controller_listener.local_address)
         return added.node_id
 
     def _remove_controller(self, node_id: int, timeout: float) -> None:
@@ -438,8 +450,10 @@ class LocalCluster(ClusterCommands):
                         node_id=node_id, role=translatable(node.plan.role)
                     )
                 )
-        self._quorum.let_voters_change(timeout)
-        self._quorum.remove(node_id, timeout)
+        with self._admin.task(translatable("Raising kraft.version"), timeout) as client:
+            let_voters_change(client)
+        with self._admin.task(translatable("Removing controller {node_id}").format(node_id=node_id), timeout) as client:
+            remove_voter(client, node_id)
         self._forget(node_id)
 
     def _apply_link_faults(self, node_id: int) -> None:

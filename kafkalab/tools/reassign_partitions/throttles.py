@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Final
 
-from kafkalab.engine.client.configs import BROKER_RESOURCE, TOPIC_RESOURCE, Changes, alter_request
-from kafkalab.engine.client.partition_requests import checked
+from kafkalab.engine.client.configs import BROKER_RESOURCE, TOPIC_RESOURCE, Changes, alter_at
+from kafkalab.engine.client.errors import NO_SUCH_TOPIC
 from kafkalab.engine.client.reassignments import THROTTLED_RATES, THROTTLED_REPLICAS, moves_with, throttled_replicas
-from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.java import hash_order
 from kafkalab.tools.operations.lookups import brokers_in_service, commas
@@ -24,13 +22,8 @@ def plural(noun: str, items: Collection[object]) -> str:
 
 
 def _alter(call: ToolCall, resource_type: int, changes: Mapping[str, Changes], broker: int | None = None) -> None:
-    client, body = call.client, alter_request(resource_type, changes)
-
-    def attempt() -> None:
-        for result in client.send(client.controller() if broker is None else broker, ApiKey.INCREMENTAL_ALTER_CONFIGS, body).responses:
-            checked(result)
-
-    client.retry(attempt, final=[Errors.UNKNOWN_TOPIC_OR_PARTITION])
+    client = call.client
+    client.retry(lambda: alter_at(client, client.controller() if broker is None else broker, resource_type, changes), final=NO_SUCH_TOPIC)
 
 
 def _alter_brokers(call: ToolCall, brokers: Iterable[int], changes: Changes) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.errors import check
+from kafkalab.engine.client.topics import creation_request, deletion_request
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.config_resources import Resource
@@ -15,7 +16,7 @@ from kafkalab.tools.frame.errors import ToolError, refusal
 from kafkalab.tools.topics.selection import by_name
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import CreatePartitionsRequest, CreateTopicsRequest, DeleteTopicsRequest
+    from kafkalab.engine.protocol.messages import CreatePartitionsRequest
 
 _REPLICAS_MAX: Final = 32767
 _COLLISION_WARNING: Final = (
@@ -36,17 +37,9 @@ def create(call: ToolCall) -> None:
         raise ToolError("The partitions must be greater than 0")
     if not name:
         raise refusal(Errors.INVALID_TOPIC_EXCEPTION, "The given topic name '' cannot be represented in a request.")
-    topic: CreateTopicsRequest.Topic.Body = {
-        "name": name,
-        "num_partitions": partitions or -1,
-        "replication_factor": replicas or -1,
-        "assignments": [{"partition_index": index, "broker_ids": brokers} for index, brokers in enumerate(assignment)],
-        "configs": [{"name": key, "value": value} for key, value in configs.items()],
-    }
+    body = creation_request(call.client, name, partitions or -1, replicas or -1, configs, assignment)
     call.progress(f"Creating {name}")
-    result = call.client.ask_controller(
-        ApiKey.CREATE_TOPICS, {"topics": [topic], "timeout": call.client.broker_timeout_ms}, "topics"
-    ).topics[0]
+    result = call.client.ask_controller(ApiKey.CREATE_TOPICS, body, "topics").topics[0]
     if result.error_code == Errors.TOPIC_ALREADY_EXISTS and call.has("if-not-exists"):
         call.data({"topic": name, "created": False})
     elif result.error_code:
@@ -79,12 +72,7 @@ def delete(call: ToolCall) -> None:
     names = [topic.name for topic in by_name(call, call.client.retry(call.client.metadata))]
     if not names:
         return
-    body: DeleteTopicsRequest.Body = {
-        "topics": [{"name": name} for name in names],
-        "topic_names": names,
-        "timeout": call.client.broker_timeout_ms,
-    }
-    results = call.client.ask_controller(ApiKey.DELETE_TOPICS, body, "responses").responses
+    results = call.client.ask_controller(ApiKey.DELETE_TOPICS, deletion_request(call.client, names), "responses").responses
     for result in sorted(results, key=lambda one: (bool(one.error_code), one.name)):
         check(result.error_code, result.error_message)
         call.data({"topic": result.name, "deleted": True})

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from kafkalab.engine.client.quorum import METADATA_QUORUM
 from kafkalab.engine.cluster.attached.survey import BrokerSurvey
-from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_to_text
+from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, QuorumKey, QuorumLevel
-
-if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import DescribeQuorumRequest
 
 SILENT_AFTER_MS: Final = 5_000
 """A voter that has not fetched for so long is not taken for a follower. Idle followers fetch twice a second."""
@@ -18,8 +16,7 @@ SILENT_AFTER_MS: Final = 5_000
 
 def survey_controller(survey: BrokerSurvey) -> None:
     """Add a level for each voter that the leader hears from, and one with only the moves of each partition that is reassigned."""
-    body: DescribeQuorumRequest.Body = {"topics": [{"topic_name": METADATA_TOPIC, "partitions": [{"partition_index": 0}]}]}
-    partitions = [one for topic in survey.ask(ApiKey.DESCRIBE_QUORUM, body, "topics") for one in topic.partitions]
+    partitions = [one for topic in survey.ask(ApiKey.DESCRIBE_QUORUM, METADATA_QUORUM, "topics") for one in topic.partitions]
     for quorum in survey.granted(ApiKey.DESCRIBE_QUORUM, partitions):
         # The leader's own entry has its present time, which need not be this machine's.
         now_ms = max((one.last_fetch_timestamp for one in quorum.current_voters), default=-1)

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Mapping
+from functools import partial
 from typing import TYPE_CHECKING
 
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.partition_requests import checked
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MIN, SCRAM_MECHANISMS
@@ -14,7 +17,6 @@ from kafkalab.engine.protocol.apis import ApiKey
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import (
         AlterUserScramCredentialsRequest,
-        AlterUserScramCredentialsResponse,
         DescribeUserScramCredentialsRequest,
         DescribeUserScramCredentialsResponse,
     )
@@ -35,15 +37,15 @@ def set_passwords(admin: AdminClient, passwords: Mapping[str, str], timeout_s: f
             upsertions.append(
                 {"name": name, "mechanism": scram.number, "iterations": ITERATIONS_MIN, "salt": salt, "salted_password": salted}
             )
-        admin.ask(what, ApiKey.ALTER_USER_SCRAM_CREDENTIALS, {"deletions": [], "upsertions": upsertions}, _worst, timeout_s=timeout_s)
+        with admin.task(what, timeout_s) as client:
+            client.retry(partial(_upsert, client, upsertions))
     body: DescribeUserScramCredentialsRequest.Body = {"users": [{"name": name} for name in passwords]}
-    admin.wait_until_applied(
-        what, lambda connection: _has_all(connection.call(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, body)), timeout_s=timeout_s
-    )
+    admin.wait_until_applied(what, lambda broker: _has_all(broker.send(None, ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, body)), timeout_s)
 
 
-def _worst(response: AlterUserScramCredentialsResponse) -> AlterUserScramCredentialsResponse.Result:
-    return max(response.results, key=lambda result: abs(result.error_code))
+def _upsert(client: KafkaClient, upsertions: list[AlterUserScramCredentialsRequest.Upsertion.Body]) -> None:
+    for result in client.send(None, ApiKey.ALTER_USER_SCRAM_CREDENTIALS, {"deletions": [], "upsertions": upsertions}).results:
+        checked(result)
 
 
 def _has_all(response: DescribeUserScramCredentialsResponse) -> bool:

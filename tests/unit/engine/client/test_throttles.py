@@ -10,6 +10,7 @@ import pytest
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import Cancelled, Throttled
+from kafkalab.engine.client.topics import create_topic
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.errors import Errors
@@ -82,8 +83,12 @@ def test_a_broker_before_kafka_2_has_delayed_the_response_itself() -> None:
 
 def test_a_command_of_the_host_is_not_repeated_during_the_throttle_time() -> None:
     refusal = {"throttle_time": DAY_MS, "topics": [{"name": "orders", "error_code": Errors.THROTTLING_QUOTA_EXCEEDED}]}
-    with FakeBroker({ApiKey.CREATE_TOPICS: lambda _: refusal}) as broker, pytest.raises(HostError, match="A quota throttles"):
-        AdminClient(lambda: [broker.address], threading.Event()).create_topic("orders", 1, 1, {}, timeout_s=60)
+    with (
+        FakeBroker({ApiKey.CREATE_TOPICS: lambda _: refusal}) as broker,
+        pytest.raises(HostError, match="Creating: A quota throttles"),
+        AdminClient(lambda: [broker.address], threading.Event()).task("Creating", 60) as client,
+    ):
+        create_topic(client, "orders", 1, 1, {})
     assert len(broker.asked) == 1
 
 

@@ -1,4 +1,4 @@
-"""The host's own client against brokers that answer from a script."""
+"""The host's commands against brokers that answer from a script."""
 
 from __future__ import annotations
 
@@ -11,8 +11,10 @@ from typing import Any
 
 import pytest
 
-from kafkalab.engine.cluster import admin
+from kafkalab.engine.client import client as client_module
+from kafkalab.engine.client.topics import write_first
 from kafkalab.engine.cluster.admin import AdminClient
+from kafkalab.engine.cluster.commands import ClientCommands
 from kafkalab.engine.cluster.errors import HostError, RequestRefused
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
@@ -23,8 +25,17 @@ from tests.support.fakes.fake_broker import FakeBroker
 BATCH = build_batch([Record(0, 1, None, b"ready")])
 
 
-def client(*addresses: Address) -> AdminClient:
-    return AdminClient(lambda: addresses, threading.Event())
+class Commands(ClientCommands):
+    """The commands of a host whose telemetry shows each change at once."""
+
+    def __init__(self, *addresses: Address) -> None:
+        self._admin = AdminClient(lambda: addresses, threading.Event())
+
+    def describe(self) -> Any:
+        return SimpleNamespace(topics={"orders": SimpleNamespace(partitions=range(2))})
+
+    def _wait_for_levels(self, settled: object, timeout: float) -> bool:
+        return True
 
 
 def created(error: Errors, message: str | None = None) -> dict[str, Any]:
@@ -39,7 +50,7 @@ def test_a_topic_is_created_as_asked() -> None:
         return created(Errors.NONE)
 
     with FakeBroker({ApiKey.CREATE_TOPICS: answer}) as broker:
-        client(broker.address).create_topic("orders", 3, 2, {"retention.ms": "1000"}, timeout_s=5)
+        Commands(broker.address).create_topic("orders", 3, 2, {"retention.ms": "1000"}, timeout=5)
     topic = seen[0].topics[0]
     assert (topic.name, topic.num_partitions, topic.replication_factor) == ("orders", 3, 2)
     assert [(config.name, config.value) for config in topic.configs] == [("retention.ms", "1000")]
@@ -48,7 +59,7 @@ def test_a_topic_is_created_as_asked() -> None:
 def test_a_refusal_says_what_was_tried_and_what_came_back() -> None:
     answer = created(Errors.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition 5 time(s)")
     with FakeBroker({ApiKey.CREATE_TOPICS: lambda _: answer}) as broker, pytest.raises(RequestRefused) as caught:
-        client(broker.address).create_topic("orders", 3, 5, {}, timeout_s=5)
+        Commands(broker.address).create_topic("orders", 3, 5, {}, timeout=5)
     assert str(caught.value) == ("Creating topic 'orders': INVALID_REPLICATION_FACTOR (38): Unable to replicate the partition 5 time(s)")
 
 
@@ -57,8 +68,15 @@ def test_what_may_pass_is_tried_again_and_another_broker_is_asked() -> None:
     with socket.create_server(("127.0.0.1", 0)) as closed:
         unused = closed.getsockname()
     with FakeBroker({ApiKey.CREATE_TOPICS: lambda _: next(answers)}) as broker:
-        client(unused, broker.address).create_topic("orders", 1, 1, {}, timeout_s=10)
+        Commands(unused, broker.address).create_topic("orders", 1, 1, {}, timeout=10)
         assert broker.asked == [ApiKey.CREATE_TOPICS] * 3
+
+
+def test_a_broker_that_only_refuses_is_passed_over() -> None:
+    cut_off = FakeBroker({ApiKey.CREATE_TOPICS: lambda _: created(Errors.REQUEST_TIMED_OUT)})
+    with cut_off, FakeBroker({ApiKey.CREATE_TOPICS: lambda _: created(Errors.NONE)}) as other:
+        Commands(cut_off.address, other.address).create_topic("orders")
+    assert cut_off.asked == other.asked == [ApiKey.CREATE_TOPICS]
 
 
 def metadata_of(partitions: int, replicas: int, *errors: Errors) -> Callable[[Any], dict[str, Any]]:
@@ -105,7 +123,7 @@ def test_a_topic_that_an_earlier_request_may_have_made_is_looked_at(lost: dict[s
         ):
             answers[:] = [lost, created(Errors.TOPIC_ALREADY_EXISTS)]
             with nullcontext() if is_ours else pytest.raises(RequestRefused, match="TOPIC_ALREADY_EXISTS"):
-                client(broker.address).create_topic("orders", partitions, replication_factor, {"retention.ms": retention_ms}, timeout_s=5)
+                Commands(broker.address).create_topic("orders", partitions, replication_factor, {"retention.ms": retention_ms}, timeout=5)
 
 
 def test_a_topic_that_was_there_before_is_refused_at_once() -> None:
@@ -113,7 +131,7 @@ def test_a_topic_that_was_there_before_is_refused_at_once() -> None:
         unused = closed.getsockname()
     answer = created(Errors.TOPIC_ALREADY_EXISTS)
     with FakeBroker({ApiKey.CREATE_TOPICS: lambda _: answer}) as broker, pytest.raises(RequestRefused, match="TOPIC_ALREADY_EXISTS"):
-        client(unused, broker.address).create_topic("orders", 1, 1, {}, timeout_s=5)
+        Commands(unused, broker.address).create_topic("orders", 1, 1, {}, timeout=5)
     assert broker.asked == [ApiKey.CREATE_TOPICS]
 
 
@@ -128,18 +146,18 @@ def test_what_an_earlier_request_may_have_taken_away_need_not_be_there() -> None
         ApiKey.ALTER_PARTITION_REASSIGNMENTS: lambda _: next(cancellations),
     }
     with FakeBroker(scripts) as broker:
-        client(broker.address).delete_topic("orders", timeout_s=5)
+        Commands(broker.address).delete_topic("orders", timeout=5)
         with pytest.raises(RequestRefused, match=r"UNKNOWN_TOPIC_OR_PARTITION \(3\): There is no topic 'orders'\."):
-            client(broker.address).delete_topic("orders", timeout_s=5)
-        client(broker.address).reassign("orders", 2, None, timeout_s=5)
+            Commands(broker.address).delete_topic("orders", timeout=5)
+        Commands(broker.address).reassign("orders", 2, None, timeout=5)
         with pytest.raises(RequestRefused, match="NO_REASSIGNMENT_IN_PROGRESS"):
-            client(broker.address).reassign("orders", 2, None, timeout_s=5)
+            Commands(broker.address).reassign("orders", 2, None, timeout=5)
 
 
 @pytest.mark.parametrize("message", ["no controller yet", "no controller yet."])
 def test_the_deadline_tells_the_last_trouble(message: str, monkeypatch: pytest.MonkeyPatch) -> None:
     now_s = [0.0]
-    monkeypatch.setattr(admin, "time", SimpleNamespace(monotonic=lambda: now_s[0]))
+    monkeypatch.setattr(client_module, "time", SimpleNamespace(monotonic=lambda: now_s[0]))
 
     def answer(_request: Any) -> dict[str, Any]:
         now_s[0] += 3.0
@@ -147,13 +165,13 @@ def test_the_deadline_tells_the_last_trouble(message: str, monkeypatch: pytest.M
 
     said = r"did not succeed within 5 s: NOT_CONTROLLER \(41\): no controller yet\.$"
     with FakeBroker({ApiKey.CREATE_TOPICS: answer}) as broker, pytest.raises(HostError, match=said):
-        client(broker.address).create_topic("orders", 1, 1, {}, timeout_s=5)
+        Commands(broker.address).create_topic("orders", 1, 1, {}, timeout=5)
     assert now_s == [6.0]
 
 
 def test_without_brokers_that_is_what_is_said() -> None:
     with pytest.raises(HostError, match="no broker is running"):
-        client().delete_topic("orders", timeout_s=0.05)
+        Commands().delete_topic("orders", timeout=0.05)
 
 
 def test_a_topic_is_deleted_by_name() -> None:
@@ -164,7 +182,7 @@ def test_a_topic_is_deleted_by_name() -> None:
         return {"responses": [{"name": "orders", "topic_id": None, "error_code": 0, "error_message": None}]}
 
     with FakeBroker({ApiKey.DELETE_TOPICS: answer}) as broker:
-        client(broker.address).delete_topic("orders", timeout_s=5)
+        Commands(broker.address).delete_topic("orders", timeout=5)
     assert seen == ["orders"]
 
 
@@ -178,8 +196,8 @@ def test_leaders_are_elected_where_it_is_needed() -> None:
         return {"error_code": 0, "replica_election_results": [{"topic": "orders", "partition_result": results}]}
 
     with FakeBroker({ApiKey.ELECT_LEADERS: answer}) as broker:
-        client(broker.address).elect_leaders([("orders", 0), ("orders", 1)], unclean=False, timeout_s=5)
-        client(broker.address).elect_leaders(None, unclean=True, timeout_s=5)
+        Commands(broker.address).elect_leaders("orders", unclean=False, timeout=5)
+        Commands(broker.address).elect_leaders(None, unclean=True, timeout=5)
     assert [(one.topic, tuple(one.partitions)) for one in seen[0].topic_partitions] == [("orders", (0, 1))]
     assert seen[1].topic_partitions is None
     assert [request.election_type for request in seen] == [0, 1]
@@ -190,7 +208,7 @@ def test_an_election_that_is_impossible_is_refused() -> None:
     answer = {"error_code": 0, "replica_election_results": [{"topic": "orders", "partition_result": [result]}]}
     said = r"Electing leaders: PREFERRED_LEADER_NOT_AVAILABLE \(80\): it is fenced"
     with FakeBroker({ApiKey.ELECT_LEADERS: lambda _: answer}) as broker, pytest.raises(RequestRefused, match=said):
-        client(broker.address).elect_leaders([("orders", 0)], unclean=False, timeout_s=5)
+        Commands(broker.address).elect_leaders("orders", 0, unclean=False, timeout=5)
 
 
 def test_a_move_is_asked_for_and_taken_back() -> None:
@@ -202,8 +220,8 @@ def test_a_move_is_asked_for_and_taken_back() -> None:
         return {"error_code": 0, "error_message": None, "responses": [{"name": "orders", "partitions": [result]}]}
 
     with FakeBroker({ApiKey.ALTER_PARTITION_REASSIGNMENTS: answer}) as broker:
-        client(broker.address).reassign("orders", 2, [3, 1], timeout_s=5)
-        client(broker.address).reassign("orders", 2, None, timeout_s=5)
+        Commands(broker.address).reassign("orders", 2, [3, 1], timeout=5)
+        Commands(broker.address).reassign("orders", 2, None, timeout=5)
     assert seen[0] == (3, 1) and seen[1] is None
 
 
@@ -224,7 +242,7 @@ def test_a_record_goes_to_the_leader_with_acks_all() -> None:
                 "topics": [{"name": "orders", "error_code": 0, "topic_id": None, "partitions": [partition]}],
             }
 
-        with FakeBroker({ApiKey.METADATA: metadata}) as bootstrap:
-            client(bootstrap.address).produce("orders", BATCH, timeout_s=5)
+        with FakeBroker({ApiKey.METADATA: metadata}) as bootstrap, Commands(bootstrap.address)._admin.task("Writing", 5) as client:
+            write_first(client, "orders", BATCH)
     assert seen[0].acks == -1
     assert bytes(seen[0].topic_data[0].partition_data[0].records) == BATCH

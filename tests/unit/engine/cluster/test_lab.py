@@ -10,6 +10,7 @@ import pytest
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import Lab
+from kafkalab.engine.cluster import host
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, RequestRefused
 from kafkalab.engine.cluster.plan.ports import is_port_free
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodeStarted, PartitionChanged
@@ -151,9 +152,8 @@ def test_what_is_asked_of_a_topic_that_is_not_there_is_refused(monkeypatch: pyte
             with pytest.raises(RequestRefused, match=r"nowhere.*: UNKNOWN_TOPIC_OR_PARTITION \(3\): .*nowhere"):
                 ask()
         # Of two that wait until a record passes, on one topic, the second finds that the first has tidied up.
-        host = lab
-        monkeypatch.setattr(host._admin, "produce", lambda topic, _batch, timeout_s: host.delete_topic(topic, timeout=timeout_s))
-        host.wait_until_ready(WAIT_S)
+        monkeypatch.setattr(host, "write_first", lambda _client, topic, _batch: lab.delete_topic(topic))
+        lab.wait_until_ready(WAIT_S)
 
 
 def test_replicas_move_and_the_preferred_leader_takes_over(lab: Lab) -> None:

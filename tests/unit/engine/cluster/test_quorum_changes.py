@@ -6,15 +6,16 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.engine.client.quorum import describe_quorum
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.lab import Lab
-from kafkalab.engine.cluster.quorum_admin import QuorumAdmin
 
 QUICK = {"controller.quorum.fetch.timeout.ms": "300", "controller.quorum.election.timeout.ms": "300"}
 
 
 def voters(lab: Lab) -> set[int]:
-    return set(QuorumAdmin(lab._admin).members(10.0).voters)
+    with lab._admin.task("Describing the quorum", 10.0) as client:
+        return {one.replica_id for one in describe_quorum(client)[0].current_voters}
 
 
 def test_a_controller_joins_another_leaves_and_all_is_remembered(tmp_path: Path) -> None:
@@ -37,3 +38,8 @@ def test_a_controller_joins_another_leaves_and_all_is_remembered(tmp_path: Path)
     with Lab(brokers=1, controllers=3, data_dir=tmp_path, config=QUICK) as lab:
         assert set(lab.controller_ids) == voters(lab) == {101, 102, 103, 104} - {leader, left}
         assert {"before", "after", "by-two-of-three", "by-both-of-two"} <= set(lab.describe().topics)
+        first, last = lab.controller_ids
+        lab.remove_controller(first)
+        with pytest.raises(HostError, match="only voter"):
+            lab.remove_controller(last)
+        assert set(lab.controller_ids) == voters(lab) == {last}
