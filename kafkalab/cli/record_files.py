@@ -107,7 +107,7 @@ def import_file(
         column_names=names_in(columns),
     )
     codec = Codec[_one_of(compression, [codec.name.lower() for codec in Codec], "--compression").upper()]
-    place = record_transfer.Place.of(bootstrap, topic, command_config) if topic and bootstrap else None
+    place = record_transfer.TopicAddress.of(bootstrap, topic, command_config) if topic and bootstrap else None
     raise typer.Exit(record_transfer.run_import(options, place, accepted, codec=codec, per_second=rate, is_dry=dry_run))
 
 
@@ -132,7 +132,7 @@ def export_file(
     _require(topic, bootstrap)
     if str(file) != record_transfer.STANDARD_STREAM and file.suffix.lower() not in (".jsonl", ".ndjson", ".json", ".csv"):
         raise typer.BadParameter("the name must end in .jsonl or .csv, which chooses the format", param_hint="FILE")
-    place = record_transfer.Place.of(bootstrap, topic, command_config)
+    place = record_transfer.TopicAddress.of(bootstrap, topic, command_config)
     query = RecordQuery(
         place.bootstrap,
         topic,

@@ -59,7 +59,7 @@ _FLAGS: Final = {
 }
 
 
-class Place(NamedTuple):
+class TopicAddress(NamedTuple):
     bootstrap: str
     topic: str
     security: ClientSecurity
@@ -88,7 +88,7 @@ class _WaitNotice:
 
 
 def run_import(
-    options: ImportOptions, place: Place | None, accepted: Collection[str], *, codec: int, per_second: float, is_dry: bool
+    options: ImportOptions, place: TopicAddress | None, accepted: Collection[str], *, codec: int, per_second: float, is_dry: bool
 ) -> int:
     """Returns the exit status. Only a dry run can do without a place."""
     sending: Sending | None = None
@@ -199,7 +199,7 @@ def _raise_if(cancel: threading.Event) -> None:
 
 
 @contextmanager
-def _client(place: Place | None, cancel: threading.Event) -> Iterator[KafkaClient | None]:
+def _client(place: TopicAddress | None, cancel: threading.Event) -> Iterator[KafkaClient | None]:
     if place is None:
         yield None
     else:
