@@ -83,7 +83,7 @@ def _text_of(path: Path) -> str:
     except OSError as e:
         raise ConfigError("", None, f"{path} cannot be read: {e.strerror}.") from e
     if len(data) > SIZE_MAX_BYTES:
-        raise ConfigError("", None, f"{path} is larger than {SIZE_MAX_BYTES >> 20} MiB, which no list of variables is.")
+        raise ConfigError("", None, f"{path} is larger than {SIZE_MAX_BYTES >> 20} MiB, too large for a list of variables.")
     try:
         text = data.decode(encoding_of(data))
     except UnicodeDecodeError:

@@ -2,6 +2,44 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/ui/features/clients/code_view.py</name>
+    <message>
+      <source>Code</source>
+      <translation>코드</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/clients/connect_dialog.py</name>
+    <message>
+      <source>Connect a client</source>
+      <translation>클라이언트 연결</translation>
+    </message>
+    <message>
+      <source>○ not available</source>
+      <translation>○ 사용 불가</translation>
+    </message>
+    <message>
+      <source>Address for {origin}</source>
+      <translation>{origin}용 주소</translation>
+    </message>
+    <message>
+      <source>Example</source>
+      <translation>예시</translation>
+    </message>
+    <message>
+      <source>Addresses appear here when the cluster is running.</source>
+      <translation>클러스터가 실행되면 여기에 주소가 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>{name}, {words}: copy</source>
+      <translation>{name}, {words}: 복사</translation>
+    </message>
+    <message>
+      <source>Click to copy</source>
+      <translation>클릭하여 복사</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/clients/connections.py</name>
     <message>
       <source>Client</source>
@@ -181,6 +219,14 @@
       <source>The cluster is not running.</source>
       <translation>클러스터가 실행 중이 아닙니다.</translation>
     </message>
+    <message>
+      <source>Connect a client…</source>
+      <translation>클라이언트 연결…</translation>
+    </message>
+    <message>
+      <source>Addresses for clients on this machine, in containers and elsewhere</source>
+      <translation>이 컴퓨터, 컨테이너, 다른 곳의 클라이언트용 주소</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/clients/heading.py</name>
@@ -211,6 +257,45 @@
     <message>
       <source>left {ago}</source>
       <translation>{ago} 종료</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/clients/login_lines.py</name>
+    <message>
+      <source>Language</source>
+      <translation>언어</translation>
+    </message>
+    <message>
+      <source>User</source>
+      <translation>사용자</translation>
+    </message>
+    <message>
+      <source>Show keys and passwords</source>
+      <translation>키와 비밀번호 폴더 열기</translation>
+    </message>
+    <message>
+      <source>Log in with {protocol}</source>
+      <translation>{protocol} 로그인</translation>
+    </message>
+    <message>
+      <source>{user} may do everything.</source>
+      <translation>{user} 사용자는 모든 작업을 할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>{user} may do only what ACLs allow.</source>
+      <translation>{user} 사용자는 ACL이 허용하는 작업만 할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Clients elsewhere need copies of the files that these lines read.</source>
+      <translation>다른 곳의 클라이언트에는 이 코드가 읽는 파일의 사본이 필요합니다.</translation>
+    </message>
+    <message>
+      <source>Copy</source>
+      <translation>복사</translation>
+    </message>
+    <message>
+      <source>Copied</source>
+      <translation>복사됨</translation>
     </message>
   </context>
   <context>
@@ -324,6 +409,14 @@
       <translation>프로그램으로 복사</translation>
     </message>
     <message>
+      <source>Copy</source>
+      <translation>복사</translation>
+    </message>
+    <message>
+      <source>Close</source>
+      <translation>닫기</translation>
+    </message>
+    <message>
       <source>Where the program runs</source>
       <translation>프로그램 실행 위치</translation>
     </message>
@@ -346,14 +439,6 @@
     <message>
       <source>Topic</source>
       <translation>토픽</translation>
-    </message>
-    <message>
-      <source>Close</source>
-      <translation>닫기</translation>
-    </message>
-    <message>
-      <source>Copy</source>
-      <translation>복사</translation>
     </message>
     <message>
       <source>The cluster has no topic of this name.</source>

@@ -28,7 +28,7 @@
       <translation>연결되지 않았습니다. {reason} 연결을 계속 시도합니다.</translation>
     </message>
     <message>
-      <source>The connection is lost, and all figures are those of {time}. {reason} KafkaLab keeps trying.</source>
+      <source>The connection is lost, and all figures are from {time}. {reason} KafkaLab keeps trying.</source>
       <translation>연결이 끊겼으며 모든 수치는 {time} 기준입니다. {reason} 연결을 계속 시도합니다.</translation>
     </message>
     <message>
@@ -96,34 +96,38 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/clusters/feature.py</name>
+    <name>kafkalab/ui/features/clusters/folder_in_use.py</name>
     <message>
-      <source>The quorum has no leader.</source>
-      <translation>쿼럼에 리더가 없습니다.</translation>
+      <source>Show that window</source>
+      <translation>해당 창 표시</translation>
     </message>
     <message>
-      <source>Select a broker first.</source>
-      <translation>먼저 브로커를 선택하세요.</translation>
+      <source>Try again</source>
+      <translation>다시 시도</translation>
     </message>
     <message>
-      <source>Node {node} is a controller, and cannot be removed as a broker.</source>
-      <translation>노드 {node}은(는) 컨트롤러이므로 브로커로서 제거할 수 없습니다.</translation>
+      <source>This cluster is open in another window</source>
+      <translation>이 클러스터는 다른 창에 열려 있습니다</translation>
     </message>
     <message>
-      <source>It is the only broker. Add another one first.</source>
-      <translation>유일한 브로커입니다. 먼저 다른 브로커를 추가하세요.</translation>
+      <source>Two clusters cannot share a data folder. Continue in that window, or choose another folder for a new cluster.</source>
+      <translation>두 클러스터가 데이터 폴더를 공유할 수 없습니다. 그 창에서 계속하거나 새 클러스터에 사용할 다른 폴더를 선택하세요.</translation>
     </message>
     <message>
-      <source>Remove</source>
-      <translation>제거</translation>
+      <source>Process {pid} is using this cluster's files</source>
+      <translation>프로세스 {pid}이(가) 이 클러스터의 파일을 사용 중입니다</translation>
     </message>
     <message>
-      <source>Add broker</source>
-      <translation>브로커 추가</translation>
+      <source>Another process is using this cluster's files</source>
+      <translation>다른 프로세스가 이 클러스터의 파일을 사용 중입니다</translation>
     </message>
     <message>
-      <source>Remove broker…</source>
-      <translation>브로커 제거…</translation>
+      <source>It has no window; it may be kafkalab serve. Stop it and try again, or choose another folder.</source>
+      <translation>창이 없는 프로세스이며 kafkalab serve일 수 있습니다. 중지한 뒤 다시 시도하거나 다른 폴더를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Choose another folder…</source>
+      <translation>다른 폴더 선택…</translation>
     </message>
   </context>
   <context>
@@ -286,37 +290,18 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/clusters/remove_broker.py</name>
-    <message>
-      <source>Remove</source>
-      <translation>제거</translation>
-    </message>
-    <message>
-      <source>Replace by a new broker</source>
-      <translation>새 브로커로 교체</translation>
-    </message>
-    <message>
-      <source>Remove {node}</source>
-      <translation>{node} 제거</translation>
-    </message>
-    <message>
-      <source>Replicas to move</source>
-      <translation>이동할 복제본</translation>
-    </message>
-    <message>
-      <source>Replace {node}</source>
-      <translation>{node} 교체</translation>
-    </message>
-    <message>
-      <source>Topic {topic} has a replica on every broker, so another broker must take this one's place.</source>
-      <translation>{topic} 토픽의 복제본이 모든 브로커에 있으므로 이 브로커를 대신할 새 브로커가 필요합니다.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/clusters/start_page.py</name>
     <message>
       <source>Clusters</source>
       <translation>클러스터 목록</translation>
+    </message>
+    <message>
+      <source>Open cluster</source>
+      <translation>클러스터 열기</translation>
+    </message>
+    <message>
+      <source>Close</source>
+      <translation>닫기</translation>
     </message>
     <message>
       <source>Saved clusters</source>
@@ -349,14 +334,6 @@
     <message>
       <source>Open a folder…</source>
       <translation>폴더 열기…</translation>
-    </message>
-    <message>
-      <source>Close</source>
-      <translation>닫기</translation>
-    </message>
-    <message>
-      <source>Open cluster</source>
-      <translation>클러스터 열기</translation>
     </message>
     <message>
       <source>Opening a cluster closes the one in this window. Its records are kept.</source>

@@ -239,6 +239,21 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/client/quorum.py</name>
+    <message>
+      <source>Controller {node_id} did not catch up with the quorum within {seconds:g} s.</source>
+      <translation>컨트롤러 {node_id}이(가) {seconds:g}초 안에 쿼럼을 따라잡지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Controller {node_id} is not among the voters {ids}.</source>
+      <translation>컨트롤러 {node_id}은(는) 투표자({ids})가 아닙니다.</translation>
+    </message>
+    <message>
+      <source>It is the only voter. Add another controller first.</source>
+      <translation>유일한 투표자입니다. 먼저 다른 컨트롤러를 추가하세요.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/client/reassignments.py</name>
     <message>
       <source>{partition} needs at least one broker, and no broker may be listed twice.</source>
@@ -332,6 +347,10 @@
       <translation>브로커가 DescribeTopicPartitions의 같은 페이지를 되풀이합니다.</translation>
     </message>
     <message>
+      <source>There is no topic {topic!r}.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message>
       <source>{topic} has {count} partitions, and Kafka can only add more.</source>
       <translation>{topic} 토픽의 파티션은 {count}개이며, Kafka에서는 늘릴 수만 있습니다.</translation>
     </message>
@@ -393,48 +412,16 @@
   <context>
     <name>kafkalab/engine/cluster/admin.py</name>
     <message>
-      <source>Creating topic {topic!r}</source>
-      <translation>{topic} 토픽 생성</translation>
-    </message>
-    <message>
-      <source>Describing topic {topic!r}</source>
-      <translation>{topic} 토픽 조회</translation>
-    </message>
-    <message>
-      <source>There is no topic {topic!r}.</source>
-      <translation>{topic} 토픽이 없습니다.</translation>
-    </message>
-    <message>
-      <source>Deleting topic {topic!r}</source>
-      <translation>{topic} 토픽 삭제</translation>
-    </message>
-    <message>
-      <source>Changing topic {topic!r}</source>
-      <translation>{topic} 토픽 변경</translation>
-    </message>
-    <message>
-      <source>{what} was accepted, but some brokers had not applied it after {seconds:g} s.</source>
-      <translation>{what} 요청이 접수되었지만 {seconds:g}초가 지나도 적용하지 않은 브로커가 있습니다.</translation>
-    </message>
-    <message>
-      <source>Electing leaders</source>
-      <translation>리더 선출</translation>
-    </message>
-    <message>
-      <source>Moving {topic}-{partition}</source>
-      <translation>{topic}-{partition} 이동</translation>
-    </message>
-    <message>
-      <source>Writing to topic {topic!r}</source>
-      <translation>{topic} 토픽에 쓰기</translation>
-    </message>
-    <message>
       <source>no broker is running</source>
       <translation>실행 중인 브로커 없음</translation>
     </message>
     <message>
       <source>{what} did not succeed within {seconds:g} s: {reason}.</source>
       <translation>{what}에 {seconds:g}초 안에 성공하지 못했습니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>{what} was accepted, but some brokers had not applied it after {seconds:g} s.</source>
+      <translation>{what} 요청이 접수되었지만 {seconds:g}초가 지나도 적용하지 않은 브로커가 있습니다.</translation>
     </message>
   </context>
   <context>
@@ -486,12 +473,12 @@
       <translation>쿼럼에 리더가 없습니다.</translation>
     </message>
     <message>
-      <source>Replicas are still moving away from broker {node} ({count} left). Remove it again when they have moved.</source>
-      <translation>브로커 {node}의 복제본이 아직 이동 중입니다({count}개 남음). 이동이 끝나면 다시 제거하세요.</translation>
-    </message>
-    <message>
       <source>Moving the replicas of broker {broker_id}</source>
       <translation>브로커 {broker_id}의 복제본 이동</translation>
+    </message>
+    <message>
+      <source>Replicas are still moving away from broker {node} ({count} left). Remove it again when they have moved.</source>
+      <translation>브로커 {node}의 복제본이 아직 이동 중입니다({count}개 남음). 이동이 끝나면 다시 제거하세요.</translation>
     </message>
     <message>
       <source>Unregistering broker {broker_id}</source>
@@ -616,6 +603,10 @@
       <translation>{partition}을(를) {brokers}(으)로 이동</translation>
     </message>
     <message>
+      <source>Creating topic {topic!r}</source>
+      <translation>{topic} 토픽 생성</translation>
+    </message>
+    <message>
       <source>Topic {topic!r} was created, but some of its partitions had no leader after {seconds:g} s.</source>
       <translation>{topic} 토픽은 생성되었지만 {seconds:g}초가 지나도 리더가 없는 파티션이 있습니다.</translation>
     </message>
@@ -632,6 +623,10 @@
       <translation>비워 둔 항목에는 브로커의 기본값을 사용합니다.</translation>
     </message>
     <message>
+      <source>Changing topic {topic!r}</source>
+      <translation>{topic} 토픽 변경</translation>
+    </message>
+    <message>
       <source>Change settings of topic {name}</source>
       <translation>{name} 토픽 설정 변경</translation>
     </message>
@@ -642,6 +637,10 @@
     <message>
       <source>Takes effect while the topic is in use.</source>
       <translation>토픽을 사용하는 중에도 적용됩니다.</translation>
+    </message>
+    <message>
+      <source>Deleting topic {topic!r}</source>
+      <translation>{topic} 토픽 삭제</translation>
     </message>
     <message>
       <source>Deleting topic {topic!r} was accepted, but it was still there after {seconds:g} s.</source>
@@ -664,12 +663,20 @@
       <translation>{topic} 토픽이 없습니다.</translation>
     </message>
     <message>
+      <source>Electing leaders</source>
+      <translation>리더 선출</translation>
+    </message>
+    <message>
       <source>Elect leaders</source>
       <translation>리더 선출</translation>
     </message>
     <message>
-      <source>Makes the first replica the leader, if it is in sync; unclean: any live replica.</source>
+      <source>Makes the first replica the leader, if it is in sync. An unclean election can choose any live replica.</source>
       <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다. 언클린 선출은 살아 있는 아무 복제본이나 선택합니다.</translation>
+    </message>
+    <message>
+      <source>Moving {topic}-{partition}</source>
+      <translation>{topic}-{partition} 이동</translation>
     </message>
     <message>
       <source>Moving {topic}-{partition} was accepted, but it was not done after {seconds:g} s.</source>
@@ -692,7 +699,7 @@
       <translation>강제 종료</translation>
     </message>
     <message>
-      <source>Ends it like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.</source>
+      <source>Ends the node like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.</source>
       <translation>SIGKILL처럼 종료합니다. 아무것도 플러시하지 않고 소켓은 리셋됩니다. 재시작하면 복귀합니다.</translation>
     </message>
     <message>
@@ -716,7 +723,7 @@
       <translation>재시작</translation>
     </message>
     <message>
-      <source>Starts it with the same address and files, after a controlled shutdown if it is running.</source>
+      <source>Starts the node with the same address and files, after a controlled shutdown if it is running.</source>
       <translation>같은 주소와 파일로 시작합니다. 실행 중이면 먼저 정상 종료합니다.</translation>
     </message>
     <message>
@@ -728,7 +735,7 @@
       <translation>일시 정지</translation>
     </message>
     <message>
-      <source>Stops it from answering. Its sockets stay open.</source>
+      <source>Stops the node from answering. Its sockets stay open.</source>
       <translation>응답을 멈춥니다. 소켓은 열려 있습니다.</translation>
     </message>
     <message>
@@ -768,7 +775,7 @@
       <translation>브로커 추가</translation>
     </message>
     <message>
-      <source>It starts empty, as in Kafka, and gets replicas of new topics and those that are moved to it.</source>
+      <source>The new broker starts empty, as in Kafka. It gets replicas of new topics, and replicas that you move to it.</source>
       <translation>Kafka에서처럼 빈 상태로 시작하며, 새 토픽의 복제본과 옮겨 온 복제본을 받습니다.</translation>
     </message>
     <message>
@@ -800,7 +807,7 @@
       <translation>디스크 고장 내기</translation>
     </message>
     <message>
-      <source>Makes it broken, read-only or missing.</source>
+      <source>Makes the disk fail, become read-only or disappear.</source>
       <translation>고장, 읽기 전용 또는 사라진 상태로 만듭니다.</translation>
     </message>
     <message>
@@ -888,15 +895,15 @@
       <translation>컨트롤러 추가</translation>
     </message>
     <message>
-      <source>It becomes a voter once it has caught up. A static quorum becomes a dynamic one (KIP-853).</source>
+      <source>The new controller becomes a voter once it has caught up. A static quorum becomes a dynamic one (KIP-853).</source>
       <translation>로그를 따라잡으면 투표자가 됩니다. 정적 쿼럼은 동적 쿼럼으로 바뀝니다(KIP-853).</translation>
     </message>
     <message>
-      <source>Removes it from the voters and stops it for good.</source>
+      <source>Removes the controller from the voters and stops it permanently.</source>
       <translation>투표자에서 제거하고 영구히 중지합니다.</translation>
     </message>
     <message>
-      <source>KafkaLab is only a client of this cluster. Nodes, links and disks can be changed in its own clusters.</source>
+      <source>KafkaLab is only a client of this cluster. It can change nodes, links and disks only in clusters that it runs itself.</source>
       <translation>KafkaLab은 이 클러스터의 클라이언트일 뿐입니다. 노드, 링크, 디스크는 자체 클러스터에서만 변경할 수 있습니다.</translation>
     </message>
     <message>
@@ -1122,8 +1129,20 @@
   <context>
     <name>kafkalab/engine/cluster/host.py</name>
     <message>
-      <source>The cluster was started before.</source>
+      <source>The cluster has already been started.</source>
       <translation>클러스터가 이미 시작되었습니다.</translation>
+    </message>
+    <message>
+      <source>Creating topic {topic!r}</source>
+      <translation>{topic} 토픽 생성</translation>
+    </message>
+    <message>
+      <source>Writing to topic {topic!r}</source>
+      <translation>{topic} 토픽에 쓰기</translation>
+    </message>
+    <message>
+      <source>Deleting topic {topic!r}</source>
+      <translation>{topic} 토픽 삭제</translation>
     </message>
     <message>
       <source>Broker {node} was started, but is not in service yet. It needs a quorum with a leader.</source>
@@ -1134,12 +1153,24 @@
       <translation>Apache Kafka 노드 하나의 폴더이므로 다른 노드의 파일을 둘 수 없습니다.</translation>
     </message>
     <message>
-      <source>Node {node_id} is a {role}; only brokers stand in racks.</source>
+      <source>Node {node_id} is a {role}; only brokers have a rack.</source>
       <translation>노드 {node_id}은(는) {role}입니다. 랙(rack)은 브로커에만 지정할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Raising kraft.version</source>
+      <translation>kraft.version 올리기</translation>
+    </message>
+    <message>
+      <source>Adding controller {node_id}</source>
+      <translation>컨트롤러 {node_id} 추가</translation>
     </message>
     <message>
       <source>Node {node_id} is a {role}; only a dedicated controller can leave the quorum.</source>
       <translation>노드 {node_id}은(는) {role}입니다. 컨트롤러 전용 노드만 쿼럼에서 제거할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Removing controller {node_id}</source>
+      <translation>컨트롤러 {node_id} 제거</translation>
     </message>
     <message>
       <source>The cluster was not started.</source>
@@ -1502,33 +1533,6 @@
     <message>
       <source>exit status {status}</source>
       <translation>종료 코드 {status}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/engine/cluster/quorum_admin.py</name>
-    <message>
-      <source>Describing the quorum</source>
-      <translation>쿼럼 조회</translation>
-    </message>
-    <message>
-      <source>Raising kraft.version</source>
-      <translation>kraft.version 올리기</translation>
-    </message>
-    <message>
-      <source>Controller {node_id} did not catch up with the quorum within {seconds:g} s.</source>
-      <translation>컨트롤러 {node_id}이(가) {seconds:g}초 안에 쿼럼을 따라잡지 못했습니다.</translation>
-    </message>
-    <message>
-      <source>Adding controller {node_id}</source>
-      <translation>컨트롤러 {node_id} 추가</translation>
-    </message>
-    <message>
-      <source>Controller {node_id} is not among the voters {ids}.</source>
-      <translation>컨트롤러 {node_id}은(는) 투표자({ids})가 아닙니다.</translation>
-    </message>
-    <message>
-      <source>Removing controller {node_id}</source>
-      <translation>컨트롤러 {node_id} 제거</translation>
     </message>
   </context>
   <context>

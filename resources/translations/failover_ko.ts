@@ -2,6 +2,41 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/ui/features/failover/facts.py</name>
+    <message>
+      <source>Row</source>
+      <translation>행</translation>
+    </message>
+    <message>
+      <source>Leader</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>Epoch</source>
+      <translation>에포크</translation>
+    </message>
+    <message>
+      <source>From</source>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>To</source>
+      <translation>끝</translation>
+    </message>
+    <message>
+      <source>Length ms</source>
+      <translation>길이(ms)</translation>
+    </message>
+    <message>
+      <source>quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/failover/failover_view.py</name>
     <message>
       <source>Failover</source>

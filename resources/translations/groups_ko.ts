@@ -86,6 +86,37 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/groups/facts.py</name>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Member</source>
+      <translation>멤버</translation>
+    </message>
+    <message>
+      <source>Committed offset</source>
+      <translation>커밋된 오프셋</translation>
+    </message>
+    <message>
+      <source>Committed at</source>
+      <translation>커밋 시각</translation>
+    </message>
+    <message>
+      <source>Lag records</source>
+      <translation>랙(레코드)</translation>
+    </message>
+    <message>
+      <source>Lag ms</source>
+      <translation>랙(ms)</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/groups/feature.py</name>
     <message>
       <source>Groups</source>

@@ -20,14 +20,6 @@
       <translation>토픽</translation>
     </message>
     <message>
-      <source>Producer</source>
-      <translation>프로듀서</translation>
-    </message>
-    <message>
-      <source>Consumer</source>
-      <translation>컨슈머</translation>
-    </message>
-    <message>
       <source>Restart</source>
       <translation>재시작</translation>
     </message>
@@ -36,8 +28,12 @@
       <translation>시작</translation>
     </message>
     <message>
-      <source>Cancel</source>
-      <translation>취소</translation>
+      <source>Producer</source>
+      <translation>프로듀서</translation>
+    </message>
+    <message>
+      <source>Consumer</source>
+      <translation>컨슈머</translation>
     </message>
     <message>
       <source>Another program has this name.</source>
@@ -81,6 +77,10 @@
     <message>
       <source>Example: {title}</source>
       <translation>예제: {title}</translation>
+    </message>
+    <message>
+      <source>Example programs</source>
+      <translation>예제 프로그램</translation>
     </message>
     <message>
       <source>A producer sends what it has buffered; a consumer commits and leaves its group</source>

@@ -1485,7 +1485,7 @@
       <translation>값을 파일로 저장…</translation>
     </message>
     <message numerus="yes">
-      <source>Only {n} records were copied. Export takes them all.</source>
+      <source>Only {n} records were copied. Use Export to get them all.</source>
       <translation>
         <numerusform>레코드 {n}개만 복사했습니다. 모두 필요하면 내보내기를 사용하세요.</numerusform>
       </translation>
@@ -1688,7 +1688,7 @@
       <translation>일치하는 레코드가 없습니다. 텍스트, /정규식/ 또는 value.amount &gt; 100 같은 조건을 입력하세요.</translation>
     </message>
     <message>
-      <source>There is no record from there on. Choose an earlier offset or time.</source>
+      <source>There are no records at or after this position. Choose an earlier offset or time.</source>
       <translation>그 이후에는 레코드가 없습니다. 더 이른 오프셋이나 시각을 지정하세요.</translation>
     </message>
     <message>

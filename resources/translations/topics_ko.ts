@@ -2,6 +2,61 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/ui/features/topics/facts.py</name>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Broker</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>Role</source>
+      <translation>역할</translation>
+    </message>
+    <message>
+      <source>Leader</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>Leader epoch</source>
+      <translation>리더 에포크</translation>
+    </message>
+    <message>
+      <source>Elected</source>
+      <translation>선출 방식</translation>
+    </message>
+    <message>
+      <source>Log start offset</source>
+      <translation>로그 시작 오프셋</translation>
+    </message>
+    <message>
+      <source>Log end offset</source>
+      <translation>로그 끝 오프셋</translation>
+    </message>
+    <message>
+      <source>High watermark</source>
+      <translation>하이 워터마크</translation>
+    </message>
+    <message>
+      <source>Lag</source>
+      <translation>랙</translation>
+    </message>
+    <message>
+      <source>Size bytes</source>
+      <translation>크기(바이트)</translation>
+    </message>
+    <message>
+      <source>Segments</source>
+      <translation>세그먼트</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/topics/feature.py</name>
     <message>
       <source>Settings</source>
@@ -206,6 +261,81 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/topics/leaders.py</name>
+    <message>
+      <source>a partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Select a partition first.</source>
+      <translation>먼저 파티션을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Elect preferred leaders</source>
+      <translation>선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Makes the first replica of each partition its leader, if it is in sync.</source>
+      <translation>각 파티션의 첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다.</translation>
+    </message>
+    <message>
+      <source>There are no partitions yet.</source>
+      <translation>아직 파티션이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Elect preferred leader</source>
+      <translation>선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Makes the first replica the leader, if it is in sync.</source>
+      <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다.</translation>
+    </message>
+    <message>
+      <source>Elect preferred leader of {partition}</source>
+      <translation>{partition}의 선호 리더 선출</translation>
+    </message>
+    <message>
+      <source>Elect any leader (unclean)</source>
+      <translation>임의 리더 선출(언클린)</translation>
+    </message>
+    <message>
+      <source>Makes any live replica the leader. Records that it lacks are lost.</source>
+      <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
+    </message>
+    <message>
+      <source>Elect any leader of {partition} (unclean)</source>
+      <translation>{partition}의 임의 리더 선출(언클린)</translation>
+    </message>
+    <message>
+      <source>Move replicas…</source>
+      <translation>복제본 이동…</translation>
+    </message>
+    <message>
+      <source>Move replicas of {partition}…</source>
+      <translation>{partition}의 복제본 이동…</translation>
+    </message>
+    <message>
+      <source>Cancel move</source>
+      <translation>이동 취소</translation>
+    </message>
+    <message>
+      <source>Removes the replicas that were being added, and keeps those that were being removed.</source>
+      <translation>추가 중이던 복제본은 제거하고 제거 중이던 복제본은 유지합니다.</translation>
+    </message>
+    <message>
+      <source>Broker {id}, the preferred leader, already leads.</source>
+      <translation>선호 리더인 브로커 {id}이(가) 이미 리더입니다.</translation>
+    </message>
+    <message>
+      <source>Broker {id} leads. Unclean elections are for partitions without a leader.</source>
+      <translation>브로커 {id}이(가) 리더입니다. 언클린 선출은 리더가 없는 파티션에만 사용합니다.</translation>
+    </message>
+    <message>
+      <source>The replicas of {partition} are not being moved.</source>
+      <translation>{partition}의 복제본은 이동 중이 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/topics/log_tab.py</name>
     <message>
       <source>Tail</source>
@@ -339,6 +469,42 @@
     <message>
       <source>Apply</source>
       <translation>적용</translation>
+    </message>
+    <message>
+      <source>Brokers: {brokers}. The first replica is the preferred leader. Old replicas are removed once the new ones are in sync.</source>
+      <translation>브로커: {brokers}. 첫 번째 복제본이 선호 리더입니다. 새 복제본이 동기화되면 이전 복제본은 제거됩니다.</translation>
+    </message>
+    <message>
+      <source>Move replicas of {topic}-{partition}</source>
+      <translation>{topic}-{partition}의 복제본 이동</translation>
+    </message>
+    <message>
+      <source>Replicas, the preferred leader first</source>
+      <translation>복제본(선호 리더부터)</translation>
+    </message>
+    <message>
+      <source>&amp;Replicas</source>
+      <translation>복제본(&amp;R)</translation>
+    </message>
+    <message>
+      <source>Enter at least one broker id.</source>
+      <translation>브로커 ID를 하나 이상 입력하세요.</translation>
+    </message>
+    <message>
+      <source>{wrong} is not a broker id.</source>
+      <translation>브로커 ID가 아닙니다: {wrong}</translation>
+    </message>
+    <message>
+      <source>There is no broker {id}.</source>
+      <translation>브로커 {id}이(가) 없습니다.</translation>
+    </message>
+    <message>
+      <source>A broker can hold only one replica.</source>
+      <translation>브로커 하나에는 복제본을 하나만 둘 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>The replicas are already there.</source>
+      <translation>복제본이 이미 그 위치에 있습니다.</translation>
     </message>
   </context>
   <context>

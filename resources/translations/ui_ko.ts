@@ -171,109 +171,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/itemmodels/facts.py</name>
-    <message>
-      <source>Topic</source>
-      <translation>토픽</translation>
-    </message>
-    <message>
-      <source>Partition</source>
-      <translation>파티션</translation>
-    </message>
-    <message>
-      <source>Broker</source>
-      <translation>브로커</translation>
-    </message>
-    <message>
-      <source>Role</source>
-      <translation>역할</translation>
-    </message>
-    <message>
-      <source>Leader</source>
-      <translation>리더</translation>
-    </message>
-    <message>
-      <source>Leader epoch</source>
-      <translation>리더 에포크</translation>
-    </message>
-    <message>
-      <source>Elected</source>
-      <translation>선출 방식</translation>
-    </message>
-    <message>
-      <source>Log start offset</source>
-      <translation>로그 시작 오프셋</translation>
-    </message>
-    <message>
-      <source>Log end offset</source>
-      <translation>로그 끝 오프셋</translation>
-    </message>
-    <message>
-      <source>High watermark</source>
-      <translation>하이 워터마크</translation>
-    </message>
-    <message>
-      <source>Lag</source>
-      <translation>랙</translation>
-    </message>
-    <message>
-      <source>Size bytes</source>
-      <translation>크기(바이트)</translation>
-    </message>
-    <message>
-      <source>Segments</source>
-      <translation>세그먼트</translation>
-    </message>
-    <message>
-      <source>Member</source>
-      <translation>멤버</translation>
-    </message>
-    <message>
-      <source>Committed offset</source>
-      <translation>커밋된 오프셋</translation>
-    </message>
-    <message>
-      <source>Committed at</source>
-      <translation>커밋 시각</translation>
-    </message>
-    <message>
-      <source>Lag records</source>
-      <translation>랙(레코드)</translation>
-    </message>
-    <message>
-      <source>Lag ms</source>
-      <translation>랙(ms)</translation>
-    </message>
-    <message>
-      <source>Row</source>
-      <translation>행</translation>
-    </message>
-    <message>
-      <source>none</source>
-      <translation>없음</translation>
-    </message>
-    <message>
-      <source>Epoch</source>
-      <translation>에포크</translation>
-    </message>
-    <message>
-      <source>From</source>
-      <translation>시작</translation>
-    </message>
-    <message>
-      <source>To</source>
-      <translation>끝</translation>
-    </message>
-    <message>
-      <source>Length ms</source>
-      <translation>길이(ms)</translation>
-    </message>
-    <message>
-      <source>quorum</source>
-      <translation>쿼럼</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/itemmodels/inspected_clients.py</name>
     <message>
       <source>since</source>
@@ -1354,14 +1251,6 @@
     <message>
       <source>Command palette…</source>
       <translation>명령 팔레트…</translation>
-    </message>
-    <message>
-      <source>Addresses for clients on this machine, in containers and elsewhere</source>
-      <translation>이 컴퓨터, 컨테이너, 다른 곳의 클라이언트용 주소</translation>
-    </message>
-    <message>
-      <source>Connect a client…</source>
-      <translation>클라이언트 연결…</translation>
     </message>
     <message>
       <source>Show internal topics</source>
@@ -3061,6 +2950,10 @@
   <context>
     <name>kafkalab/ui/shell/changes/change_dialog.py</name>
     <message>
+      <source>The same in Python</source>
+      <translation>같은 동작의 Python 코드</translation>
+    </message>
+    <message>
       <source>Type {name} to confirm</source>
       <translation>확인하려면 {name} 입력</translation>
     </message>
@@ -3104,133 +2997,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/shell/commands.py</name>
-    <message>
-      <source>Kill</source>
-      <translation>강제 종료</translation>
-    </message>
-    <message>
-      <source>Stop</source>
-      <translation>중지</translation>
-    </message>
-    <message>
-      <source>Pause</source>
-      <translation>일시 정지</translation>
-    </message>
-    <message>
-      <source>Restart</source>
-      <translation>재시작</translation>
-    </message>
-    <message>
-      <source>Restart all nodes that are down</source>
-      <translation>다운된 노드 모두 재시작</translation>
-    </message>
-    <message>
-      <source>Controllers start first, so that brokers find a quorum.</source>
-      <translation>브로커가 쿼럼을 찾을 수 있도록 컨트롤러를 먼저 시작합니다.</translation>
-    </message>
-    <message>
-      <source>All nodes are running.</source>
-      <translation>모든 노드가 실행 중입니다.</translation>
-    </message>
-    <message>
-      <source>Start sample traffic</source>
-      <translation>샘플 트래픽 시작</translation>
-    </message>
-    <message>
-      <source>One producer with keys and a group of three consumers, on topic orders.</source>
-      <translation>orders 토픽에 키를 쓰는 프로듀서 하나와 컨슈머 세 개의 그룹입니다.</translation>
-    </message>
-    <message>
-      <source>Stop sample traffic</source>
-      <translation>샘플 트래픽 중지</translation>
-    </message>
-    <message>
-      <source>Copy bootstrap address</source>
-      <translation>부트스트랩 주소 복사</translation>
-    </message>
-    <message>
-      <source>The bootstrap address is not known yet.</source>
-      <translation>부트스트랩 주소를 아직 알 수 없습니다.</translation>
-    </message>
-    <message>
-      <source>In progress: {command}.</source>
-      <translation>진행 중: {command}.</translation>
-    </message>
-    <message>
-      <source>{node} is already {state}.</source>
-      <translation>{node}은(는) 이미 {state} 상태입니다.</translation>
-    </message>
-    <message>
-      <source>Select a broker, a controller or a partition first.</source>
-      <translation>먼저 브로커, 컨트롤러 또는 파티션을 선택하세요.</translation>
-    </message>
-    <message>
-      <source>{action} (leader)</source>
-      <translation>{action} (리더)</translation>
-    </message>
-    <message>
-      <source>Kill {node}</source>
-      <translation>{node} 강제 종료</translation>
-    </message>
-    <message>
-      <source>Stop {node}</source>
-      <translation>{node} 중지</translation>
-    </message>
-    <message>
-      <source>Restart {node}</source>
-      <translation>{node} 재시작</translation>
-    </message>
-    <message>
-      <source>Resume {node}</source>
-      <translation>{node} 재개</translation>
-    </message>
-    <message>
-      <source>Pause {node}</source>
-      <translation>{node} 일시 정지</translation>
-    </message>
-    <message>
-      <source>The sample traffic is starting or stopping.</source>
-      <translation>샘플 트래픽을 시작하거나 중지하는 중입니다.</translation>
-    </message>
-    <message>
-      <source>The cluster is still starting.</source>
-      <translation>클러스터가 아직 시작 중입니다.</translation>
-    </message>
-    <message>
-      <source>The sample traffic is already running.</source>
-      <translation>샘플 트래픽이 이미 실행 중입니다.</translation>
-    </message>
-    <message>
-      <source>action</source>
-      <translation>동작</translation>
-    </message>
-    <message>
-      <source>Faults</source>
-      <translation>장애</translation>
-    </message>
-    <message>
-      <source>topic</source>
-      <translation>토픽</translation>
-    </message>
-    <message>
-      <source>group</source>
-      <translation>그룹</translation>
-    </message>
-    <message>
-      <source>client</source>
-      <translation>클라이언트</translation>
-    </message>
-    <message>
-      <source>leader {id}</source>
-      <translation>리더 {id}</translation>
-    </message>
-    <message>
-      <source>partition, {leader}</source>
-      <translation>파티션, {leader}</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/shell/context_menus.py</name>
     <message>
       <source>Records</source>
@@ -3251,10 +3017,6 @@
     <message>
       <source>Copy “{name}”</source>
       <translation>“{name}” 복사</translation>
-    </message>
-    <message>
-      <source>Isolate {node} from</source>
-      <translation>{node} 격리 대상</translation>
     </message>
   </context>
   <context>
@@ -3286,444 +3048,6 @@
     <message>
       <source>Facts</source>
       <translation>정보</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/any_command.py</name>
-    <message>
-      <source>{text} is not a valid {field}.</source>
-      <translation>{text} 값은 올바른 {field}이(가) 아닙니다.</translation>
-    </message>
-    <message>
-      <source>The {field} is missing.</source>
-      <translation>{field} 항목을 입력하세요.</translation>
-    </message>
-    <message>
-      <source>clients</source>
-      <translation>클라이언트</translation>
-    </message>
-    <message>
-      <source>One setting per line. Leave the value empty to restore the default.</source>
-      <translation>한 줄에 설정 하나씩 입력하세요. 값을 비우면 기본값으로 돌아갑니다.</translation>
-    </message>
-    <message>
-      <source>node id</source>
-      <translation>노드 ID</translation>
-    </message>
-    <message>
-      <source>rack</source>
-      <translation>랙(rack)</translation>
-    </message>
-    <message>
-      <source>name</source>
-      <translation>이름</translation>
-    </message>
-    <message>
-      <source>config</source>
-      <translation>설정</translation>
-    </message>
-    <message>
-      <source>{text} does not have the form key=value.</source>
-      <translation>{text} 줄은 key=value 형식이 아닙니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/command_dialogs.py</name>
-    <message>
-      <source>full: writes fail</source>
-      <translation>가득 참: 쓰기 실패</translation>
-    </message>
-    <message>
-      <source>broken: reads and writes fail</source>
-      <translation>고장: 읽기와 쓰기 실패</translation>
-    </message>
-    <message>
-      <source>read-only</source>
-      <translation>읽기 전용</translation>
-    </message>
-    <message>
-      <source>missing</source>
-      <translation>없음</translation>
-    </message>
-    <message>
-      <source>Isolate</source>
-      <translation>격리</translation>
-    </message>
-    <message>
-      <source>Cut one direction</source>
-      <translation>한 방향 차단</translation>
-    </message>
-    <message>
-      <source>Delay a link</source>
-      <translation>링크 지연</translation>
-    </message>
-    <message>
-      <source>Lose packets on a link</source>
-      <translation>링크 패킷 유실</translation>
-    </message>
-    <message>
-      <source>Slow down a link</source>
-      <translation>링크 속도 제한</translation>
-    </message>
-    <message>
-      <source>Isolate</source>
-      <comment>a fault of a link</comment>
-      <translation>격리</translation>
-    </message>
-    <message>
-      <source>Cut</source>
-      <comment>a fault of a link</comment>
-      <translation>차단</translation>
-    </message>
-    <message>
-      <source>Delay</source>
-      <comment>a fault of a link</comment>
-      <translation>지연</translation>
-    </message>
-    <message>
-      <source>Lose packets</source>
-      <comment>a fault of a link</comment>
-      <translation>패킷 유실</translation>
-    </message>
-    <message>
-      <source>Slow down</source>
-      <comment>a fault of a link</comment>
-      <translation>속도 제한</translation>
-    </message>
-    <message>
-      <source>Connections stay open, but nothing arrives, not even the closing of a connection. Both ends notice only by timeouts.</source>
-      <translation>연결은 유지되지만 연결 종료를 포함해 아무것도 전달되지 않습니다. 양쪽 모두 시간 초과로만 알 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>Nothing arrives in this direction; the other still works. No request is answered, so both ends notice by timeouts.</source>
-      <translation>이 방향으로는 아무것도 전달되지 않고 반대 방향만 동작합니다. 요청에 응답이 없으므로 양쪽 모두 시간 초과로 알게 됩니다.</translation>
-    </message>
-    <message>
-      <source>All data arrives later by the delay ± jitter, in the order in which it was sent.</source>
-      <translation>모든 데이터가 보낸 순서대로 지연 ± 지터만큼 늦게 도착합니다.</translation>
-    </message>
-    <message>
-      <source>As in TCP, a lost packet is sent again after 200 ms, then after 400 ms more, and so on. Later data on its connection waits.</source>
-      <translation>TCP처럼 유실된 패킷은 200 ms 뒤, 다시 400 ms 뒤와 같이 재전송됩니다. 같은 연결의 이후 데이터는 대기합니다.</translation>
-    </message>
-    <message>
-      <source>Limits the bytes per second of each connection.</source>
-      <translation>각 연결의 초당 바이트 수를 제한합니다.</translation>
-    </message>
-    <message>
-      <source>The same in Python</source>
-      <translation>같은 동작의 Python 코드</translation>
-    </message>
-    <message>
-      <source>clients</source>
-      <translation>클라이언트</translation>
-    </message>
-    <message>
-      <source>From</source>
-      <comment>sender</comment>
-      <translation>보내는 쪽</translation>
-    </message>
-    <message>
-      <source>Between</source>
-      <translation>한쪽</translation>
-    </message>
-    <message>
-      <source>To</source>
-      <comment>receiver</comment>
-      <translation>받는 쪽</translation>
-    </message>
-    <message>
-      <source>And</source>
-      <translation>다른 쪽</translation>
-    </message>
-    <message>
-      <source>&amp;From</source>
-      <comment>sender</comment>
-      <translation>보내는 쪽(&amp;F)</translation>
-    </message>
-    <message>
-      <source>&amp;Isolate</source>
-      <translation>격리 대상(&amp;I)</translation>
-    </message>
-    <message>
-      <source>&amp;Between</source>
-      <translation>한쪽(&amp;B)</translation>
-    </message>
-    <message>
-      <source>&amp;To</source>
-      <comment>receiver</comment>
-      <translation>받는 쪽(&amp;T)</translation>
-    </message>
-    <message>
-      <source>&amp;from</source>
-      <translation>차단할 상대(&amp;F)</translation>
-    </message>
-    <message>
-      <source>&amp;and</source>
-      <translation>다른 쪽(&amp;A)</translation>
-    </message>
-    <message>
-      <source>&amp;Delay</source>
-      <translation>지연(&amp;D)</translation>
-    </message>
-    <message>
-      <source>&amp;Jitter</source>
-      <translation>지터(&amp;J)</translation>
-    </message>
-    <message>
-      <source>&amp;Probability</source>
-      <translation>확률(&amp;P)</translation>
-    </message>
-    <message>
-      <source>&amp;Limit</source>
-      <translation>제한(&amp;L)</translation>
-    </message>
-    <message>
-      <source> bytes/s</source>
-      <translation> 바이트/초</translation>
-    </message>
-    <message>
-      <source>Only data from the first to the second</source>
-      <translation>첫 번째에서 두 번째로 가는 데이터만</translation>
-    </message>
-    <message>
-      <source>There is no other node.</source>
-      <translation>다른 노드가 없습니다.</translation>
-    </message>
-    <message>
-      <source>all other nodes</source>
-      <translation>다른 모든 노드</translation>
-    </message>
-    <message>
-      <source>Only the wall clock jumps. Timers, sessions and timeouts are not affected.</source>
-      <translation>시스템 시각만 바뀝니다. 타이머, 세션, 제한 시간에는 영향이 없습니다.</translation>
-    </message>
-    <message>
-      <source>Set the clock of {name}</source>
-      <translation>{name}의 시계 변경</translation>
-    </message>
-    <message>
-      <source>Set the clock</source>
-      <translation>시계 변경</translation>
-    </message>
-    <message>
-      <source>Seconds forward; negative sets the clock back</source>
-      <translation>앞으로 돌릴 시간(초), 음수이면 뒤로 돌림</translation>
-    </message>
-    <message>
-      <source> s</source>
-      <translation>초</translation>
-    </message>
-    <message>
-      <source>&amp;Forward by</source>
-      <translation>앞으로 돌리기(&amp;F)</translation>
-    </message>
-    <message>
-      <source>Enter a number other than 0.</source>
-      <translation>0이 아닌 수를 입력하세요.</translation>
-    </message>
-    <message>
-      <source>A log directory goes offline when a write to it fails. The node stops when none is left. After healing the disk, restart the node to use the directory again.</source>
-      <translation>쓰기에 실패한 로그 디렉터리는 오프라인이 됩니다. 남은 디렉터리가 없으면 노드가 중지됩니다. 다시 사용하려면 디스크를 복구한 뒤 노드를 재시작하세요.</translation>
-    </message>
-    <message>
-      <source>Break the disk of {name}</source>
-      <translation>{name}의 디스크 고장 내기</translation>
-    </message>
-    <message>
-      <source>Break</source>
-      <translation>고장 내기</translation>
-    </message>
-    <message>
-      <source>Fault</source>
-      <translation>장애</translation>
-    </message>
-    <message>
-      <source>Log directory</source>
-      <translation>로그 디렉터리</translation>
-    </message>
-    <message>
-      <source>all</source>
-      <translation>전체</translation>
-    </message>
-    <message>
-      <source>&amp;Fault</source>
-      <translation>장애(&amp;F)</translation>
-    </message>
-    <message>
-      <source>Log &amp;directory</source>
-      <translation>로그 디렉터리(&amp;D)</translation>
-    </message>
-    <message>
-      <source>Brokers: {brokers}. The first replica is the preferred leader. Old replicas are removed once the new ones are in sync.</source>
-      <translation>브로커: {brokers}. 첫 번째 복제본이 선호 리더입니다. 새 복제본이 동기화되면 이전 복제본은 제거됩니다.</translation>
-    </message>
-    <message>
-      <source>Move replicas of {topic}-{partition}</source>
-      <translation>{topic}-{partition}의 복제본 이동</translation>
-    </message>
-    <message>
-      <source>Move</source>
-      <translation>이동</translation>
-    </message>
-    <message>
-      <source>Replicas, the preferred leader first</source>
-      <translation>복제본(선호 리더부터)</translation>
-    </message>
-    <message>
-      <source>&amp;Replicas</source>
-      <translation>복제본(&amp;R)</translation>
-    </message>
-    <message>
-      <source>Enter at least one broker id.</source>
-      <translation>브로커 ID를 하나 이상 입력하세요.</translation>
-    </message>
-    <message>
-      <source>{wrong} is not a broker id.</source>
-      <translation>브로커 ID가 아닙니다: {wrong}</translation>
-    </message>
-    <message>
-      <source>There is no broker {id}.</source>
-      <translation>브로커 {id}이(가) 없습니다.</translation>
-    </message>
-    <message>
-      <source>A broker can hold only one replica.</source>
-      <translation>브로커 하나에는 복제본을 하나만 둘 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>The replicas are already there.</source>
-      <translation>복제본이 이미 그 위치에 있습니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/connect.py</name>
-    <message>
-      <source>Connect a client</source>
-      <translation>클라이언트 연결</translation>
-    </message>
-    <message>
-      <source>○ not available</source>
-      <translation>○ 사용 불가</translation>
-    </message>
-    <message>
-      <source>Address for {origin}</source>
-      <translation>{origin}용 주소</translation>
-    </message>
-    <message>
-      <source>Example</source>
-      <translation>예시</translation>
-    </message>
-    <message>
-      <source>Addresses appear here when the cluster is running.</source>
-      <translation>클러스터가 실행되면 여기에 주소가 표시됩니다.</translation>
-    </message>
-    <message>
-      <source>{name}, {words}: copy</source>
-      <translation>{name}, {words}: 복사</translation>
-    </message>
-    <message>
-      <source>Click to copy</source>
-      <translation>클릭하여 복사</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/folder_in_use.py</name>
-    <message>
-      <source>Process {pid} is using this cluster's files</source>
-      <translation>프로세스 {pid}이(가) 이 클러스터의 파일을 사용 중입니다</translation>
-    </message>
-    <message>
-      <source>Another process is using this cluster's files</source>
-      <translation>다른 프로세스가 이 클러스터의 파일을 사용 중입니다</translation>
-    </message>
-    <message>
-      <source>This cluster is open in another window</source>
-      <translation>이 클러스터는 다른 창에 열려 있습니다</translation>
-    </message>
-    <message>
-      <source>Two clusters cannot share a data folder. Continue in that window, or choose another folder for a new cluster.</source>
-      <translation>두 클러스터가 데이터 폴더를 공유할 수 없습니다. 그 창에서 계속하거나 새 클러스터에 사용할 다른 폴더를 선택하세요.</translation>
-    </message>
-    <message>
-      <source>It has no window; it may be kafkalab serve. Stop it and try again, or choose another folder.</source>
-      <translation>창이 없는 프로세스이며 kafkalab serve일 수 있습니다. 중지한 뒤 다시 시도하거나 다른 폴더를 선택하세요.</translation>
-    </message>
-    <message>
-      <source>Choose another folder…</source>
-      <translation>다른 폴더 선택…</translation>
-    </message>
-    <message>
-      <source>Show that window</source>
-      <translation>해당 창 표시</translation>
-    </message>
-    <message>
-      <source>Try again</source>
-      <translation>다시 시도</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/login_lines.py</name>
-    <message>
-      <source>Language</source>
-      <translation>언어</translation>
-    </message>
-    <message>
-      <source>User</source>
-      <translation>사용자</translation>
-    </message>
-    <message>
-      <source>Show keys and passwords</source>
-      <translation>키와 비밀번호 폴더 열기</translation>
-    </message>
-    <message>
-      <source>Log in with {protocol}</source>
-      <translation>{protocol} 로그인</translation>
-    </message>
-    <message>
-      <source>{user} may do everything.</source>
-      <translation>{user} 사용자는 모든 작업을 할 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>{user} may do only what ACLs allow.</source>
-      <translation>{user} 사용자는 ACL이 허용하는 작업만 할 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>Clients elsewhere need copies of the files that these lines read.</source>
-      <translation>다른 곳의 클라이언트에는 이 코드가 읽는 파일의 사본이 필요합니다.</translation>
-    </message>
-    <message>
-      <source>Copy</source>
-      <translation>복사</translation>
-    </message>
-    <message>
-      <source>Copied</source>
-      <translation>복사됨</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/manual.py</name>
-    <message>
-      <source>KafkaLab manual</source>
-      <translation>KafkaLab 설명서</translation>
-    </message>
-    <message>
-      <source>Manual</source>
-      <translation>설명서</translation>
-    </message>
-    <message>
-      <source>Contents</source>
-      <translation>목차</translation>
-    </message>
-    <message>
-      <source>Back</source>
-      <translation>뒤로</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/dialogs/traffic.py</name>
-    <message>
-      <source>Sample traffic</source>
-      <translation>샘플 트래픽</translation>
     </message>
   </context>
   <context>
@@ -3796,193 +3120,6 @@
     <message>
       <source>Go to {thing}</source>
       <translation>이동: {thing}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/shell/fault_actions.py</name>
-    <message>
-      <source>Select a broker, a controller or a link first.</source>
-      <translation>먼저 브로커, 컨트롤러 또는 링크를 선택하세요.</translation>
-    </message>
-    <message>
-      <source>Select a partition first.</source>
-      <translation>먼저 파티션을 선택하세요.</translation>
-    </message>
-    <message>
-      <source>Isolate {node}…</source>
-      <translation>{node} 격리…</translation>
-    </message>
-    <message>
-      <source>Cut traffic from {node}…</source>
-      <translation>{node}의 송신 차단…</translation>
-    </message>
-    <message>
-      <source>Delay a link of {node}…</source>
-      <translation>{node}의 링크 지연…</translation>
-    </message>
-    <message>
-      <source>Slow down a link of {node}…</source>
-      <translation>{node}의 링크 속도 제한…</translation>
-    </message>
-    <message>
-      <source>Lose packets on a link of {node}…</source>
-      <translation>{node}의 링크에서 패킷 유실…</translation>
-    </message>
-    <message>
-      <source>Set the clock of {node}…</source>
-      <translation>{node}의 시계 변경…</translation>
-    </message>
-    <message>
-      <source>Break the disk of {node}…</source>
-      <translation>{node}의 디스크 고장…</translation>
-    </message>
-    <message>
-      <source>Heal the disk of {node}</source>
-      <translation>{node}의 디스크 복구</translation>
-    </message>
-    <message>
-      <source>Cut the power of {node}</source>
-      <translation>{node}의 전원 차단</translation>
-    </message>
-    <message>
-      <source>Heal</source>
-      <translation>복구</translation>
-    </message>
-    <message>
-      <source>Heal all links</source>
-      <translation>모든 링크 복구</translation>
-    </message>
-    <message>
-      <source>No link has a fault.</source>
-      <translation>장애가 있는 링크가 없습니다.</translation>
-    </message>
-    <message>
-      <source>Add controller</source>
-      <translation>컨트롤러 추가</translation>
-    </message>
-    <message>
-      <source>The quorum has no leader.</source>
-      <translation>쿼럼에 리더가 없습니다.</translation>
-    </message>
-    <message>
-      <source>Remove controller</source>
-      <translation>컨트롤러 제거</translation>
-    </message>
-    <message>
-      <source>Remove {node}</source>
-      <translation>{node} 제거</translation>
-    </message>
-    <message>
-      <source>Elect preferred leaders</source>
-      <translation>선호 리더 선출</translation>
-    </message>
-    <message>
-      <source>Makes the first replica of each partition its leader, if it is in sync.</source>
-      <translation>각 파티션의 첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다.</translation>
-    </message>
-    <message>
-      <source>There are no partitions yet.</source>
-      <translation>아직 파티션이 없습니다.</translation>
-    </message>
-    <message>
-      <source>Elect any leader (unclean)</source>
-      <translation>임의 리더 선출(언클린)</translation>
-    </message>
-    <message>
-      <source>Elect preferred leader</source>
-      <translation>선호 리더 선출</translation>
-    </message>
-    <message>
-      <source>Move replicas…</source>
-      <translation>복제본 이동…</translation>
-    </message>
-    <message>
-      <source>Move replicas of {partition}…</source>
-      <translation>{partition}의 복제본 이동…</translation>
-    </message>
-    <message>
-      <source>Cancel move</source>
-      <translation>이동 취소</translation>
-    </message>
-    <message>
-      <source>Removes the replicas that were being added, and keeps those that were being removed.</source>
-      <translation>추가 중이던 복제본은 제거하고 제거 중이던 복제본은 유지합니다.</translation>
-    </message>
-    <message>
-      <source>Isolate {node} from the controllers</source>
-      <translation>{node}을(를) 컨트롤러로부터 격리</translation>
-    </message>
-    <message>
-      <source>Isolate {node} from the other controllers</source>
-      <translation>{node}을(를) 다른 컨트롤러로부터 격리</translation>
-    </message>
-    <message>
-      <source>Isolate {node} from the brokers</source>
-      <translation>{node}을(를) 브로커로부터 격리</translation>
-    </message>
-    <message>
-      <source>Isolate {node} from the other brokers</source>
-      <translation>{node}을(를) 다른 브로커로부터 격리</translation>
-    </message>
-    <message>
-      <source>{node} is not running.</source>
-      <translation>{node}이(가) 실행 중이 아닙니다.</translation>
-    </message>
-    <message>
-      <source>Select a controller first.</source>
-      <translation>먼저 컨트롤러를 선택하세요.</translation>
-    </message>
-    <message>
-      <source>{node} is also a broker.</source>
-      <translation>{node}은(는) 브로커이기도 합니다.</translation>
-    </message>
-    <message>
-      <source>It is the only controller.</source>
-      <translation>유일한 컨트롤러입니다.</translation>
-    </message>
-    <message>
-      <source>a node</source>
-      <translation>노드</translation>
-    </message>
-    <message>
-      <source>The links of {node} have no faults.</source>
-      <translation>{node}의 링크에는 장애가 없습니다.</translation>
-    </message>
-    <message>
-      <source>This link has no fault.</source>
-      <translation>이 링크에는 장애가 없습니다.</translation>
-    </message>
-    <message>
-      <source>a partition</source>
-      <translation>파티션</translation>
-    </message>
-    <message>
-      <source>Elect any leader of {partition} (unclean)</source>
-      <translation>{partition}의 임의 리더 선출(언클린)</translation>
-    </message>
-    <message>
-      <source>Elect preferred leader of {partition}</source>
-      <translation>{partition}의 선호 리더 선출</translation>
-    </message>
-    <message>
-      <source>Makes any live replica the leader. Records that it lacks are lost.</source>
-      <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
-    </message>
-    <message>
-      <source>Makes the first replica the leader, if it is in sync.</source>
-      <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다.</translation>
-    </message>
-    <message>
-      <source>Broker {id} leads. Unclean elections are for partitions without a leader.</source>
-      <translation>브로커 {id}이(가) 리더입니다. 언클린 선출은 리더가 없는 파티션에만 사용합니다.</translation>
-    </message>
-    <message>
-      <source>Broker {id}, the preferred leader, already leads.</source>
-      <translation>선호 리더인 브로커 {id}이(가) 이미 리더입니다.</translation>
-    </message>
-    <message>
-      <source>The replicas of {partition} are not being moved.</source>
-      <translation>{partition}의 복제본은 이동 중이 아닙니다.</translation>
     </message>
   </context>
   <context>
@@ -4158,6 +3295,25 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/manual.py</name>
+    <message>
+      <source>KafkaLab manual</source>
+      <translation>KafkaLab 설명서</translation>
+    </message>
+    <message>
+      <source>Manual</source>
+      <translation>설명서</translation>
+    </message>
+    <message>
+      <source>Contents</source>
+      <translation>목차</translation>
+    </message>
+    <message>
+      <source>Back</source>
+      <translation>뒤로</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/menus.py</name>
     <message>
       <source>File</source>
@@ -4182,18 +3338,6 @@
     <message>
       <source>Help</source>
       <translation>도움말</translation>
-    </message>
-    <message>
-      <source>Go to</source>
-      <translation>이동</translation>
-    </message>
-    <message>
-      <source>Theme</source>
-      <translation>테마</translation>
-    </message>
-    <message>
-      <source>Example programs</source>
-      <translation>예제 프로그램</translation>
     </message>
     <message>
       <source>Menu bar</source>
@@ -4221,6 +3365,10 @@
     <message>
       <source>Cluster health</source>
       <translation>클러스터 상태</translation>
+    </message>
+    <message>
+      <source>Go to</source>
+      <translation>이동</translation>
     </message>
     <message>
       <source>Next tab of the page</source>
@@ -4302,6 +3450,33 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/palette_entries.py</name>
+    <message>
+      <source>action</source>
+      <translation>동작</translation>
+    </message>
+    <message>
+      <source>topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
+    </message>
+    <message>
+      <source>partition, {leader}</source>
+      <translation>파티션, {leader}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/preferences.py</name>
     <message>
       <source>Action</source>
@@ -4361,10 +3536,6 @@
       <translation>기본값 복원</translation>
     </message>
     <message>
-      <source>Close</source>
-      <translation>닫기</translation>
-    </message>
-    <message>
       <source>Language</source>
       <translation>언어</translation>
     </message>
@@ -4390,24 +3561,13 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/shell/sample_traffic.py</name>
-    <message>
-      <source>Sample traffic…</source>
-      <translation>샘플 트래픽…</translation>
-    </message>
-    <message>
-      <source>Sets the rate and acks of the producer</source>
-      <translation>프로듀서의 속도와 acks를 설정합니다</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/shell/showing.py</name>
     <message>
       <source>Inspector</source>
       <translation>상세 정보</translation>
     </message>
     <message>
-      <source>The facts of what is selected</source>
+      <source>Details of the selection</source>
       <translation>선택한 항목의 정보</translation>
     </message>
   </context>
@@ -4608,6 +3768,14 @@
       <translation>전체 화면</translation>
     </message>
     <message>
+      <source>Copy bootstrap address</source>
+      <translation>부트스트랩 주소 복사</translation>
+    </message>
+    <message>
+      <source>The bootstrap address is not known yet.</source>
+      <translation>부트스트랩 주소를 아직 알 수 없습니다.</translation>
+    </message>
+    <message>
       <source>The previous step is still in progress.</source>
       <translation>이전 단계가 아직 진행 중입니다.</translation>
     </message>
@@ -4646,6 +3814,10 @@
     <message>
       <source>Theme: {name}</source>
       <translation>테마: {name}</translation>
+    </message>
+    <message>
+      <source>Theme</source>
+      <translation>테마</translation>
     </message>
   </context>
   <context>
@@ -4718,13 +3890,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/widgets/code_view.py</name>
-    <message>
-      <source>Code</source>
-      <translation>코드</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/widgets/copy_box.py</name>
     <message>
       <source>✓ copied</source>
@@ -4751,6 +3916,37 @@
     <message>
       <source>Filter: {table}</source>
       <translation>필터: {table}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/form.py</name>
+    <message>
+      <source>Progress</source>
+      <translation>진행률</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
+      <source>Close</source>
+      <translation>닫기</translation>
+    </message>
+    <message>
+      <source>Stop</source>
+      <translation>중지</translation>
+    </message>
+    <message>
+      <source>Some input is missing.</source>
+      <translation>입력하지 않은 항목이 있습니다.</translation>
+    </message>
+    <message>
+      <source>Run in background</source>
+      <translation>백그라운드에서 실행</translation>
+    </message>
+    <message>
+      <source>Stopped.</source>
+      <translation>중지했습니다.</translation>
     </message>
   </context>
   <context>
@@ -5020,32 +4216,6 @@ Choose another folder, or free some disk space.</source>
     <message>
       <source>Hide rows with this value</source>
       <translation>이 값이 있는 행 숨기기</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/widgets/traffic.py</name>
-    <message>
-      <source>Records per second</source>
-      <translation>초당 레코드</translation>
-    </message>
-    <message>
-      <source>rate</source>
-      <translation>속도</translation>
-    </message>
-    <message>
-      <source>Real clients over TCP: one producer with keys and a group of three consumers, on topic orders.</source>
-      <translation>TCP로 연결된 실제 클라이언트입니다. orders 토픽에 키를 쓰는 프로듀서 하나와 컨슈머 세 개의 그룹이 있습니다.</translation>
-    </message>
-    <message>
-      <source>{done} acknowledged · {failed} failed · {read} read</source>
-      <translation>확인됨 {done} · 실패 {failed} · 읽음 {read}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/widgets/work_dialog.py</name>
-    <message>
-      <source>Cancel</source>
-      <translation>취소</translation>
     </message>
   </context>
 </TS>

@@ -394,25 +394,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/writing/job_dialog.py</name>
-    <message>
-      <source>Close</source>
-      <translation>닫기</translation>
-    </message>
-    <message>
-      <source>Progress</source>
-      <translation>진행률</translation>
-    </message>
-    <message>
-      <source>Stop</source>
-      <translation>중지</translation>
-    </message>
-    <message>
-      <source>Run in background</source>
-      <translation>백그라운드에서 실행</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/writing/preview.py</name>
     <message>
       <source>Partition</source>
@@ -460,6 +441,13 @@
     <message>
       <source>By key</source>
       <translation>키 기준</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/writing/records_dialog.py</name>
+    <message>
+      <source>Close</source>
+      <translation>닫기</translation>
     </message>
   </context>
   <context>

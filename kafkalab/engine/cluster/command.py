@@ -223,7 +223,7 @@ class Command:
             elif len(args) < len(positional):
                 args.append(positional[len(args)].read(word))
             else:
-                raise ValueError(f"{word!r} is one too many")
+                raise ValueError(f"{word!r} is an extra argument")
         if settings is not None and given:
             named[settings.name] = given
         try:

@@ -184,7 +184,11 @@ class ClientCommands(WireCommands, AclCommands):
                 )
             )
 
-    @command(_says_elect, title="Elect leaders", tip="Makes the first replica the leader, if it is in sync; unclean: any live replica.")
+    @command(
+        _says_elect,
+        title="Elect leaders",
+        tip="Makes the first replica the leader, if it is in sync. An unclean election can choose any live replica.",
+    )
     def elect_leaders(
         self, topic: str | None = None, partition: int | None = None, *, unclean: bool = False, timeout: float = COMMAND_TIMEOUT_S
     ) -> None:
@@ -265,7 +269,7 @@ class ClusterCommands(ClientCommands):
     @command(
         "Kill {node_id}",
         title="Kill",
-        tip="Ends it like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.",
+        tip="Ends the node like SIGKILL: nothing is flushed, sockets are reset. Restart brings it back.",
         menu=FAULTS,
     )
     def kill(self, node_id: NodeId) -> None:
@@ -280,7 +284,7 @@ class ClusterCommands(ClientCommands):
     @command(
         "Restart {node_id}",
         title="Restart",
-        tip="Starts it with the same address and files, after a controlled shutdown if it is running.",
+        tip="Starts the node with the same address and files, after a controlled shutdown if it is running.",
         menu=FAULTS,
     )
     def restart(self, node_id: NodeId) -> None:
@@ -289,7 +293,7 @@ class ClusterCommands(ClientCommands):
             self.stop(node_id)
         self._supervisor.start(node_id)
 
-    @command("Pause {node_id}", title="Pause", tip="Stops it from answering. Its sockets stay open.", menu=FAULTS)
+    @command("Pause {node_id}", title="Pause", tip="Stops the node from answering. Its sockets stay open.", menu=FAULTS)
     def pause(self, node_id: NodeId) -> None:
         """Stop a node from responding, with its sockets open."""
         self._supervisor.pause(node_id)
@@ -316,7 +320,9 @@ class ClusterCommands(ClientCommands):
         if not self._supervisor.is_down(node_id):
             self.restart(node_id)
 
-    @command("Add a broker", tip="It starts empty, as in Kafka, and gets replicas of new topics and those that are moved to it.")
+    @command(
+        "Add a broker", tip="The new broker starts empty, as in Kafka. It gets replicas of new topics, and replicas that you move to it."
+    )
     def add_broker(self, rack: str | None = None, *, timeout: float = COMMAND_TIMEOUT_S) -> int:
         """Start one more broker, wait until it is in service, and return its id. The data folder remembers it."""
         return self._add_broker(rack, timeout)
@@ -338,7 +344,7 @@ class ClusterCommands(ClientCommands):
         """Let the disk of one log directory (counted from 1), or of all, be full after ``free_bytes`` more."""
         self._disks.set_fault(node_id, directory, "full", free_bytes)
 
-    @command(_says_break_disk, title="Break disk", tip="Makes it broken, read-only or missing.", menu=FAULTS)
+    @command(_says_break_disk, title="Break disk", tip="Makes the disk fail, become read-only or disappear.", menu=FAULTS)
     def break_disk(self, node_id: NodeId, directory: int | None = None, *, kind: DiskKind = "broken") -> None:
         """Break a node's disk: ``broken`` (nothing can be read or written), ``read_only`` or ``vanished``.
 
@@ -429,12 +435,14 @@ class ClusterCommands(ClientCommands):
 
     # --- the quorum ----------------------------------------------------------------------------------
 
-    @command("Add a controller", tip="It becomes a voter once it has caught up. A static quorum becomes a dynamic one (KIP-853).")
+    @command(
+        "Add a controller", tip="The new controller becomes a voter once it has caught up. A static quorum becomes a dynamic one (KIP-853)."
+    )
     def add_controller(self, timeout: float = QUORUM_TIMEOUT_S) -> int:
         """Start one more controller, make it a voter (KIP-853), and return its id."""
         return self._add_controller(timeout)
 
-    @command("Remove {node_id}", title="Remove", tip="Removes it from the voters and stops it for good.")
+    @command("Remove {node_id}", title="Remove", tip="Removes the controller from the voters and stops it permanently.")
     def remove_controller(self, node_id: NodeId, timeout: float = QUORUM_TIMEOUT_S) -> None:
         """Remove a controller from the quorum, stop it if it runs, and forget it."""
         self._remove_controller(node_id, timeout)
@@ -444,7 +452,7 @@ COMMANDS: Final[Mapping[str, Command]] = commands_of(ClusterCommands)
 """All commands by name."""
 CLIENT_COMMANDS: Final = frozenset(commands_of(ClientCommands))
 NEEDS_OWN_CLUSTER: Final = translatable(
-    "KafkaLab is only a client of this cluster. Nodes, links and disks can be changed in its own clusters."
+    "KafkaLab is only a client of this cluster. It can change nodes, links and disks only in clusters that it runs itself."
 )
 
 

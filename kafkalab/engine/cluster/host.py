@@ -163,7 +163,7 @@ class LocalCluster(ClusterCommands):
         """
         with self._supervisor.changed:
             if self._plan is not None or self._closed:
-                raise HostError(translatable("The cluster was started before."))
+                raise HostError(translatable("The cluster has already been started."))
             if unheeded := settings_without_effect(self._settings):
                 _log.warning(warning_of(unheeded))
             cluster = self._prepare()
@@ -408,7 +408,7 @@ class LocalCluster(ClusterCommands):
             node = self._supervisor.node(node_id)
             if BROKER not in node.plan.roles:
                 raise HostError(
-                    translatable("Node {node_id} is a {role}; only brokers stand in racks.").format(
+                    translatable("Node {node_id} is a {role}; only brokers have a rack.").format(
                         node_id=node_id, role=translatable(node.plan.role)
                     )
                 )

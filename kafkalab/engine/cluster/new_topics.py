@@ -42,7 +42,9 @@ def parse_topic(text: str) -> NewTopic:
     match = _TOPIC.fullmatch(text)
     if match is None:
         forms = "NAME, NAME:PARTITIONS or NAME:PARTITIONS:REPLICAS, such as orders:3"
-        raise ValueError(f"{text!r} is no topic. Write {forms}. Settings come last: orders:3:cleanup.policy=compact,retention.ms=60000.")
+        raise ValueError(
+            f"{text!r} is not a valid topic. Write {forms}. Settings come last: orders:3:cleanup.policy=compact,retention.ms=60000."
+        )
     if reason := invalid_topic_name(match["name"]):
         raise ValueError(reason)
     settings = f"cleanup.policy={match['policy']}" if match["policy"] else match["settings"]

@@ -132,10 +132,10 @@ class FileSender:
                 at = self._at
                 if type(chunk) is FileRegion:
                     if not chunk.is_whole:
-                        raise OSError("the log was cut below records that were on their way")
+                        raise OSError("the log was cut below records that were being sent")
                     sent = os.sendfile(out.fileno(), chunk.fd, chunk.position + at, min(chunk.size - at, CALL_BYTES_MAX))
                     if not sent:
-                        raise OSError("the file ends before the records that were on their way")
+                        raise OSError("the file ends before the records that were being sent")
                     self._stats.sendfile_bytes += sent
                 else:
                     sent = out.send(memoryview(chunk)[at:] if at else chunk, _MORE if len(queue) > 1 else 0)

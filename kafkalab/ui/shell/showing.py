@@ -40,7 +40,7 @@ class Showing(QObject):
                 self._toggle_inspector,
                 menu="View",
                 order=31,
-                tip=tr("The facts of what is selected"),
+                tip=tr("Details of the selection"),
                 checkable=True,
             )
         )

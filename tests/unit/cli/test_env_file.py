@@ -155,7 +155,7 @@ def test_listeners_are_derived_from_properties_too_but_not_for_the_default_one()
         ("# one\nKAFKA_NUM_PARTITIONS=many", "kafka.env, line 2: Invalid value many for configuration num.partitions"),
         ("KAFKA_NUM_PARTITIONS=${NOT_THERE:?how many}", "the variable NOT_THERE is required, and not set. how many"),
         ("services:\n  kafka:\n    image: apache/kafka", "is a compose file"),
-        ("KAFKA_CREATE_TOPICS=a:b", "KAFKA_CREATE_TOPICS: 'a:b' is no topic"),
+        ("KAFKA_CREATE_TOPICS=a:b", "KAFKA_CREATE_TOPICS: 'a:b' is not a valid topic"),
         ("CLUSTER_ID=two words", "The cluster id was 'two words'"),
         (f"{ADVERTISED}localhost:9092", "is not of the form NAME://HOST:PORT"),
         (f"{ADVERTISED}SASL_HOST://localhost:1", "no protocol is known for listener SASL_HOST"),

@@ -559,13 +559,13 @@ def _parse(data: Any) -> ClusterPlan:
     if not found.nodes:
         raise ValueError("there are no nodes")
     if not found.is_left_by_kafka and not _CLUSTER_ID.fullmatch(found.cluster_id):
-        raise ValueError(f"{found.cluster_id!r} is no cluster id")
+        raise ValueError(f"{found.cluster_id!r} is not a cluster id")
     return found
 
 
 def _port(value: object) -> int:
     if not isinstance(value, int) or not 0 < value <= PORT_MAX:
-        raise ValueError(f"{value!r} is no port")
+        raise ValueError(f"{value!r} is not a port")
     return value
 
 

@@ -247,7 +247,7 @@ def configured_listeners(config: Mapping[str, str]) -> tuple[list[Named], list[N
             raise refusal(config, LISTENERS, f"{one.name} is the name of a listener of KafkaLab's own: call it something else")
     if len(controllers) > 1:
         names = " and ".join(one.name for one in controllers)
-        raise refusal(config, LISTENERS, f"{names} are listeners of controllers, which have one in KafkaLab: leave the others out")
+        raise refusal(config, LISTENERS, f"{names} are controller listeners, and KafkaLab supports only one: leave the others out")
     _check_apart(config, named)
     return brokers, controllers
 
@@ -286,7 +286,7 @@ def advertised_addresses(config: Mapping[str, str], listeners: Sequence[Named]) 
         if one.name not in names:
             line = listeners_text(replace(each, host=LOCALHOST) for each in told)
             remedy = "" if LISTENERS in config else f" by default. Add {LISTENERS}={line}"
-            raise refusal(config, ADVERTISED, f"{one.name} is no listener; {LISTENERS} names {', '.join(names)}{remedy}")
+            raise refusal(config, ADVERTISED, f"{one.name} is not a listener; {LISTENERS} names {', '.join(names)}{remedy}")
         if one.host and is_wildcard(one.host):
             raise refusal(config, ADVERTISED, f"no client can connect to {one.host}: name an address that clients reach")
     return {one.name: (one.host, one.port) for one in told}
@@ -325,7 +325,7 @@ def endpoints_in(config: Mapping[str, str], key: str) -> list[Named]:
         host, colon, port = address.rpartition(":")
         host = host.removeprefix("[").removesuffix("]")
         if not (name and separator and colon and port.isascii() and port.isdigit() and int(port) <= PORT_MAX and _HOST.fullmatch(host)):
-            raise refusal(config, key, f"{text.strip()!r} is not of the form NAME://HOST:PORT, as PLAINTEXT://127.0.0.1:9092 is")
+            raise refusal(config, key, f"{text.strip()!r} is not of the form NAME://HOST:PORT, such as PLAINTEXT://127.0.0.1:9092")
         found.append(Named(name.upper(), host, int(port)))
     return found
 

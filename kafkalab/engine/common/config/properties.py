@@ -78,7 +78,9 @@ def read_properties(path: Path) -> Iterator[Property]:
     except OSError as error:
         raise ConfigError("", None, f"{path} cannot be read: {error.strerror}.") from error
     except UnicodeDecodeError as error:
-        raise ConfigError("", None, f"{path} cannot be read: it begins as {encoding.upper()}, and does not go on so.") from error
+        raise ConfigError(
+            "", None, f"{path} cannot be read: it begins as {encoding.upper()}, but continues in another encoding."
+        ) from error
 
 
 def _unmarked(head: bytes) -> str:

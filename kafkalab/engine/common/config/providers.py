@@ -81,7 +81,7 @@ def _from_environment(parameters: _Parameters, path: str, key: str) -> str:
     try:
         is_allowed = re.fullmatch(parameters.get("allowlist.pattern", ".*"), key)
     except (re.error, OverflowError):
-        raise _Unfilled("the provider's allowlist.pattern is no regular expression") from None
+        raise _Unfilled("the provider's allowlist.pattern is not a valid regular expression") from None
     if not is_allowed:
         raise _Unfilled(f"the provider's allowlist.pattern does not match {key}")
     if key not in os.environ:

@@ -68,7 +68,7 @@ class AttachedWindow(QObject):
             return ""
         if contact is None:
             return tr("No connection. {reason} KafkaLab keeps trying.").format(reason=tr_message(loss.cause))
-        text = tr("The connection is lost, and all figures are those of {time}. {reason} KafkaLab keeps trying.")
+        text = tr("The connection is lost, and all figures are from {time}. {reason} KafkaLab keeps trying.")
         return text.format(time=format_clock(contact.at_ms), reason=tr_message(loss.cause))
 
 

@@ -92,7 +92,7 @@ class SelectedRecord(QObject):
                 self._context.tell(
                     trn(
                         "Only {n} record was copied. Export takes them all.",
-                        "Only {n} records were copied. Export takes them all.",
+                        "Only {n} records were copied. Use Export to get them all.",
                         len(lines),
                     )
                 )

@@ -94,5 +94,5 @@ def why_empty(query: RecordQuery, status: Status) -> str:
             return tr("No match in the part that was searched.")
         return tr("No record matches. Type a text, a /regular expression/, or a condition like value.amount > 100.")
     if query.start in (Start.OFFSET, Start.TIME):
-        return tr("There is no record from there on. Choose an earlier offset or time.")
+        return tr("There are no records at or after this position. Choose an earlier offset or time.")
     return tr("There are no records here yet. Write one, or start a producer.")

@@ -212,7 +212,7 @@ def test_orders_that_make_no_sense_are_refused_with_the_reason(host: ClusterHost
         host._supervisor.start(2)
     with pytest.raises(HostError, match=r"no node 9; there are 1, 2, 3, 101, 102, 103"):
         host.kill(9)
-    with pytest.raises(HostError, match="started before"):
+    with pytest.raises(HostError, match="already been started"):
         host.start()
 
 
@@ -398,7 +398,7 @@ def test_brokers_stand_in_racks_and_are_found_there_again(cluster: FakeCluster, 
     host.stop(2)
     host.set_rack(2)
     assert not host.describe().node(2).is_running
-    with pytest.raises(HostError, match="Node 101 is a controller; only brokers stand in racks"):
+    with pytest.raises(HostError, match="Node 101 is a controller; only brokers have a rack"):
         host.set_rack(101, "east")
     host.close()
     for given, found in (((), ("north", None, "east")), (("", "west"), (None, "west", None))):

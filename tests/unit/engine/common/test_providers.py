@@ -68,7 +68,7 @@ def test_a_variable_is_filled_in(value: str, filled: str) -> None:
         ("${directory:keys:pass}", {}, f"config.providers.directory.class={PACKAGE}.DirectoryConfigProvider"),
         ("${env:LAB_SECRET}", {"config.providers.env.class": "com.example.Vault"}, "cannot run com.example.Vault"),
         ("${env:LAB_SECRET}", {"config.providers.env.param.allowlist.pattern": "LAB"}, "does not match LAB_SECRET"),
-        ("${env:LAB_SECRET}", {"config.providers.env.param.allowlist.pattern": "("}, "no regular expression"),
+        ("${env:LAB_SECRET}", {"config.providers.env.param.allowlist.pattern": "("}, "not a valid regular expression"),
         ("${file:pass}", {}, "a path and a key"),
         ("${file:absent:pass}", {}, "there is no file"),
         ("${file:keys/all.properties:user}", {}, "has no key user"),

@@ -118,7 +118,7 @@ def test_only_settings_that_name_brokers_listeners_say_their_port() -> None:
 @pytest.mark.parametrize(
     ("config", "said"),
     [
-        ({"listeners": "9092"}, r"listeners=9092: '9092' is not of the form NAME://HOST:PORT, as PLAINTEXT://127\.0\.0\.1:9092 is"),
+        ({"listeners": "9092"}, r"listeners=9092: '9092' is not of the form NAME://HOST:PORT, such as PLAINTEXT://127\.0\.0\.1:9092"),
         ({"listeners": "PLAINTEXT://:70000"}, "is not of the form"),
         ({"listeners": ""}, "is not of the form"),
         ({"listeners": "OUT://:1"}, "no protocol is known for listener OUT: add listener.security.protocol.map=OUT:PLAINTEXT"),
@@ -128,7 +128,7 @@ def test_only_settings_that_name_brokers_listeners_say_their_port() -> None:
             {"listeners": "PLAINTEXT://:1,SSL://[::1]:1", "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,SSL:PLAINTEXT"},
             "PLAINTEXT and SSL are both on port 1",
         ),
-        ({"advertised.listeners": "OUT://kafka.test:9092"}, "OUT is no listener; listeners names PLAINTEXT"),
+        ({"advertised.listeners": "OUT://kafka.test:9092"}, "OUT is not a listener; listeners names PLAINTEXT"),
         ({"advertised.listeners": "PLAINTEXT://0.0.0.0:9092"}, r"no client can connect to 0\.0\.0\.0: name an address that clients reach"),
         ({"inter.broker.listener.name": "OUT"}, "brokers advertise no such listener; there are PLAINTEXT"),
         ({"inter.broker.listener.name": "PLAINTEXT", "security.inter.broker.protocol": "PLAINTEXT"}, "only one of it and"),
@@ -139,7 +139,7 @@ def test_only_settings_that_name_brokers_listeners_say_their_port() -> None:
         ),
         (
             {"listeners": "A://:1,B://:2", "listener.security.protocol.map": "A:PLAINTEXT,B:PLAINTEXT", "controller.listener.names": "A,B"},
-            "A and B are listeners of controllers",
+            "A and B are controller listeners",
         ),
     ],
 )

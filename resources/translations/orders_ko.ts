@@ -1,0 +1,43 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/orders/dialog.py</name>
+    <message>
+      <source>{text} is not a valid {field}.</source>
+      <translation>{text} 값은 올바른 {field}이(가) 아닙니다.</translation>
+    </message>
+    <message>
+      <source>The {field} is missing.</source>
+      <translation>{field} 항목을 입력하세요.</translation>
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>One setting per line. Leave the value empty to restore the default.</source>
+      <translation>한 줄에 설정 하나씩 입력하세요. 값을 비우면 기본값으로 돌아갑니다.</translation>
+    </message>
+    <message>
+      <source>node id</source>
+      <translation>노드 ID</translation>
+    </message>
+    <message>
+      <source>rack</source>
+      <translation>랙(rack)</translation>
+    </message>
+    <message>
+      <source>name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>config</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>{text} does not have the form key=value.</source>
+      <translation>{text} 줄은 key=value 형식이 아닙니다.</translation>
+    </message>
+  </context>
+</TS>

@@ -1,0 +1,62 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/traffic/controls.py</name>
+    <message>
+      <source>Records per second</source>
+      <translation>초당 레코드</translation>
+    </message>
+    <message>
+      <source>rate</source>
+      <translation>속도</translation>
+    </message>
+    <message>
+      <source>Real clients over TCP: one producer with keys and a group of three consumers, on topic orders.</source>
+      <translation>TCP로 연결된 실제 클라이언트입니다. orders 토픽에 키를 쓰는 프로듀서 하나와 컨슈머 세 개의 그룹이 있습니다.</translation>
+    </message>
+    <message>
+      <source>{done} acknowledged · {failed} failed · {read} read</source>
+      <translation>확인됨 {done} · 실패 {failed} · 읽음 {read}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/traffic/feature.py</name>
+    <message>
+      <source>Start sample traffic</source>
+      <translation>샘플 트래픽 시작</translation>
+    </message>
+    <message>
+      <source>One producer with keys and a group of three consumers, on topic orders.</source>
+      <translation>orders 토픽에 키를 쓰는 프로듀서 하나와 컨슈머 세 개의 그룹입니다.</translation>
+    </message>
+    <message>
+      <source>Stop sample traffic</source>
+      <translation>샘플 트래픽 중지</translation>
+    </message>
+    <message>
+      <source>Sample traffic…</source>
+      <translation>샘플 트래픽…</translation>
+    </message>
+    <message>
+      <source>Sets the rate and acks of the producer</source>
+      <translation>프로듀서의 속도와 acks를 설정합니다</translation>
+    </message>
+    <message>
+      <source>The sample traffic is starting or stopping.</source>
+      <translation>샘플 트래픽을 시작하거나 중지하는 중입니다.</translation>
+    </message>
+    <message>
+      <source>The cluster is still starting.</source>
+      <translation>클러스터가 아직 시작 중입니다.</translation>
+    </message>
+    <message>
+      <source>The sample traffic is already running.</source>
+      <translation>샘플 트래픽이 이미 실행 중입니다.</translation>
+    </message>
+    <message>
+      <source>Sample traffic</source>
+      <translation>샘플 트래픽</translation>
+    </message>
+  </context>
+</TS>
