@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Iterable, Mapping
-from functools import cache
+from functools import cache, partial
 from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.protocol.layout import Layout, layout_of_schema
+from kafkalab.engine.protocol.reused import ReusedArray
 from kafkalab.engine.protocol.schemas import response_schema
 from kafkalab.engine.telemetry.requests import ERRORS_KEPT_MAX
 
@@ -61,7 +62,15 @@ def _search(parts: Iterable[Any], places: _Places, enclosing: tuple[Any, ...], f
                     return
                 found.append(_located(code, (part, *enclosing)))
         for name, inner in arrays:
-            _search(_field(part, name) or (), inner, (part, *enclosing), found)
+            array = _field(part, name) or ()
+            if type(array) is not ReusedArray or array.derived(inner, partial(_has_errors, array, inner)):
+                _search(array, inner, (part, *enclosing), found)
+
+
+def _has_errors(parts: Iterable[Any], places: _Places) -> bool:
+    found: list[FoundError] = []
+    _search(parts, places, (), found)
+    return bool(found)
 
 
 def _located(code: int, parts: tuple[Any, ...]) -> FoundError:

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.client_metrics import ClientMetricsManager
 from kafkalab.engine.broker.context import RequestContext, Respond
 from kafkalab.engine.broker.controller_channel import ControllerChannel
+from kafkalab.engine.broker.partition_lists import PartitionLists
 from kafkalab.engine.broker.producer_ids import ProducerIds
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.topic_creation import TopicCreation
@@ -54,6 +55,7 @@ class BrokerServices:
     topic_creation: TopicCreation
     client_metrics: ClientMetricsManager
     authorizer: Authorizer | None = None
+    partition_lists: PartitionLists = field(default_factory=PartitionLists)
 
 
 @dataclass(slots=True, kw_only=True)

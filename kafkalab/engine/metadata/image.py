@@ -101,6 +101,8 @@ class MetadataImage:
         self.scram_credentials: dict[ScramKey, UserScramCredentialRecord] = {}
         self.delegation_tokens: dict[str, DelegationTokenRecord] = {}
         self.next_producer_id = 0
+        self.revision = 0
+        """Increases with each change of the content. The offset also increases with no-op records."""
         self.offset = -1
         """The offset of the last applied record, without those of an incomplete transaction."""
         self.epoch = -1
@@ -207,6 +209,7 @@ class MetadataImage:
         """
         handler = self._handlers.get(type(record))
         if handler is not None:
+            self.revision += 1
             handler(record, MetadataDelta() if delta is None else delta, offset)
 
     def _broker(self, broker_id: int, broker_epoch: int, what: str) -> BrokerRegistration:
@@ -477,6 +480,7 @@ class MetadataImage:
                     yield compared
                     compared = 0
         yield compared
+        self.revision += 1
         for topic in [topic for topic in self.topics_by_id.values() if topic.topic_id not in other.topics_by_id]:
             self._drop_topic(topic)
             delta.deleted_topics[topic.topic_id] = topic

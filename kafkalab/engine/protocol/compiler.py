@@ -14,6 +14,7 @@ from typing import Any, Final
 
 from kafkalab.engine.protocol.layout import FIXED_SIZE, FieldLayout, Layout, default_object
 from kafkalab.engine.protocol.primitives import UVARINTS, DecodeError, bad_length, read_uvarint, skip_tags, uuid_of, uvarint
+from kafkalab.engine.protocol.reused import ReusedArray
 
 Reader = Callable[[bytes, int], tuple[Any, int]]
 """Takes bytes and a position; returns the message and the position after it."""
@@ -252,6 +253,10 @@ def _write_field(source: _Source, depth: int, one: FieldLayout, value: str, *, f
         pack = source.bind("pack", tuple(form.pack for form in _array_structs(letter)))
         source.add(depth + 1, f"out.append({pack}[n](*{value}) if n < {ARRAY_STRUCTS} else pack(f'>{{n}}{letter}', *{value}))")
         return
+    if one.message is not None:
+        writer = source.bind("write", compile_writer(one.message))
+        source.add(depth + 1, f"if type({value}) is ReusedArray: out.append(encode_once({writer}, {value}))", "else:")
+        depth += 1
     source.add(depth + 1, f"for item in {value}:")
     _write_value(source, depth + 2, one, "item", flexible=flexible, element=True)
 
@@ -285,6 +290,8 @@ def compile_writer(layout: Layout) -> Writer:
         NULL_ENTITY=b"\xff",
         AN_ENTITY=b"\x01",
         write_tag=_write_tag,
+        ReusedArray=ReusedArray,
+        encode_once=_encode_once,
     )
     source.add(0, "def write(out, body):", "    pass")
     regular = [one for one in layout.fields if one.tag is None]
@@ -332,6 +339,16 @@ def write_with(writer: Writer, message: Any) -> bytes:
     out: list[Any] = []
     writer(out, message)
     return b"".join(out)
+
+
+def _encode_once(write: Writer, items: ReusedArray[Any]) -> bytes:
+    def encode() -> bytes:
+        out: list[Any] = []
+        for item in items:
+            write(out, item)
+        return b"".join(out)
+
+    return items.derived(write, encode)
 
 
 def _write_tag(tags: list[bytes], tag: bytes, write: Writer, value: Any) -> None:

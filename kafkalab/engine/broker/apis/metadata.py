@@ -44,7 +44,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: MetadataReque
     # All topics are requested with an empty list in version 0, and with null in later versions.
     if wanted is None or (version == 0 and not wanted):
         names = image.topics_by_name if ctx.access is None else filter(ctx.access.sees_topic, image.topics_by_name)
-        topics = [_topic(image, image.topics_by_name[name], listener, version) for name in sorted(names)]
+        topics = [_topic(services, image.topics_by_name[name], listener, version) for name in sorted(names)]
     else:
         topics = _asked_for(services, ctx, request)
     alive = [broker["node_id"] for broker in brokers]
@@ -107,7 +107,7 @@ def _asked_for(services: BrokerServices, ctx: RequestContext, request: MetadataR
         if topic_id is not None:
             topic = image.topic_by_id(topic_id)
             topics.append(
-                _topic(image, topic, listener, version)
+                _topic(services, topic, listener, version)
                 if topic is not None
                 else {"error_code": Errors.UNKNOWN_TOPIC_ID, "name": None, "topic_id": topic_id, "partitions": []}
             )
@@ -118,7 +118,7 @@ def _asked_for(services: BrokerServices, ctx: RequestContext, request: MetadataR
             continue
         topic = image.topic(name)
         if topic is not None:
-            topics.append(_topic(image, topic, listener, version))
+            topics.append(_topic(services, topic, listener, version))
         elif invalid_topic_name(name) is not None:
             topics.append({"error_code": Errors.INVALID_TOPIC_EXCEPTION, "name": name, "partitions": []})
         else:
@@ -137,15 +137,19 @@ def _asked_for(services: BrokerServices, ctx: RequestContext, request: MetadataR
     return topics
 
 
-def _topic(image: MetadataImage, topic: TopicImage, listener: str, version: int) -> MetadataResponse.Topic.Body:
-    # Computed once per topic, because clients request thousands of partitions whenever a leader changes.
-    reachable = frozenset(broker_id for broker_id in image.brokers if is_reachable(image, broker_id, listener))
+def _topic(services: BrokerServices, topic: TopicImage, listener: str, version: int) -> MetadataResponse.Topic.Body:
+    image = services.image
+
+    def partitions() -> list[MetadataResponse.Partition.Body]:
+        reachable = frozenset(broker_id for broker_id in image.brokers if is_reachable(image, broker_id, listener))
+        return [_partition(image, index, partition, reachable, version) for index, partition in sorted(topic.partitions.items())]
+
     return {
         "error_code": Errors.NONE,
         "name": topic.name,
         "topic_id": topic.topic_id,
         "is_internal": topic.is_internal,
-        "partitions": [_partition(image, index, partition, reachable, version) for index, partition in sorted(topic.partitions.items())],
+        "partitions": services.partition_lists.of(image, topic, listener, version, partitions),
     }
 
 

@@ -1,4 +1,4 @@
-"""Metadata requests by topic id, and the creation of missing topics."""
+"""Metadata requests by topic id, the creation of missing topics, and the reuse of answers."""
 
 from __future__ import annotations
 
@@ -9,12 +9,22 @@ from typing import Any
 
 import pytest
 
+from kafkalab.engine.broker import partition_lists
 from kafkalab.engine.broker.apis import metadata
+from kafkalab.engine.broker.response_errors import find_errors
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.metadata_records import (
+    BrokerEndpoint,
+    FenceBrokerRecord,
+    NoOpRecord,
+    PartitionRecord,
+    RegisterBrokerRecord,
+    TopicRecord,
+)
 from tests.unit.engine.broker import asking
 
 TOPIC_ID = uuid.UUID(int=9)
@@ -58,3 +68,63 @@ def test_missing_topics_are_created_including_the_offsets_topic() -> None:
         (Errors.UNKNOWN_TOPIC_OR_PARTITION, True),
         (Errors.INVALID_TOPIC_EXCEPTION, False),
     ]
+
+
+def image_with_topic(partitions: int) -> MetadataImage:
+    image = MetadataImage()
+    points = (BrokerEndpoint(name="PLAINTEXT", host="h", port=1, security_protocol=0),)
+    image.replay(RegisterBrokerRecord(broker_id=1, incarnation_id=TOPIC_ID, broker_epoch=5, end_points=points, fenced=False))
+    image.replay(TopicRecord(name="orders", topic_id=TOPIC_ID))
+    for index in range(partitions):
+        image.replay(PartitionRecord(partition_id=index, topic_id=TOPIC_ID, replicas=(1,), isr=(1,), leader=1))
+    return image
+
+
+def serving(partitions: int) -> Any:
+    return SimpleNamespace(**{**vars(SERVICES), "image": image_with_topic(partitions), "partition_lists": partition_lists.PartitionLists()})
+
+
+def all_topics(services: Any, version: int = 12, listener: str = "PLAINTEXT", access: Any = None) -> Any:
+    context: Any = SimpleNamespace(access=access, version=version, connection=SimpleNamespace(listener_name=listener))
+    request: Any = SimpleNamespace(topics=None, include_topic_authorized_operations=False)
+    return metadata.handle(services, context, request)
+
+
+def leaders(services: Any, version: int = 12, listener: str = "PLAINTEXT") -> list[tuple[int, int]]:
+    """Leader and error of each partition, as a client decodes them."""
+    body = all_topics(services, version, listener)
+    (topic,) = codec.decode_response(ApiKey.METADATA, version, codec.encode_response_body(ApiKey.METADATA, version, body)).topics
+    errors = [(one.name, one.partition, one.code) for one in find_errors(ApiKey.METADATA, version, body)]
+    assert errors == [("orders", one.partition_index, one.error_code) for one in topic.partitions if one.error_code]
+    return [(one.leader_id, one.error_code) for one in topic.partitions]
+
+
+def is_reused(services: Any, version: int = 12) -> bool:
+    first = all_topics(services, version)["topics"][0]["partitions"]
+    services.image.replay(NoOpRecord())
+    return all_topics(services, version)["topics"][0]["partitions"] is first
+
+
+def test_partitions_are_reused_until_a_record_or_a_snapshot_changes_the_image() -> None:
+    services = serving(2)
+    assert is_reused(services)
+    assert leaders(services) == leaders(services) == [(1, Errors.NONE)] * 2
+    services.image.replay(FenceBrokerRecord(id=1, epoch=5))
+    assert leaders(services) == leaders(services) == [(-1, Errors.LEADER_NOT_AVAILABLE)] * 2
+    list(services.image.replace_with(image_with_topic(3), MetadataDelta()))
+    assert leaders(services) == [(1, Errors.NONE)] * 3
+
+
+def test_each_listener_version_and_client_gets_its_own_answer() -> None:
+    services = serving(1)
+    for version in [*range(14)] * 2:
+        assert leaders(services, version) == [(1, Errors.NONE)]
+        assert leaders(services, version, "OTHER") == [(-1, Errors.LISTENER_NOT_FOUND if version >= 6 else Errors.LEADER_NOT_AVAILABLE)]
+    assert all_topics(services, access=SimpleNamespace(sees_topic=lambda name: False))["topics"] == []
+
+
+def test_the_number_of_kept_partitions_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(partition_lists, "KEPT_PARTITIONS_MAX", 5)
+    services = serving(2)
+    assert [is_reused(services, version) for version in (10, 11, 12)] == [True, True, False]
+    assert leaders(services) == [(1, Errors.NONE)] * 2
