@@ -9,6 +9,7 @@ import io
 import logging
 import os
 import sys
+from copy import copy
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -246,9 +247,17 @@ add_record_files(commands)
 add_tools(commands)
 
 
+def _only(names: list[str]) -> typer.Typer:
+    """The command line with the named command alone, or with all if none has the name. Typer takes 25 ms to prepare all."""
+    narrowed = copy(commands)
+    named = [one for one in commands.registered_commands if (one.name or getattr(one.callback, "__name__", "")) in names]
+    narrowed.registered_commands = named or commands.registered_commands
+    return narrowed
+
+
 def main() -> None:
     """The console script."""
     if isinstance(sys.stdout, io.TextIOWrapper):
         # The code pages of Windows lack signs such as the ellipsis.
         sys.stdout.reconfigure(errors="replace")
-    commands(prog_name="kafkalab")
+    _only(sys.argv[1:2])(prog_name="kafkalab")

@@ -14,7 +14,7 @@ The versions and listeners of each API, and whether brokers forward it, are in :
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from importlib import import_module
 from typing import Final
 
@@ -28,20 +28,37 @@ from kafkalab.engine.security.audit import Audit
 from kafkalab.engine.telemetry.levels import RefusalsKey
 
 
-def _handlers(*, on_controller: bool) -> Mapping[ApiKey, tuple[Handler, ErrorResponse]]:
-    handlers: dict[ApiKey, tuple[Handler, ErrorResponse]] = {}
-    for spec in served(on_controller=on_controller):
-        api = import_module(f"{apis.__name__}.{spec.key.name.lower()}")
+class _Handlers(Mapping[ApiKey, tuple[Handler, ErrorResponse]]):
+    """Imports the module of an API at its first request: a start needs few of them."""
+
+    def __init__(self, *, on_controller: bool) -> None:
+        self._on_controller = on_controller
+        self._loaded: dict[ApiKey, tuple[Handler, ErrorResponse] | None] = {spec.key: None for spec in served(on_controller=on_controller)}
+
+    def __getitem__(self, key: ApiKey) -> tuple[Handler, ErrorResponse]:
+        return self._loaded[key] or self._load(key)
+
+    def __contains__(self, key: object) -> bool:
+        return key in self._loaded
+
+    def __iter__(self) -> Iterator[ApiKey]:
+        return iter(self._loaded)
+
+    def __len__(self) -> int:
+        return len(self._loaded)
+
+    def _load(self, key: ApiKey) -> tuple[Handler, ErrorResponse]:
+        api = import_module(f"{apis.__name__}.{ApiKey(key).name.lower()}")
         handle, error_response = api.handle, api.error_response
-        if on_controller:
+        if self._on_controller:
             handle = getattr(api, "handle_on_controller", handle)
             error_response = getattr(api, "error_response_on_controller", error_response)
-        handlers[spec.key] = (handle, error_response)
-    return handlers
+        self._loaded[key] = (handle, error_response)
+        return handle, error_response
 
 
-BROKER_HANDLERS: Final = _handlers(on_controller=False)
-CONTROLLER_HANDLERS: Final = _handlers(on_controller=True)
+BROKER_HANDLERS: Final = _Handlers(on_controller=False)
+CONTROLLER_HANDLERS: Final = _Handlers(on_controller=True)
 
 
 def handlers_of(services: Services) -> Mapping[ApiKey, tuple[Handler, ErrorResponse]]:

@@ -19,6 +19,7 @@ from types import MappingProxyType
 from typing import Any, ClassVar, Final, cast
 
 from kafkalab.engine.common.ids import ZERO_UUID
+from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.protocol.compiler import Reader, compile_reader, compile_writer, read_with
 from kafkalab.engine.protocol.layout import kafka_field as _f
 from kafkalab.engine.protocol.layout import layout_of_record
@@ -43,8 +44,8 @@ CONFIG_CLIENT_METRICS: Final = 16
 CONFIG_GROUP: Final = 32
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class BrokerEndpoint:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class BrokerEndpoint(ByFields):
     """A listener of a broker or controller."""
 
     name: str = _f("string")
@@ -53,8 +54,8 @@ class BrokerEndpoint:
     security_protocol: int = _f("int16", 0)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FeatureRange:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class FeatureRange(ByFields):
     """The levels of a feature that a node supports."""
 
     name: str = _f("string")
@@ -62,15 +63,15 @@ class FeatureRange:
     max_supported_version: int = _f("int16")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class QuotaEntity:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class QuotaEntity(ByFields):
     """One part of the entity that a quota applies to; a null name means the default entity."""
 
     entity_type: str = _f("string")
     entity_name: str | None = _f("string", nullable=True)
 
 
-class MetadataRecord:
+class MetadataRecord(ByFields):
     """Base of all records, with the record's key and newest version. metadata.version 4.3-IV0 writes the newest
     versions."""
 
@@ -79,7 +80,7 @@ class MetadataRecord:
     VERSION: ClassVar[int] = 0
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RegisterBrokerRecord(MetadataRecord):
     """A broker's registration; replaces an earlier one with the same id."""
 
@@ -98,7 +99,7 @@ class RegisterBrokerRecord(MetadataRecord):
     cordoned_log_dirs: tuple[uuid.UUID, ...] | None = _f("[]uuid", None, since=4, tag=1, nullable=True)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class UnregisterBrokerRecord(MetadataRecord):
     """A broker's registration is removed."""
 
@@ -107,7 +108,7 @@ class UnregisterBrokerRecord(MetadataRecord):
     broker_epoch: int = _f("int64")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TopicRecord(MetadataRecord):
     """A new topic, still without partitions."""
 
@@ -116,7 +117,7 @@ class TopicRecord(MetadataRecord):
     topic_id: uuid.UUID = _f("uuid")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class PartitionRecord(MetadataRecord):
     """The complete state of a partition."""
 
@@ -137,7 +138,7 @@ class PartitionRecord(MetadataRecord):
     last_known_elr: tuple[int, ...] | None = _f("[]int32", None, since=2, tag=2, nullable=True)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ConfigRecord(MetadataRecord):
     """One setting of a topic, broker, client metrics subscription or group; a null value removes it."""
 
@@ -148,7 +149,7 @@ class ConfigRecord(MetadataRecord):
     value: str | None = _f("string", nullable=True)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class PartitionChangeRecord(MetadataRecord):
     """Changed fields of a partition. Always increments the partition epoch; setting a leader also increments the leader
     epoch."""
@@ -168,7 +169,7 @@ class PartitionChangeRecord(MetadataRecord):
     last_known_elr: tuple[int, ...] | None = _f("[]int32", None, since=2, tag=7, nullable=True)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class FenceBrokerRecord(MetadataRecord):
     """A broker is fenced; written only by old metadata versions."""
 
@@ -177,7 +178,7 @@ class FenceBrokerRecord(MetadataRecord):
     epoch: int = _f("int64")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class UnfenceBrokerRecord(MetadataRecord):
     """A broker is unfenced; written only by old metadata versions."""
 
@@ -186,7 +187,7 @@ class UnfenceBrokerRecord(MetadataRecord):
     epoch: int = _f("int64")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RemoveTopicRecord(MetadataRecord):
     """A topic is deleted, with its partitions and settings."""
 
@@ -194,7 +195,7 @@ class RemoveTopicRecord(MetadataRecord):
     topic_id: uuid.UUID = _f("uuid")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class DelegationTokenRecord(MetadataRecord):
     """A delegation token."""
 
@@ -208,7 +209,7 @@ class DelegationTokenRecord(MetadataRecord):
     token_id: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class UserScramCredentialRecord(MetadataRecord):
     """A user's SCRAM credential."""
 
@@ -221,7 +222,7 @@ class UserScramCredentialRecord(MetadataRecord):
     iterations: int = _f("int32")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class FeatureLevelRecord(MetadataRecord):
     """A finalized feature level; level 0 removes the feature."""
 
@@ -230,7 +231,7 @@ class FeatureLevelRecord(MetadataRecord):
     feature_level: int = _f("int16")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ClientQuotaRecord(MetadataRecord):
     """A quota of a client entity."""
 
@@ -241,7 +242,7 @@ class ClientQuotaRecord(MetadataRecord):
     remove: bool = _f("bool", False)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ProducerIdsRecord(MetadataRecord):
     """A block of producer ids was allocated to a broker."""
 
@@ -251,7 +252,7 @@ class ProducerIdsRecord(MetadataRecord):
     next_producer_id: int = _f("int64")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BrokerRegistrationChangeRecord(MetadataRecord):
     """Changed fields of a broker's registration; ``fenced`` is 1 to fence, -1 to unfence, 0 for no change."""
 
@@ -265,7 +266,7 @@ class BrokerRegistrationChangeRecord(MetadataRecord):
     cordoned_log_dirs: tuple[uuid.UUID, ...] | None = _f("[]uuid", None, since=3, tag=3, nullable=True)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class AccessControlEntryRecord(MetadataRecord):
     """An access control entry."""
 
@@ -280,7 +281,7 @@ class AccessControlEntryRecord(MetadataRecord):
     permission_type: int = _f("int8")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RemoveAccessControlEntryRecord(MetadataRecord):
     """An access control entry is removed."""
 
@@ -288,14 +289,14 @@ class RemoveAccessControlEntryRecord(MetadataRecord):
     id: uuid.UUID = _f("uuid")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NoOpRecord(MetadataRecord):
     """No change. It advances the high watermark, which shows that the quorum is alive."""
 
     KEY = 20
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ZkMigrationStateRecord(MetadataRecord):
     """The state of a migration from ZooKeeper; always 0 since Kafka 4.0."""
 
@@ -303,7 +304,7 @@ class ZkMigrationStateRecord(MetadataRecord):
     zk_migration_state: int = _f("int8")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RemoveUserScramCredentialRecord(MetadataRecord):
     """A user's SCRAM credential is removed."""
 
@@ -312,7 +313,7 @@ class RemoveUserScramCredentialRecord(MetadataRecord):
     mechanism: int = _f("int8")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BeginTransactionRecord(MetadataRecord):
     """The records up to the end record are applied together, or not at all."""
 
@@ -320,14 +321,14 @@ class BeginTransactionRecord(MetadataRecord):
     name: str | None = _f("string", None, tag=0, nullable=True)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class EndTransactionRecord(MetadataRecord):
     """Apply the records since the begin record."""
 
     KEY = 24
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class AbortTransactionRecord(MetadataRecord):
     """Discard the records since the begin record."""
 
@@ -335,7 +336,7 @@ class AbortTransactionRecord(MetadataRecord):
     reason: str | None = _f("string", None, tag=0, nullable=True)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RemoveDelegationTokenRecord(MetadataRecord):
     """A delegation token is removed."""
 
@@ -343,7 +344,7 @@ class RemoveDelegationTokenRecord(MetadataRecord):
     token_id: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RegisterControllerRecord(MetadataRecord):
     """A controller's registration."""
 
@@ -355,7 +356,7 @@ class RegisterControllerRecord(MetadataRecord):
     features: tuple[FeatureRange, ...] = _f("[]entity", (), of=FeatureRange)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ClearElrRecord(MetadataRecord):
     """Clear the eligible leader replicas of a topic, or of all topics if the name is empty."""
 
@@ -363,7 +364,7 @@ class ClearElrRecord(MetadataRecord):
     topic_name: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class UnregisterControllerRecord(MetadataRecord):
     """A controller's registration is removed."""
 

@@ -17,19 +17,20 @@ from functools import lru_cache
 from types import MappingProxyType
 from typing import Final
 
+from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.protocol.layout import kafka_field as _f
 from kafkalab.engine.protocol.primitives import uuid_of
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordTypes, RecordValue, decode_key, decode_value, leading_int16
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
 class GroupRecordKey(RecordKey):
     """The key of a group's record."""
 
     group_id: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
 class GroupMemberRecordKey(RecordKey):
     """The key of a group member's record."""
 
@@ -40,7 +41,7 @@ class GroupMemberRecordKey(RecordKey):
 # --- offsets and classic groups ------------------------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
 class OffsetCommitKey(RecordKey):
     """A group's committed offset for a partition. Brokers before 0.9 wrote the same record as type 0."""
 
@@ -73,7 +74,7 @@ class OffsetCommitValue(RecordValue):
         return 1 if self.expire_timestamp >= 0 else self.VERSION
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
 class GroupMetadataKey(RecordKey):
     """The key of a classic group's metadata."""
 
@@ -81,8 +82,8 @@ class GroupMetadataKey(RecordKey):
     group: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MemberMetadata:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class MemberMetadata(ByFields):
     """A member of the persisted generation."""
 
     member_id: str = _f("string")
@@ -95,7 +96,7 @@ class MemberMetadata:
     assignment: bytes = _f("bytes")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class GroupMetadataValue(RecordValue):
     """A generation of a classic group: its protocol, and the assignment of each member."""
 
@@ -117,16 +118,16 @@ class GroupMetadataValue(RecordValue):
 # --- shared by several protocols ----------------------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TopicPartitions:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class TopicPartitions(ByFields):
     """Partitions of a topic."""
 
     topic_id: uuid.UUID = _f("uuid")
     partitions: tuple[int, ...] = _f("[]int32", ())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class EpochedPartitions:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class EpochedPartitions(ByFields):
     """Partitions of a topic, with the member epochs in which they were assigned."""
 
     topic_id: uuid.UUID = _f("uuid")
@@ -134,15 +135,15 @@ class EpochedPartitions:
     assignment_epochs: tuple[int, ...] | None = _f("[]int32", (), tag=0, nullable=True)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class KeyValue:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class KeyValue(ByFields):
     """A setting or a tag."""
 
     key: str = _f("string")
     value: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class GroupMetadata(RecordValue):
     """A group's epoch, and a hash of the topic metadata that it was computed from."""
 
@@ -150,7 +151,7 @@ class GroupMetadata(RecordValue):
     metadata_hash: int = _f("int64", 0, tag=0)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TargetAssignmentMetadata(RecordValue):
     """The epoch of a group's target assignment."""
 
@@ -158,7 +159,7 @@ class TargetAssignmentMetadata(RecordValue):
     assignment_timestamp: int = _f("int64", 0, tag=0)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TargetAssignment(RecordValue):
     """The partitions of a member in the target assignment."""
 
@@ -182,16 +183,16 @@ class ConsumerGroupPartitionMetadataKey(GroupRecordKey):
     TYPE = 4
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PartitionRacks:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class PartitionRacks(ByFields):
     """The racks of a partition's replicas."""
 
     partition: int = _f("int32")
     racks: tuple[str, ...] = _f("[]string", ())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SubscribedTopicMetadata:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class SubscribedTopicMetadata(ByFields):
     """A topic that the group subscribes to."""
 
     topic_id: uuid.UUID = _f("uuid")
@@ -200,7 +201,7 @@ class SubscribedTopicMetadata:
     partition_metadata: tuple[PartitionRacks, ...] = _f("[]entity", (), of=PartitionRacks)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ConsumerGroupPartitionMetadataValue(RecordValue):
     """The topics that the group subscribes to."""
 
@@ -214,23 +215,23 @@ class ConsumerGroupMemberMetadataKey(GroupMemberRecordKey):
     TYPE = 5
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ClassicProtocol:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ClassicProtocol(ByFields):
     """An assignor that a classic member supports, with its subscription."""
 
     name: str = _f("string")
     metadata: bytes = _f("bytes")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ClassicMemberMetadata:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ClassicMemberMetadata(ByFields):
     """A member of a consumer group that uses the classic protocol."""
 
     session_timeout_ms: int = _f("int32", 0)
     supported_protocols: tuple[ClassicProtocol, ...] = _f("[]entity", (), of=ClassicProtocol)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ConsumerGroupMemberMetadataValue(RecordValue):
     """A member's metadata and subscription."""
 
@@ -268,7 +269,7 @@ class ConsumerGroupCurrentMemberAssignmentKey(GroupMemberRecordKey):
     TYPE = 8
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ConsumerGroupCurrentMemberAssignmentValue(RecordValue):
     """A member's epoch and partitions, including those that it is still revoking."""
 
@@ -279,7 +280,7 @@ class ConsumerGroupCurrentMemberAssignmentValue(RecordValue):
     partitions_pending_revocation: tuple[EpochedPartitions, ...] = _f("[]entity", (), of=EpochedPartitions)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
 class ConsumerGroupRegularExpressionKey(RecordKey):
     """A regular expression that members subscribe with."""
 
@@ -288,7 +289,7 @@ class ConsumerGroupRegularExpressionKey(RecordKey):
     regular_expression: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ConsumerGroupRegularExpressionValue(RecordValue):
     """The topics that the regular expression matched."""
 
@@ -308,7 +309,7 @@ class ShareGroupMemberMetadataKey(GroupMemberRecordKey):
     TYPE = 10
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ShareGroupMemberMetadataValue(RecordValue):
     """A member's metadata and subscription."""
 
@@ -325,7 +326,7 @@ class ShareGroupMetadataKey(GroupRecordKey):
     TYPE = 11
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ShareGroupMetadataValue(RecordValue):
     """A share group's epoch, and a hash of the topic metadata."""
 
@@ -354,7 +355,7 @@ class ShareGroupCurrentMemberAssignmentKey(GroupMemberRecordKey):
     TYPE = 14
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ShareGroupCurrentMemberAssignmentValue(RecordValue):
     """A member's epoch and partitions."""
 
@@ -371,8 +372,8 @@ class ShareGroupStatePartitionMetadataKey(GroupRecordKey):
     TYPE = 15
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NamedPartitions:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class NamedPartitions(ByFields):
     """Partitions of a topic, with its name."""
 
     topic_id: uuid.UUID = _f("uuid")
@@ -380,15 +381,15 @@ class NamedPartitions:
     partitions: tuple[int, ...] = _f("[]int32", ())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TopicName:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class TopicName(ByFields):
     """A topic by id and name."""
 
     topic_id: uuid.UUID = _f("uuid")
     topic_name: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ShareGroupStatePartitionMetadataValue(RecordValue):
     """Partitions whose share group state is being initialized, is initialized, or is being deleted."""
 
@@ -407,7 +408,7 @@ class StreamsGroupMetadataKey(GroupRecordKey):
     TYPE = 17
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class StreamsGroupMetadataValue(RecordValue):
     """A streams group's epoch and the inputs of its last assignment."""
 
@@ -424,15 +425,15 @@ class StreamsGroupMemberMetadataKey(GroupMemberRecordKey):
     TYPE = 19
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class StreamsEndpoint:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class StreamsEndpoint(ByFields):
     """Where a member serves interactive queries."""
 
     host: str = _f("string")
     port: int = _f("uint16")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class StreamsGroupMemberMetadataValue(RecordValue):
     """A member of a streams group."""
 
@@ -454,16 +455,16 @@ class StreamsGroupTargetAssignmentMetadataKey(GroupRecordKey):
     TYPE = 20
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Tasks:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class Tasks(ByFields):
     """Tasks of one subtopology."""
 
     subtopology_id: str = _f("string")
     partitions: tuple[int, ...] = _f("[]int32", ())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class EpochedTasks:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class EpochedTasks(ByFields):
     """Tasks of one subtopology, with the member epochs in which they were assigned."""
 
     subtopology_id: str = _f("string")
@@ -478,7 +479,7 @@ class StreamsGroupTargetAssignmentMemberKey(GroupMemberRecordKey):
     TYPE = 21
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class StreamsGroupTargetAssignmentMemberValue(RecordValue):
     """The tasks of a member in the target assignment."""
 
@@ -494,7 +495,7 @@ class StreamsGroupCurrentMemberAssignmentKey(GroupMemberRecordKey):
     TYPE = 22
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class StreamsGroupCurrentMemberAssignmentValue(RecordValue):
     """A member's epoch and tasks, including those that it is still revoking."""
 
@@ -516,8 +517,8 @@ class StreamsGroupTopologyKey(GroupRecordKey):
     TYPE = 23
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class InternalTopic:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class InternalTopic(ByFields):
     """An internal topic of the topology."""
 
     name: str = _f("string")
@@ -526,8 +527,8 @@ class InternalTopic:
     topic_configs: tuple[KeyValue, ...] = _f("[]entity", (), of=KeyValue)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CopartitionGroup:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class CopartitionGroup(ByFields):
     """Topics that must have the same number of partitions, as indexes into the subtopology's lists."""
 
     source_topics: tuple[int, ...] = _f("[]int16", ())
@@ -535,8 +536,8 @@ class CopartitionGroup:
     repartition_source_topics: tuple[int, ...] = _f("[]int16", ())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Subtopology:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class Subtopology(ByFields):
     """A connected part of the topology."""
 
     subtopology_id: str = _f("string")
@@ -548,7 +549,7 @@ class Subtopology:
     copartition_groups: tuple[CopartitionGroup, ...] = _f("[]entity", (), of=CopartitionGroup)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class StreamsGroupTopologyValue(RecordValue):
     """The topology of a streams group."""
 

@@ -10,6 +10,7 @@ import struct
 from collections.abc import Mapping
 from typing import ClassVar, Final, TypeVar
 
+from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.protocol.compiler import compile_reader, compile_writer, read_with, write_with
 from kafkalab.engine.protocol.layout import Layout, layout_of_record
 from kafkalab.engine.protocol.primitives import DecodeError
@@ -17,14 +18,14 @@ from kafkalab.engine.protocol.primitives import DecodeError
 _INT16: Final = struct.Struct(">h")
 
 
-class RecordKey:
+class RecordKey(ByFields):
     """Base of all keys."""
 
     __slots__ = ()
     TYPE: ClassVar[int]
 
 
-class RecordValue:
+class RecordValue(ByFields):
     """Base of all values."""
 
     __slots__ = ()

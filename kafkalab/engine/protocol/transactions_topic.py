@@ -8,11 +8,12 @@ from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Final
 
+from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.protocol.layout import kafka_field as _f
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordTypes, RecordValue
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
 class TransactionLogKey(RecordKey):
     """The key of a transactional id's state."""
 
@@ -20,15 +21,15 @@ class TransactionLogKey(RecordKey):
     transactional_id: str = _f("string")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TransactionPartitions:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class TransactionPartitions(ByFields):
     """Partitions of a topic that belong to the transaction."""
 
     topic: str = _f("string")
     partition_ids: tuple[int, ...] = _f("[]int32", ())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TransactionLogValue(RecordValue):
     """The state of a transactional id and its current transaction."""
 

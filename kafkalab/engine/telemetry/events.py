@@ -10,9 +10,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
+from kafkalab.engine.common.values import ByFields
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Event:
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class Event(ByFields):
     """Something that happened at a point in time, as seen by one node (-1: the cluster host)."""
 
     at_ms: float
@@ -22,7 +24,7 @@ class Event:
 # --- nodes -------------------------------------------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeStarted(Event):
     """A node's listeners are bound; it is not in service yet."""
 
@@ -31,7 +33,7 @@ class NodeStarted(Event):
     pid: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BrokersAbsent(Event):
     """The cluster was started without some of its brokers."""
 
@@ -39,33 +41,33 @@ class BrokersAbsent(Event):
     cost: str  # "4 partitions are only there"; empty if none are
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeStopped(Event):
     """A controlled shutdown is complete."""
 
     cause: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeKilled(Event):
     """A node ended without a controlled shutdown."""
 
     cause: str  # "you", or "signal 9" when another program killed its process
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeCrashed(Event):
     """A node stopped itself: corrupt files, a broken invariant, no quorum."""
 
     cause: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodePaused(Event):
     cause: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeResumed(Event):
     cause: str
 
@@ -73,7 +75,7 @@ class NodeResumed(Event):
 # --- quorum ------------------------------------------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RaftStateChanged(Event):
     """A quorum member changed its raft state."""
 
@@ -84,7 +86,7 @@ class RaftStateChanged(Event):
     cause: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class VoteAnswered(Event):
     """``node_id`` answered a vote request."""
 
@@ -94,7 +96,7 @@ class VoteAnswered(Event):
     pre_vote: bool
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class QuorumLeaderElected(Event):
     """``node_id`` won the election for ``epoch`` and is the active controller."""
 
@@ -106,32 +108,32 @@ class QuorumLeaderElected(Event):
 # --- brokers, topics, partitions (emitted by the active controller on commit) --------------------
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BrokerRegistered(Event):
     broker_id: int
     broker_epoch: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BrokerFenced(Event):
     broker_id: int
     cause: str  # "no heartbeat for 9 000 ms (broker.session.timeout.ms)", "controlled shutdown"
     silent_ms: float  # since its last heartbeat; 0 for other causes
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BrokerUnfenced(Event):
     broker_id: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TopicCreated(Event):
     topic: str
     partitions: int
     replication_factor: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TopicCreationFailed(Event):
     """The controller refused a topic that a client asked for, or that a broker needs for a client (reported once per cause)."""
 
@@ -141,19 +143,19 @@ class TopicCreationFailed(Event):
     is_untold: bool = False  # the client does not learn the cause, and no other topic has failed for it
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TopicDeleted(Event):
     topic: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class PartitionsAdded(Event):
     topic: str
     old_count: int
     new_count: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class PartitionChanged(Event):
     """A partition's leader or ISR changed; old and new values are equal where it did not."""
 
@@ -171,7 +173,7 @@ class PartitionChanged(Event):
     new_elr: tuple[int, ...] = ()
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ReassignmentChanged(Event):
     """A reassignment of a partition's replicas started, changed or ended."""
 
@@ -196,7 +198,7 @@ class SettingChange(NamedTuple):
     is_sensitive: bool = False
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class SettingsChanged(Event):
     """A client changed settings of one resource. The event never holds a sensitive value."""
 
@@ -208,7 +210,7 @@ class SettingsChanged(Event):
 # --- replicas ----------------------------------------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LogTruncated(Event):
     topic: str
     partition: int
@@ -217,7 +219,7 @@ class LogTruncated(Event):
     cause: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LogRecovered(Event):
     """A log was recovered after an unclean shutdown; ``cut_bytes`` of an incomplete tail were removed."""
 
@@ -227,7 +229,7 @@ class LogRecovered(Event):
     cut_bytes: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LogDirectoryFailed(Event):
     """A log directory of a broker went offline, with all replicas in it."""
 
@@ -236,7 +238,7 @@ class LogDirectoryFailed(Event):
     cause: str  # "/data/dir-2/orders-0: No space left on device"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ReplicaFailed(Event):
     """The files of one replica cannot be used; the broker tries to open them again later."""
 
@@ -245,7 +247,7 @@ class ReplicaFailed(Event):
     cause: str  # "/data/orders-0/00000000000000000000.log: Too many open files"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LogCompacted(Event):
     """A compaction finished; the sizes are those of the segments that it read and wrote."""
 
@@ -258,7 +260,7 @@ class LogCompacted(Event):
     duration_ms: float
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LogUncleanable(Event):
     """A log cannot be compacted until the broker restarts."""
 
@@ -267,7 +269,7 @@ class LogUncleanable(Event):
     cause: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class SegmentsDeleted(Event):
     """The oldest segments of a log were deleted."""
 
@@ -279,7 +281,7 @@ class SegmentsDeleted(Event):
     cause: str  # "retention.ms", "retention.bytes" or "log start offset"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class FirstWriteAcknowledged(Event):
     """The first produce request that a new leader answered without an error in its leader epoch."""
 
@@ -293,7 +295,7 @@ class FirstWriteAcknowledged(Event):
 # --- groups (emitted by the group's coordinator) -------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class GroupStateChanged(Event):
     group_id: str
     old_state: str  # "Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Dead"; "Assigning", "Reconciling" (KIP-848)
@@ -314,7 +316,7 @@ class OffsetMove(NamedTuple):
     new: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class OffsetsReset(Event):
     """A client that is not a member changed or deleted committed offsets of a group."""
 
@@ -322,7 +324,7 @@ class OffsetsReset(Event):
     moves: tuple[OffsetMove, ...]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class TransactionTimedOut(Event):
     """The coordinator aborts a transaction that its producer did not end in time."""
 
@@ -332,7 +334,7 @@ class TransactionTimedOut(Event):
     timeout_ms: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class CoordinatorLoaded(Event):
     """This broker became the coordinator of a partition of ``__consumer_offsets`` and loaded it."""
 
@@ -342,7 +344,7 @@ class CoordinatorLoaded(Event):
     took_ms: float
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class CoordinatorStalled(Event):
     """A new coordinator cannot commit the end of its partition's log, because that is below the minimum ISR. It only answers reads."""
 
@@ -353,7 +355,7 @@ class CoordinatorStalled(Event):
 # --- clients -----------------------------------------------------------------------------------
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BadInput(Event):
     """A connection was closed, or a request rejected, because of the bytes that the client sent."""
 
@@ -362,7 +364,7 @@ class BadInput(Event):
     detail: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class HandshakeFailed(Event):
     """A TLS handshake or a SASL login has failed, on a connection that the node has accepted or opened."""
 
@@ -376,7 +378,7 @@ class HandshakeFailed(Event):
     is_outgoing: bool = False  # the node was connecting to another node
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RequestFailed(Event):
     """A request handler raised an unexpected exception: a bug in KafkaLab, answered with UNKNOWN_SERVER_ERROR."""
 
@@ -384,7 +386,7 @@ class RequestFailed(Event):
     detail: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ConsumerProtocolRefused(Event):
     """A consumer has ``group.protocol=consumer`` (KIP-848), which is not enabled."""
 
@@ -396,7 +398,7 @@ class ConsumerProtocolRefused(Event):
 # --- injected faults (emitted by the cluster host) ----------------------------------------
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LinkCut(Event):
     """Traffic from ``source`` no longer reaches ``target``. Party -1 is all clients."""
 
@@ -406,7 +408,7 @@ class LinkCut(Event):
     cause: str  # "you"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LinkImpaired(Event):
     """Traffic from ``source`` to ``target`` is delayed, lost and resent, or slowed down."""
 
@@ -417,7 +419,7 @@ class LinkImpaired(Event):
     cause: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class LinkHealed(Event):
     """The traffic between two parties is normal again, in both directions."""
 
@@ -426,7 +428,7 @@ class LinkHealed(Event):
     cause: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ClockJumped(Event):
     """A node's wall clock was set; its timers are not affected."""
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 
@@ -150,8 +151,8 @@ LevelKey = (
 )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NodeLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class NodeLevel(ByFields):
     """A node's own counters, reported by the node. Client traffic and traffic between nodes are counted separately.
 
     Both nodes count the latter: what a follower fetches is incoming there and outgoing at the leader.
@@ -168,8 +169,8 @@ class NodeLevel:
     bad_input: tuple[tuple[str, int], ...]  # (reason, count), by name
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class QuorumLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class QuorumLevel(ByFields):
     """A quorum member or observer, reported by itself."""
 
     state: str  # raft state, or "observer"
@@ -183,8 +184,8 @@ class QuorumLevel:
     voters: tuple[int, ...] = ()  # the current voters according to its log
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class BrokerLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class BrokerLevel(ByFields):
     """A broker in the active controller's committed metadata."""
 
     broker_epoch: int
@@ -194,8 +195,8 @@ class BrokerLevel:
     rack: str | None
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TopicLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class TopicLevel(ByFields):
     """A topic in the active controller's committed metadata; ``topic_id`` in Kafka's text form."""
 
     topic_id: str
@@ -261,8 +262,8 @@ class RetentionFacts(NamedTuple):
 KEPT_FOR_EVER: Final = RetentionFacts()
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SegmentsLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class SegmentsLevel(ByFields):
     """The segments of one replica by offset, reported by its broker."""
 
     segments: tuple[SegmentFacts, ...]
@@ -314,8 +315,8 @@ class ConnectionThrottle(NamedTuple):
 NEVER_THROTTLED: Final = ConnectionThrottle()
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ConnectionLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ConnectionLevel(ByFields):
     """One open TCP connection, reported by the node that accepted it."""
 
     client_id: str
@@ -348,16 +349,16 @@ class ConnectionLevel:
     throttled: ConnectionThrottle = NEVER_THROTTLED
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ClosedConnectionLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ClosedConnectionLevel(ByFields):
     """The final state of a client's connection. A short-lived one may never have been sampled while it was open."""
 
     connection_id: int
     last: ConnectionLevel
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class GroupMemberLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class GroupMemberLevel(ByFields):
     member_id: str
     instance_id: str | None
     client_id: str
@@ -367,8 +368,8 @@ class GroupMemberLevel:
     target: tuple[tuple[str, int], ...] | None = None  # what the member shall own; None in classic groups
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class GroupLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class GroupLevel(ByFields):
     """A group, reported by its coordinator."""
 
     coordinator_id: int
@@ -383,8 +384,8 @@ class GroupLevel:
     assignment_epoch: int = -1  # the group epoch of the target assignment; -1 in classic groups
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class GroupOffsetLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class GroupOffsetLevel(ByFields):
     """A group's committed offset, reported by its coordinator."""
 
     offset: int
@@ -394,8 +395,8 @@ class GroupOffsetLevel:
     coordinator_epoch: int = -1  # as in GroupLevel
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TransactionLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class TransactionLevel(ByFields):
     """A transactional id with its last transaction, reported by its coordinator."""
 
     coordinator_id: int
@@ -413,8 +414,8 @@ LogWork = Literal["opening", "recovering", "closing"]
 """Logs that were not closed cleanly are recovered: read and validated from their recovery point on."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LogsLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class LogsLevel(ByFields):
     """How many of its logs a broker has opened at startup, before it listens, or closed at shutdown. The level exists
     only then."""
 
@@ -435,23 +436,23 @@ class LinkState(NamedTuple):
     bytes_per_second: float  # 0: no limit
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LinksLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class LinksLevel(ByFields):
     """All links with an injected fault, reported by the cluster host. The level exists only while there are any."""
 
     links: tuple[LinkState, ...]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ClockLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ClockLevel(ByFields):
     """The offset of a node's wall clock that was set on purpose, reported by the cluster host. The level exists only while
     there is one."""
 
     offset_seconds: float
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RefusalsLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class RefusalsLevel(ByFields):
     """What a node's authorizer has refused since the node started, the newest last."""
 
     refusals: tuple[Refusal, ...]

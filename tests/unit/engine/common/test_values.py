@@ -1,0 +1,33 @@
+"""The shared methods behave as those that ``dataclass`` writes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from kafkalab.engine.common.values import ByFields
+
+
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class Empty(ByFields):
+    pass
+
+
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class Login(Empty):
+    user: str
+    password: str = field(default="", repr=False)
+    tries: int = field(default=0, compare=False)
+
+
+class OtherLogin(Login):
+    __slots__ = ()
+
+
+def test_values_are_equal_by_class_and_compared_fields() -> None:
+    assert Login("a", "x", 1) == Login("a", "x", 2) != Login("a", "y")
+    assert Login("a") != OtherLogin("a")
+    assert len({Empty(), Empty(), Login("a", "x", 1), Login("a", "x", 2), Login("b")}) == 3
+
+
+def test_the_text_leaves_out_hidden_fields() -> None:
+    assert (repr(Login("a", "secret")), repr(Empty())) == ("Login(user='a', tries=0)", "Empty()")
