@@ -1,4 +1,4 @@
-"""Keeps the threads of nodes that exchange many small requests on one processor core. Linux only.
+"""Keeps the threads of nodes that exchange many small requests, or sync many files, on one processor core. Linux only.
 
 Only one of them can run Python at a time. Across cores, each hand-over of the global lock wakes another core, and a replicated
 record takes a dozen hand-overs; on one core it takes half as many, and a fifth less processor time.
@@ -28,7 +28,7 @@ class _Lease:
 
 
 class CoreAffinity:
-    """The affinity of one node's thread, for use in that thread only."""
+    """The affinity of one node's thread, which alone may join and leave."""
 
     def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
         self._loop = loop
@@ -50,14 +50,13 @@ class CoreAffinity:
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
-            use_all_cores()
+            self.apply()
 
-
-def use_all_cores() -> None:
-    """Give the calling thread the cores of the main thread. A new thread inherits those of the thread that started it."""
-    if sys.platform == "linux":
-        with suppress(OSError):
-            os.sched_setaffinity(0, os.sched_getaffinity(os.getpid()))
+    def apply(self) -> None:
+        """Put the calling thread, the node's or a helper of it, on the shared core or on all cores of the main thread."""
+        if sys.platform == "linux":
+            with suppress(OSError):
+                os.sched_setaffinity(0, os.sched_getaffinity(os.getpid()) if self._timer is None else {_Lease.core})
 
 
 def _current_core() -> int:

@@ -10,7 +10,7 @@ from contextlib import suppress
 from queue import SimpleQueue
 from typing import Final
 
-from kafkalab.engine.server.affinity import use_all_cores
+from kafkalab.engine.server.affinity import CoreAffinity
 
 Work = Callable[[], None]
 Done = Callable[[OSError | None], None]
@@ -26,9 +26,10 @@ class DiskWorker:
     Tasks are started in order and may end in any order. Threads are started as they are needed, up to ``THREADS_MAX``.
     """
 
-    def __init__(self, loop: asyncio.AbstractEventLoop, name: str) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop, name: str, affinity: CoreAffinity | None = None) -> None:
         self._loop = loop
         self._name = name
+        self._affinity = affinity or CoreAffinity(loop)
         self._queue: SimpleQueue[tuple[Work, Done] | None] = SimpleQueue()
         self._threads: list[threading.Thread] = []
         # The number of tasks without a callback yet. Only the event loop's thread changes it.
@@ -40,6 +41,9 @@ class DiskWorker:
         if self._is_closed:
             return
         self._under_way += 1
+        if self._under_way >= THREADS_MAX:
+            # Thousands of logs are created or closed: all these threads take the global lock after each system call.
+            self._affinity.join_others()
         if len(self._threads) < min(self._under_way, THREADS_MAX):
             thread = threading.Thread(target=self._run, name=f"{self._name}-{len(self._threads) + 1}", daemon=True)
             self._threads.append(thread)
@@ -57,9 +61,9 @@ class DiskWorker:
                 thread.join(max(0.0, deadline - time.monotonic()))
 
     def _run(self) -> None:
-        use_all_cores()
         while (task := self._queue.get()) is not None:
             work, done = task
+            self._affinity.apply()
             error: OSError | None = None
             try:
                 work()

@@ -125,11 +125,12 @@ def _has_long_paths() -> bool:
 
 def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop) -> Machine:
     """The machine that this process runs on."""
-    disk_worker = DiskWorker(loop, f"kafkalab-disk-{spec.node_id}")
+    affinity = CoreAffinity(loop)
+    disk_worker = DiskWorker(loop, f"kafkalab-disk-{spec.node_id}", affinity)
     give_free_memory_back()
     descriptors = descriptors_of_process()
     storage = FaultyStorage(faults=spec.disk_faults, open_files=descriptors.open_files, background=disk_worker, wait=time.sleep)
-    neighbour = Neighbour(spec.data_dir, CoreAffinity(loop), lambda: storage.appended_bytes)
+    neighbour = Neighbour(spec.data_dir, affinity, lambda: storage.appended_bytes)
     return Machine(
         clock=LoopClock(loop, spec.clock_offset_ms, neighbour.report_traffic),
         rng=SystemRandom(),

@@ -1,4 +1,4 @@
-"""Busy nodes share a core while their requests are small, and no longer."""
+"""Busy nodes share a core while they have many small requests or syncs, and no longer."""
 
 from __future__ import annotations
 
@@ -6,13 +6,14 @@ import os
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from queue import SimpleQueue
 from unittest.mock import MagicMock
 
 import pytest
 
 from kafkalab.engine.server import affinity, neighbours
 from kafkalab.engine.server.affinity import CoreAffinity
-from kafkalab.engine.server.disk_worker import DiskWorker
+from kafkalab.engine.server.disk_worker import THREADS_MAX, DiskWorker
 from kafkalab.engine.server.neighbours import Neighbour
 
 on_linux = pytest.mark.skipif(sys.platform != "linux", reason="only Linux has the affinity of threads")
@@ -43,15 +44,21 @@ def test_threads_share_one_core_until_the_lease_ends(monkeypatch: pytest.MonkeyP
     everywhere = os.sched_getaffinity(0)
 
     def node() -> tuple[set[int], set[int], set[int]]:
-        loop, of_disk = MagicMock(), set[int]()
-        CoreAffinity(loop).join_others()
-        shared = os.sched_getaffinity(0)
+        loop, of_disk = MagicMock(), SimpleQueue[set[int]]()
         worker = DiskWorker(loop, "disk")
-        worker(lambda: of_disk.update(os.sched_getaffinity(0)), MagicMock())
-        worker.close(wait=True)
+
+        def cores() -> tuple[set[int], set[int]]:
+            worker(lambda: of_disk.put(os.sched_getaffinity(0)), MagicMock())
+            return os.sched_getaffinity(0), of_disk.get(timeout=60)
+
+        # The loop makes no callbacks, so all tasks count as under way.
+        for _ in range(THREADS_MAX - 1):
+            assert cores() == (everywhere, everywhere)
+        shared, of_helper = cores()
         _, end_lease = loop.call_later.call_args.args
         end_lease()
-        return shared, of_disk, os.sched_getaffinity(0)
+        worker.close(wait=True)
+        return shared, of_helper, os.sched_getaffinity(0)
 
     seen = []
     for _ in range(2):
@@ -59,7 +66,7 @@ def test_threads_share_one_core_until_the_lease_ends(monkeypatch: pytest.MonkeyP
             seen.append(thread.submit(node).result())
     shared = seen[0][0]
     assert len(shared) == 1
-    assert seen == [(shared, everywhere, everywhere)] * 2
+    assert seen == [(shared, shared, everywhere)] * 2
     assert os.sched_getaffinity(0) == everywhere
 
 
@@ -67,6 +74,7 @@ def test_threads_share_one_core_until_the_lease_ends(monkeypatch: pytest.MonkeyP
 def test_a_refusal_of_the_system_is_no_error(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "sched_setaffinity", MagicMock(side_effect=PermissionError))
     loop = MagicMock()
-    CoreAffinity(loop).join_others()
-    affinity.use_all_cores()
+    core = CoreAffinity(loop)
+    core.join_others()
+    core.apply()
     assert not loop.call_later.called
