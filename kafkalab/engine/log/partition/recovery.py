@@ -31,6 +31,7 @@ from kafkalab.engine.log.segments.segment import (
     SEGMENT_SUFFIXES,
     SNAPSHOT_SUFFIX,
     SWAP_SUFFIX,
+    TRANSACTION_INDEX_SUFFIX,
     Segment,
     segment_file_name,
 )
@@ -122,9 +123,10 @@ def _find_end(loaded: LoadedLog, config: LogConfig, *, recovery_point: int, clea
     """Find the end of the log: after a clean stop by the last index, otherwise by validating the batches."""
     segments = loaded.segments
     last = len(segments) - 1
+    end_offset = _end_of_whole_tail(segments[last]) if clean else None
     if clean:
         recovery_point, compacted_to = -1, None
-        first = last + 1 if _tail_is_whole(segments[last]) else last
+        first = last if end_offset is None else last + 1
     else:
         # The segment that contains the recovery point.
         first = last
@@ -133,10 +135,10 @@ def _find_end(loaded: LoadedLog, config: LogConfig, *, recovery_point: int, clea
     corrupt = _first_corrupt(segments[: min(first, last)], config)
     if corrupt is not None:
         first, recovery_point = corrupt, -1
-    if first <= last:
+    if first <= last or end_offset is None:
         _recover(loaded, config, first=first, recovery_point=recovery_point, compacted_to=compacted_to)
     else:
-        loaded.end_offset = segments[last].last_offset() + 1
+        loaded.end_offset = end_offset
 
 
 def _load_segments(storage: Storage, directory: Path, loaded: LoadedLog, wall_ms: int) -> None:
@@ -149,6 +151,8 @@ def _load_segments(storage: Storage, directory: Path, loaded: LoadedLog, wall_ms
         if LOG_SUFFIX in suffixes:
             size = storage.size(directory / segment_file_name(offset, LOG_SUFFIX))
             loaded.segments.append(Segment(storage, directory, offset, size=size, created_ms=wall_ms))
+            if TRANSACTION_INDEX_SUFFIX not in suffixes:
+                loaded.segments[-1].note_no_transactions()
         else:
             for suffix in suffixes.intersection(SEGMENT_SUFFIXES):
                 storage.remove(directory / segment_file_name(offset, suffix))
@@ -177,16 +181,17 @@ def _find_epochs(loaded: LoadedLog) -> None:
                     loaded.epochs.assign(header.partition_leader_epoch, header.base_offset)
 
 
-def _tail_is_whole(segment: Segment) -> bool:
+def _end_of_whole_tail(segment: Segment) -> int | None:
+    """The offset after a segment's last batch; None if an index is missing or the file does not end with a whole batch."""
     if not segment.load_indexes():
-        return False
-    end = segment.index.last_position
+        return None
+    end, end_offset = segment.index.last_position, segment.base_offset
     try:
         for position, header in segment.headers(end):
-            end = position + header.size_bytes
+            end, end_offset = position + header.size_bytes, header.last_offset + 1
     except ApiError:
-        return False
-    return end == segment.size
+        return None
+    return end_offset if end == segment.size else None
 
 
 def _first_corrupt(segments: list[Segment], config: LogConfig) -> int | None:

@@ -143,6 +143,10 @@ class Segment:
                 self._transactions = TransactionIndex()
         return self._transactions
 
+    def note_no_transactions(self) -> None:
+        """The directory has no transaction index of this segment, so none needs to be read."""
+        self._transactions = TransactionIndex()
+
     def transactions_are_sane(self) -> bool:
         """Whether the transaction index is valid or absent."""
         if self._transactions is None:
