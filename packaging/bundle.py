@@ -1,6 +1,6 @@
 """What every installer holds: CPython and the program with its dependencies. ``licences.py`` adds the licences.
 
-CPython comes from Maven Central, where the same build is kept for the three systems; it runs on glibc 2.35 and newer.
+CPython comes from conda-forge for Linux (``linux/cpython.py``), and from Maven Central for Windows and macOS.
 The dependencies are the wheels that PyPI has for the target, chosen by uv. So each bundle can be made on any system
 that has Maven, and nothing is compiled.
 """
@@ -58,6 +58,8 @@ STDLIB_LEFT_OUT: Final = (
 """Parts of the standard library that the program does not load."""
 LINKED_ELSEWHERE: Final = {"macos": ("_decimal*", "_lzma*")}
 """Modules that want libraries of the machine on which they were built; ``decimal`` has a slower twin in Python."""
+LINUX_LIBRARIES: Final = ("libssl.so.3", "libcrypto.so.3", "libffi.so.8", "libbz2.so.1.0", "liblzma.so.5", "libexpat.so.1", "libmpdec.so.4")
+"""What the modules of conda-forge's CPython are linked with. zlib is the system's, as it is for Qt."""
 NO_LZMA: Final = '''"""fastavro imports this module for compressed container files, and the program reads none."""\n'''
 PACKAGES_LEFT_OUT: Final = (
     "bin",
@@ -188,7 +190,10 @@ def make_bundle(target: Target) -> Path:
     """Put a target's Python and packages together; the folder ``python`` in which they are."""
     shutil.rmtree(target.folder, ignore_errors=True)
     python = target.folder / "python"
-    _unpack_python(target, python)
+    if target is LINUX:
+        _copy_optimised_python(python)
+    else:
+        _unpack_python(target, python)
     packages = python / target.stdlib / "site-packages"
     _install_packages(target, packages)
     _trim(packages, PACKAGES_LEFT_OUT)
@@ -203,9 +208,23 @@ def make_bundle(target: Target) -> Path:
 
 def _strip(python: Path) -> None:
     """Take the symbols of debuggers out; libraries that a wheel has patched for itself stay as they are."""
-    for path in sorted(python.rglob("*.so*")):
+    for path in (python / LINUX.python, *sorted(python.rglob("*.so*"))):
         if path.is_file() and not path.is_symlink() and not path.parent.name.endswith(".libs"):
             run("strip", "--strip-unneeded", path)
+
+
+def _copy_optimised_python(python: Path) -> None:
+    installed = python.with_name(f"{python.name}-installed")
+    fetch(sys.executable, ROOT / "packaging" / "linux" / "cpython.py", PYTHON_VERSION, installed)
+    # Copies: the installed files are links into conda's cache, which stripping must not change.
+    stdlib = shutil.copytree(installed / LINUX.stdlib, python / LINUX.stdlib)
+    (python / "bin").mkdir()
+    for name in (LINUX.python, *(f"lib/{library}" for library in LINUX_LIBRARIES)):
+        shutil.copy(installed / name, python / name)
+    # uuid needs its extension, and libuuid with it, only for uuid1().
+    _trim(stdlib / "lib-dynload", (*STDLIB_LEFT_OUT, "_uuid*"))
+    _trim(stdlib, STDLIB_LEFT_OUT)
+    shutil.rmtree(installed)
 
 
 def _unpack_python(target: Target, python: Path) -> None:

@@ -37,7 +37,7 @@ class Part:
 
 
 PARTS: Final = (
-    Part("cpython", r"/(lib)?python[\d.]*\.(dll|exe|dylib|so)"),
+    Part("cpython", r"/(lib)?python[\d.]*\.(dll|exe|dylib|so)", r"/lib-dynload/"),
     Part("qt", r"/(PySide6|shiboken6)/(.*/)?(lib)?(Qt|q|pyside|shiboken|xdg|bradient|compose|ibus|adwaita)[^/]*$", texts=QT),
     Part("icu", r"/libicu"),
     Part("openssl", r"/lib(ssl|crypto)", r"/(_ssl|_hashlib|_rust|librdkafka)\b", ("Apache-2.0.txt",)),
@@ -46,11 +46,11 @@ PARTS: Final = (
     Part("zstd", r"/zstd-\w+\.dll", r"/(librdkafka|cramjam)\b"),
     Part("curl", r"/libcurl", r"/librdkafka\b"),
     Part("visual-cpp-runtime", r"/(vcruntime|msvcp|concrt|vcomp|vccorlib)140"),
-    Part("bzip2", inside=r"/(_bz2|cramjam)\."),
-    Part("xz", inside=r"/(_lzma|cramjam)\."),
+    Part("bzip2", r"/libbz2\.", r"/(_bz2|cramjam)\."),
+    Part("xz", r"/liblzma\.", r"/(_lzma|cramjam)\."),
     Part("lz4", inside=r"/cramjam\."),
-    Part("expat", inside=r"/pyexpat\."),
-    Part("mpdecimal", inside=r"/_decimal\."),
+    Part("expat", r"/libexpat\.", r"/pyexpat\."),
+    Part("mpdecimal", r"/libmpdec\.", r"/_decimal\."),
     Part("cyrus-sasl", inside=r"/librdkafka\.dylib"),
     Part("libuv", inside=r"/(uv|win)loop/loop\."),
     Part("abseil", inside=r"/(_re2|_protoc_compiler)\.", texts=("Apache-2.0.txt",)),

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import licences
 import pytest
+from bundle import LINUX_LIBRARIES
 
 PACKAGES = "python/Lib/site-packages"
 
@@ -38,6 +39,13 @@ def test_libraries_and_wheels_get_their_texts(tmp_path: Path) -> None:
         "two/vendored/LICENSE": "vendored",
     }.items():
         assert words in (tmp_path / "licenses" / name).read_text(encoding="utf-8")
+
+
+def test_the_linux_python_and_its_libraries_get_their_texts(tmp_path: Path) -> None:
+    libraries = [f"python/lib/{name}" for name in LINUX_LIBRARIES]
+    licences.collect(make_bundle(tmp_path, "python/lib/python3.13/lib-dynload/math.cpython-313-x86_64-linux-gnu.so", *libraries))
+    parts = {path.name for path in (tmp_path / "licenses").iterdir()}
+    assert parts == {"cpython", "openssl", "libffi", "bzip2", "xz", "expat", "mpdecimal"}
 
 
 @pytest.mark.parametrize("library", ["novel.dll", "libnovel.so.2", "libnovel.dylib", "PySide6/Qt/lib/libavcodec.so.61"])

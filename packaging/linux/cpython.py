@@ -1,0 +1,33 @@
+"""Installs conda-forge's CPython for Linux into a folder: ``cpython.py VERSION FOLDER``.
+
+That build is optimised with profiles and at link time (PGO, LTO); the one in Maven Central is not.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+from pathlib import Path
+from typing import Final
+
+from rattler import BuildString, GenericVirtualPackage, PackageName, Subdir, Version, install, solve
+
+PLATFORM: Final = "linux-64"
+OLDEST_GLIBC: Final = "2.35"
+PREFIX: Final = "/usr/lib/kafkalab/python"
+"""Is written into the binaries. OpenSSL reads its settings below it, so it must be a place where only root can write."""
+
+
+async def install_python(version: str, folder: Path) -> None:
+    """The newest release of a version such as 3.13, with the libraries that it needs."""
+    glibc = GenericVirtualPackage(PackageName("__glibc"), Version(OLDEST_GLIBC), BuildString("0"))
+    # The builds without the global lock end in "t".
+    wanted = f"python {version}.* *_cp{version.replace('.', '')}"
+    packages = await solve(["conda-forge"], [wanted], platforms=[Subdir(PLATFORM), Subdir("noarch")], virtual_packages=[glibc])
+    await install(
+        packages, folder, platform=Subdir(PLATFORM), alternative_target_prefix=PREFIX, execute_link_scripts=False, show_progress=False
+    )
+
+
+if __name__ == "__main__":
+    asyncio.run(install_python(sys.argv[1], Path(sys.argv[2])))
