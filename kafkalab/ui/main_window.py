@@ -9,9 +9,9 @@ from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QPoint, QSettings, Qt, QTimer, Signal
 from PySide6.QtGui import QAction, QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent
-from PySide6.QtWidgets import QApplication, QMainWindow, QMenu, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QApplication, QMainWindow, QMenu, QWidget
 
-from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
+from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.fault_undo import FaultUndo
 from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.bridge.preloading import preload_next
@@ -46,6 +46,7 @@ from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import LinkLabel
+from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.row_table import RowTable
 
 WIDTH_MIN, HEIGHT_MIN = 820, 520
@@ -110,9 +111,7 @@ class MainWindow(QMainWindow):
         self._closing_overlay = ClosingOverlay(self, cluster)
         self._closing_overlay.quit_now.connect(self.quit_now)
 
-        self._slow = QTimer(self)
-        self._slow.setSingleShot(True)
-        self._slow.setInterval(SLOW_MS)
+        self._slow = QTimer(self, singleShot=True, interval=SLOW_MS)
         self._slow.timeout.connect(self._refresh_slowly)
         self._tick = QTimer(self)
         self._tick.setInterval(TICK_MS)
@@ -166,11 +165,7 @@ class MainWindow(QMainWindow):
         Navigation(self.context, self.docks, self.strip).add_page_actions()
         self.menus = MenuBar(self.registry, self.layouts.menu)
         head = QWidget()
-        column = QVBoxLayout(head)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addWidget(self.menus)
-        column.addWidget(self.top_bar)
+        vbox(self.menus, self.top_bar, on=head, margins=0, spacing=0)
         self.setMenuWidget(head)
         self.statusBar().setSizeGripEnabled(False)
         self.statusBar().addPermanentWidget(self.strip, 1)
@@ -267,10 +262,6 @@ class MainWindow(QMainWindow):
         self.docks[TIMELINE].raise_()
         if not self.timeline.reveal(link):
             self.selection.select(link)
-
-    def tell_failure(self, result: CommandResult) -> None:
-        """Show why a command failed, and what to do."""
-        self.context.tell_failure(result)
 
     def tell(self, text: str, *, error: bool = False, action: QAction | None = None) -> None:
         """Show a message at the foot of the stage."""

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QColor, QPaintEvent
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QProgressBar, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QProgressBar, QPushButton, QVBoxLayout, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
 
 CARD_WIDTH = 380
 
@@ -34,15 +35,8 @@ class ClosingOverlay(QWidget):
         self._now = QPushButton(tr("Quit now"))
         self._now.setToolTip(tr("Kills the nodes that are still running. No acknowledged record is lost, but the next start takes longer."))
         self._now.clicked.connect(self._give_up)
-        column = QVBoxLayout(self._card)
-        column.setContentsMargins(18, 16, 18, 16)
-        column.setSpacing(10)
-        column.addWidget(self._text)
-        column.addWidget(self._bar)
-        column.addWidget(self._detail)
-        row = QHBoxLayout()
-        row.addStretch(1)
-        row.addWidget(self._now)
+        column = vbox(self._text, self._bar, self._detail, on=self._card, margins=(18, 16, 18, 16), spacing=10)
+        row = hbox(STRETCH, self._now)
         column.addLayout(row)
         whole = QVBoxLayout(self)
         whole.addWidget(self._card, 0, Qt.AlignmentFlag.AlignCenter)

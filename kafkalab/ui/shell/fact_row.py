@@ -18,6 +18,7 @@ from kafkalab.ui.theme.eliding import fit_facts, fit_name
 from kafkalab.ui.theme.plain_text import caption, visible, visible_lines
 from kafkalab.ui.theme.tokens import ROW_HEIGHT
 from kafkalab.ui.widgets.basic import PRESS_KEYS, ElidedLabel, label, set_role
+from kafkalab.ui.widgets.boxes import set_background
 
 SPACING: Final = 10
 LABEL_SHARE: Final = 0.45
@@ -62,8 +63,7 @@ class FactRow(QWidget):
         policy = QSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Minimum)
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
-        self.setProperty("role", "fact")
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        set_background(self, "fact")
 
     def show_fact(self, fact: Fact) -> None:
         """Show a fact; do nothing if it is on show already."""

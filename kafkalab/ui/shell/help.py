@@ -45,16 +45,14 @@ class Help(QObject):
                 lambda: self._open(places.data_folder),
                 menu="Help",
                 why_not=lambda: "" if places.data_folder else tr("The cluster has no data folder."),
-            )
-        )
-        add(
+            ),
             Action(
                 "help.log",
                 tr("Open log file"),
                 lambda: self._open(places.log_file),
                 menu="Help",
                 why_not=lambda: "" if places.log_file else tr("The log goes to the terminal from which KafkaLab was started."),
-            )
+            ),
         )
         add(Action("help.about", tr("About KafkaLab"), self._show_about, menu="Help", order=90))
 

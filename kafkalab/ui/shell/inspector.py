@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QContextMenuEvent, QGuiApplication, QResizeEvent
-from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLabel, QMenu, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QBoxLayout, QHBoxLayout, QLabel, QMenu, QWidget
 
 from kafkalab.ui.itemmodels.inspected import Fact, Inspection
 from kafkalab.ui.itemmodels.inspection import inspect
@@ -22,6 +22,7 @@ from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.theme.eliding import fit_name
 from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, FlowLayout, hairline, label, set_role
+from kafkalab.ui.widgets.boxes import scroll_area, set_background, vbox
 
 NOTHING_SELECTED: Final = translatable("Select a broker, partition, topic, group or client to see its facts and actions.")
 
@@ -34,9 +35,7 @@ class _Facts(QWidget):
         self._selection = selection
         self._act = act
         self._rows: list[FactRow] = []
-        self._column = QVBoxLayout(self)
-        self._column.setContentsMargins(0, 0, 0, 0)
-        self._column.setSpacing(0)
+        self._column = vbox(on=self, margins=0, spacing=0)
 
     def show_facts(self, facts: list[Fact]) -> None:
         while len(self._rows) < len(facts):
@@ -61,10 +60,7 @@ class _Section(QWidget):
         super().__init__()
         self._title = label("", "strong")
         self._facts = _Facts(selection, act)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 14, 0, 0)
-        column.setSpacing(0)
-        column.addWidget(hairline())
+        column = vbox(hairline(), on=self, margins=(0, 14, 0, 0), spacing=0)
         column.addSpacing(10)
         column.addWidget(self._title)
         column.addSpacing(2)
@@ -85,10 +81,7 @@ class _Writes(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 10, 0, 0)
-        column.setSpacing(0)
-        column.addWidget(hairline())
+        column = vbox(hairline(), on=self, margins=(0, 10, 0, 0), spacing=0)
         column.addSpacing(10)
         column.addWidget(label(tr("Can a write succeed now?"), "strong"))
         column.addSpacing(4)
@@ -165,8 +158,7 @@ class InspectorPanel(QWidget):
         self._selection = selection
         self._registry = registry
         self._actions: list[tuple[str, str]] = []
-        self.setProperty("role", "panel")
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        set_background(self, "panel")
 
         self._head = _Head()
         self._facts = _Facts(selection, self.action_requested.emit)
@@ -178,35 +170,24 @@ class InspectorPanel(QWidget):
         self._body = QWidget()
         # Shrinks its content to the width of the dock: there is no horizontal scroll bar.
         self._body.setMinimumWidth(1)
-        column = QVBoxLayout(self._body)
-        column.setContentsMargins(DOCK_PADDING, 2, DOCK_PADDING, DOCK_PADDING)
-        column.setSpacing(0)
-        column.addWidget(self._head)
+        column = vbox(self._head, on=self._body, margins=(DOCK_PADDING, 2, DOCK_PADDING, DOCK_PADDING), spacing=0)
         self._head.setHidden(is_on_page)
         column.addSpacing(0 if is_on_page else 10)
         column.addWidget(self._facts)
         column.addWidget(self._writes)
         column.addSpacing(16)
         column.addLayout(self._buttons)
-        self._extras = QVBoxLayout()
-        self._extras.setContentsMargins(0, 0, 0, 0)
+        self._extras = vbox(margins=0)
         column.addLayout(self._extras)
         column.addWidget(self._more)
         column.addWidget(self._metrics)
         column.addStretch(1)
-        self._scroll = QScrollArea()
-        self._scroll.setAccessibleName(tr("Facts"))
-        self._scroll.setWidget(self._body)
-        self._scroll.setWidgetResizable(True)
-        self._scroll.setFrameShape(QFrame.Shape.NoFrame)
+        self._scroll = scroll_area(self._body, tr("Facts"))
         self._scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._scroll.setProperty("role", "panel")
         self._body.setProperty("role", "panel")
         self._empty = EmptyState(tr(NOTHING_SELECTED), role="panel")
-        whole = self._whole = QVBoxLayout(self)
-        whole.setContentsMargins(0, 0, 0, 0)
-        whole.addWidget(self._scroll)
-        whole.addWidget(self._empty)
+        self._whole = vbox(self._scroll, self._empty, on=self, margins=0)
         self.setMinimumWidth(220)
         self._shown: Inspection | None = None
         self._detail: QWidget | None = None

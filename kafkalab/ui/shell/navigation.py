@@ -48,9 +48,7 @@ class Navigation:
                 order=20,
                 shortcut=keys.Back,
                 why_not=lambda: "" if selection.can_go_back else tr("There is no earlier selection."),
-            )
-        )
-        add(
+            ),
             Action(
                 "go.forward",
                 tr("Forward"),
@@ -59,9 +57,7 @@ class Navigation:
                 order=20,
                 shortcut=keys.Forward,
                 why_not=lambda: "" if selection.can_go_forward else tr("There is no later selection."),
-            )
-        )
-        add(
+            ),
             Action(
                 "go.health",
                 tr("Cluster health"),
@@ -70,7 +66,7 @@ class Navigation:
                 order=11,
                 submenu=tr("Go to"),
                 shortcut="Ctrl+H",
-            )
+            ),
         )
         add(Action("go.next_tab", tr("Next tab of the page"), partial(self._step_tab, 1), shortcut="Ctrl+PgDown"))
         add(Action("go.previous_tab", tr("Previous tab of the page"), partial(self._step_tab, -1), shortcut="Ctrl+PgUp"))

@@ -9,7 +9,7 @@ from typing import Final
 
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QAction, QFontMetrics, QFontMetricsF
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QLayout, QPushButton, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QLayout, QPushButton, QSizePolicy, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.notice import Notice, NoticeAction
@@ -19,6 +19,7 @@ from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, announce, label, set_role
+from kafkalab.ui.widgets.boxes import hbox, vbox
 
 HEIGHT: Final = 50
 MARKS: Final = {Tone.WARN: "▲", Tone.ERROR: "✕"}
@@ -82,10 +83,7 @@ class PageHead(QWidget):
         self.more.clicked.connect(lambda: self.more_requested.emit(self.more.mapToGlobal(self.more.rect().bottomLeft())))
         self._actions: list[QAction] = []
         self._buttons = QHBoxLayout()
-        row = QHBoxLayout(self)
-        row.setContentsMargins(DOCK_PADDING, 10, DOCK_PADDING, 4)
-        row.setSpacing(8)
-        row.addWidget(self.title)
+        row = hbox(self.title, on=self, margins=(DOCK_PADDING, 10, DOCK_PADDING, 4), spacing=8)
         row.addSpacing(4)
         row.addWidget(self.facts, 1)
         row.addLayout(self._buttons)
@@ -123,22 +121,14 @@ class DiagnosisBox(QWidget):
         self._headline = label("", "strong", selectable=True, wrap=True)
         self._cause = label(selectable=True, wrap=True)
         self._buttons = QHBoxLayout()
-        lines = QVBoxLayout()
-        lines.setSpacing(3)
+        lines = vbox(spacing=3)
         for line in (self._headline, self._cause):
             # A long name without spaces must not widen the window.
             line.setMinimumWidth(1)
             line.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
             lines.addWidget(line)
-        row = QHBoxLayout(self._box)
-        row.setContentsMargins(DOCK_PADDING, 9, DOCK_PADDING, 9)
-        row.setSpacing(12)
-        row.addWidget(self._mark)
-        row.addLayout(lines, 1)
-        row.addLayout(self._buttons)
-        around = QVBoxLayout(self)
-        around.setContentsMargins(DOCK_PADDING, 6, DOCK_PADDING, 6)
-        around.addWidget(self._box)
+        hbox(self._mark, (lines, 1), self._buttons, on=self._box, margins=(DOCK_PADDING, 9, DOCK_PADDING, 9), spacing=12)
+        vbox(self._box, on=self, margins=(DOCK_PADDING, 6, DOCK_PADDING, 6))
         self.hide()
 
     def show_diagnosis(self, found: Diagnosis | None) -> None:

@@ -6,13 +6,14 @@ from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QRect, QSize, Qt
 from PySide6.QtGui import QKeyEvent, QPainter, QPalette
-from PySide6.QtWidgets import QFrame, QLineEdit, QListView, QStyle, QStyleOptionViewItem, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QLineEdit, QListView, QStyle, QStyleOptionViewItem, QWidget
 
 from kafkalab.ui.itemmodels.palette import KindRole, PaletteEntry, PaletteModel, ReasonRole, ShortcutRole
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.eliding import fit_name, fit_sentence
 from kafkalab.ui.theme.painter import TextDelegate
 from kafkalab.ui.widgets.basic import announce, label
+from kafkalab.ui.widgets.boxes import vbox
 
 WIDTH = 600
 HEIGHT = 420
@@ -81,12 +82,7 @@ class CommandPalette(QFrame):
         self._list.selectionModel().currentChanged.connect(lambda index: announce(self, str(index.data() or "")))
         self._nothing = label(tr("No matches"), "muted")
         self._nothing.hide()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(8, 8, 8, 8)
-        column.setSpacing(6)
-        column.addWidget(self._field)
-        column.addWidget(self._nothing)
-        column.addWidget(self._list)
+        vbox(self._field, self._nothing, self._list, on=self, margins=8, spacing=6)
 
     def ask(self, entries: Sequence[PaletteEntry], read: Callable[[str], PaletteEntry | None] = lambda query: None) -> None:
         """Open the palette with these entries; see :meth:`PaletteModel.set_entries`."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from PySide6.QtGui import QKeySequence
-from PySide6.QtWidgets import QCheckBox, QFormLayout, QHBoxLayout, QKeySequenceEdit, QPushButton, QTabWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QFormLayout, QKeySequenceEdit, QPushButton, QTabWidget, QWidget
 
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import LANGUAGES, SYSTEM, tr
@@ -15,6 +15,7 @@ from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.style import CHOICES
 from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, label, set_role
+from kafkalab.ui.widgets.boxes import hbox, vbox
 from kafkalab.ui.widgets.form import FormDialog
 
 
@@ -64,15 +65,10 @@ class ShortcutEditor(QWidget):
         self.default.clicked.connect(self._propose_default)
         self.note = label("", "muted", wrap=True)
         self.note.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 4)
-        row = QHBoxLayout()
-        row.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
+        row = hbox(margins=(DOCK_PADDING, 0, DOCK_PADDING, 0))
         for widget in (self.keys, self.assign, self.remove, self.default):
             row.addWidget(widget)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(self.list, 1)
-        column.addLayout(row)
-        column.addWidget(self.note)
+        vbox((self.list, 1), row, self.note, on=self, margins=0)
         self.refresh()
 
     def refresh(self) -> None:

@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtCore import QModelIndex, QPoint, QRect, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QPainter, QPolygon
-from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QLineEdit, QStyle, QStyleOptionViewItem, QTreeView, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QLineEdit, QStyle, QStyleOptionViewItem, QTreeView, QWidget
 
 from kafkalab.ui.itemmodels.roles import ColourRole, GlyphRole, Index, LinkRole, RemarkRole, ToneRole
 from kafkalab.ui.itemmodels.sidebar import TOPICS, Place, SidebarModel
@@ -21,6 +21,7 @@ from kafkalab.ui.theme.eliding import fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.painter import TextDelegate
 from kafkalab.ui.theme.tokens import DARK, RADIUS_FIELD, Theme, topic_colour
+from kafkalab.ui.widgets.boxes import hbox, vbox
 from kafkalab.ui.widgets.delegates import EDGE, GLYPH_WIDTH, SQUARE
 from kafkalab.ui.widgets.filter_field import FilterField, type_into
 
@@ -148,15 +149,12 @@ class Sidebar(QWidget):
         for section in range(len(places)):
             self._tree.setExpanded(self._model.section_index(section), True)
         self.setMinimumWidth(WIDTH_MIN)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
+        column = vbox(on=self, margins=0)
         self._filter = FilterField(self._tree, tr("Matches names of topics, partitions, groups and clients: orders, orders-12, billing"))
         self._filter.setProperty("role", "quiet")
         self._tree.typed.connect(lambda text: type_into(self._filter, text))
         self._filter.textChanged.connect(self._narrow)
-        place = QHBoxLayout()
-        place.setContentsMargins(6, 8, 6, 4)
-        place.addWidget(self._filter)
+        place = hbox(self._filter, margins=(6, 8, 6, 4))
         column.setSpacing(0)
         column.addLayout(place)
         column.addWidget(self._tree)

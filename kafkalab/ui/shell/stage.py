@@ -12,7 +12,7 @@ from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt, QTimer, Signal
 from PySide6.QtGui import QPaintEvent, QShowEvent
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QScrollArea, QTabBar, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QTabBar, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link, LinkKind
@@ -20,6 +20,7 @@ from kafkalab.ui.shell.page_head import Diagnosis, DiagnosisBox, Heading, PageHe
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.basic import Banner, EmptyState, hairline
+from kafkalab.ui.widgets.boxes import hbox, scroll_area, set_background, vbox
 
 # The keys of the pages. Settings files contain them, so they are never translated or renamed.
 CLUSTER: Final = "Cluster"
@@ -88,8 +89,7 @@ class Tab(QWidget):
         """Whether the content is only built after the next frame."""
         self._build = build
         self._refusal: EmptyState | None = None
-        self._column = QVBoxLayout(self)
-        self._column.setContentsMargins(0, 0, 0, 0)
+        self._column = vbox(on=self, margins=0)
 
     def content(self) -> QWidget:
         """The content, which is built now if need be."""
@@ -146,30 +146,19 @@ class Stage(QWidget):
         self.bar.setAccessibleName(tr("Tabs"))
         self.bar.currentChanged.connect(lambda index: self.show_page(self.current, self.bar.tabData(index)))
         self.bar.tabBarClicked.connect(self._clicked)
-        self._tab_row = QHBoxLayout()
-        self._tab_row.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
-        self._tab_row.addWidget(self.bar, 1)
+        self._tab_row = hbox((self.bar, 1), margins=(DOCK_PADDING, 0, DOCK_PADDING, 0))
         self.body = QWidget()
-        self._contents = QVBoxLayout(self.body)
-        self._contents.setContentsMargins(0, 0, 0, 0)
+        self._contents = vbox(on=self.body, margins=0)
         # In a small window, or at a large scale, a tab scrolls rather than pushes the docks off the screen.
-        scroll = QScrollArea()
-        scroll.setWidget(self.body)
-        scroll.setWidgetResizable(True)
-        scroll.setFrameShape(QFrame.Shape.NoFrame)
-        scroll.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        scroll = scroll_area(self.body)
         scroll.setMinimumSize(WIDTH_MIN, HEIGHT_MIN)
         for widget in (self, self.body):
-            widget.setProperty("role", "stage")
-            widget.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
+            set_background(widget, "stage")
+        column = vbox(on=self, margins=0, spacing=0)
         self._above = QWidget()
         """The place of the diagnosis."""
         self._above.setFixedHeight(0)
-        self._above_column = QVBoxLayout(self._above)
-        self._above_column.setContentsMargins(0, 0, 0, 0)
+        self._above_column = vbox(on=self._above, margins=0)
         self._above_column.addWidget(self.diagnosis, 0, Qt.AlignmentFlag.AlignTop)
         self._column = column
         column.addWidget(self.head)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable, Sequence
 from typing import Final, Generic
 
 from PySide6.QtCore import QModelIndex, QStringListModel, Qt, QTimer, Signal
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.row_filter import column_name
 from kafkalab.ui.itemmodels.tables import Column, Row, SortedTable, TableModel
@@ -16,6 +16,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.table_selection import TableSelection
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, completer, set_role
+from kafkalab.ui.widgets.boxes import set_background, vbox
 from kafkalab.ui.widgets.row_table import RowTable
 
 RECENT_FILTERS_MAX: Final = 10
@@ -82,16 +83,11 @@ class TablePanel(QWidget, Generic[Row]):
         self.head.addWidget(self.count, 1)
         self._summary = ""
         self._empty = empty
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addLayout(self.head)
-        column.addWidget(self.table, 1)
+        column = vbox(self.head, (self.table, 1), on=self, margins=0, spacing=0)
         if empty is not None:
             column.addWidget(empty, 1)
             self.table.hide()
-        self.setProperty("role", "stage")
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        set_background(self, "stage")
 
     def set_rows(self, rows: Sequence[Row], summary: str = "") -> None:
         """Replace the rows. ``summary`` stands beside the filter, such as "8 topics · 5.95 GB"."""

@@ -10,7 +10,7 @@ from typing import Final
 
 from PySide6.QtCore import QRectF, Qt, Signal
 from PySide6.QtGui import QAction, QColor, QFont, QMouseEvent, QPaintEvent
-from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.language import tr, translatable, trn
@@ -22,6 +22,7 @@ from kafkalab.ui.theme.formats import format_clock_second
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import FONT_CAPITALS_PX
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, LinkLabel, set_role
+from kafkalab.ui.widgets.boxes import hbox, vbox
 
 HEIGHT: Final = 54
 MINUTE_MS: Final = 60_000
@@ -97,15 +98,10 @@ class TimeStrip(QWidget):
         self.opener = LinkLabel(tr("Timeline") + " ▴")
         self.opener.clicked.connect(timeline.trigger)
         timeline.toggled.connect(lambda is_open: self.opener.setText(tr("Timeline") + (" ▾" if is_open else " ▴")))
-        row = QHBoxLayout()
-        row.setSpacing(8)
+        row = hbox(spacing=8)
         for widget, stretch in ((self._time, 0), (self._glyph, 0), (self.newest, 2), (self.status, 1), (self.cancel, 0), (self.opener, 0)):
             row.addWidget(widget, stretch)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, 2)
-        column.setSpacing(0)
-        column.addWidget(self._marks, 1)
-        column.addLayout(row)
+        vbox((self._marks, 1), row, on=self, margins=(DOCK_PADDING, 4, DOCK_PADDING, 2), spacing=0)
         context.gateway.busy_changed.connect(self.refresh)
         self.refresh()
 

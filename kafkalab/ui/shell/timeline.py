@@ -12,7 +12,6 @@ from PySide6.QtWidgets import (
     QPushButton,
     QStackedLayout,
     QTableView,
-    QVBoxLayout,
     QWidget,
 )
 
@@ -28,6 +27,7 @@ from kafkalab.ui.theme.formats import format_clock, format_count
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
+from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.filter_field import FilterField
 from kafkalab.ui.widgets.row_table import RowTable
 
@@ -75,9 +75,7 @@ class TimelinePanel(QWidget):
         self._stack = QStackedLayout(holder)
         for page in (self._table, self._empty, self._nothing):
             self._stack.addWidget(page)
-        self._column = QVBoxLayout(self)
-        self._column.setContentsMargins(0, 0, 0, 0)
-        self._column.addWidget(holder)
+        self._column = vbox(holder, on=self, margins=0)
 
         self._table.selectionModel().currentRowChanged.connect(self._current_changed)
         self._table.clicked.connect(self._clicked)

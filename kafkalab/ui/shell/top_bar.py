@@ -6,7 +6,7 @@ from typing import Final
 
 from PySide6.QtCore import QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QAction, QColor, QKeySequence, QPainter, QPaintEvent, QPen, QResizeEvent
-from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QAbstractButton, QPushButton, QSizePolicy, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
@@ -18,6 +18,7 @@ from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible, visible_lines
 from kafkalab.ui.theme.tokens import DARK, FIELD_HEIGHT, Theme
 from kafkalab.ui.widgets.basic import LinkLabel, announce, label
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, set_background
 from kafkalab.ui.widgets.copy_box import CopyBox
 
 HEIGHT: Final = 46
@@ -113,8 +114,7 @@ class TopBar(QWidget):
     def __init__(self, cluster: ClusterModel, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._cluster = cluster
-        self.setProperty("role", "topbar")
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        set_background(self, "topbar")
         self.setFixedHeight(HEIGHT)
         self.pill = HealthPill()
         self.pill.clicked.connect(lambda *_: self.link_clicked.emit(self._cluster.health.link))
@@ -129,22 +129,13 @@ class TopBar(QWidget):
         self._keys = QPushButton()
         self._keys.setProperty("role", "search")
         self._hint, self._shortcut = label(tr("Search or run a command"), "muted"), label("", "muted")
-        inside = QHBoxLayout(self._keys)
-        inside.setContentsMargins(10, 0, 10, 0)
-        inside.addWidget(self._hint, 1)
-        inside.addWidget(self._shortcut)
+        hbox((self._hint, 1), self._shortcut, on=self._keys, margins=(10, 0, 10, 0))
         self._keys.setToolTip(tr("Type part of a name to run a command, or to open a broker, topic, group or client"))
         self._keys.setAccessibleName(tr("Command palette"))
         self._keys.clicked.connect(lambda *_: self.palette_requested.emit())
-        row = self._row = QHBoxLayout(self)
-        row.setContentsMargins(12, 0, 14, 2)
-        row.setSpacing(12)
-        row.addWidget(self.pill)
-        row.addWidget(self.bootstrap)
-        row.addWidget(self._connect)
-        row.addWidget(self._open)
-        row.addStretch(1)
-        row.addWidget(self._keys)
+        self._row = hbox(
+            self.pill, self.bootstrap, self._connect, self._open, STRETCH, self._keys, on=self, margins=(12, 0, 14, 2), spacing=12
+        )
         self.refresh()
 
     def resizeEvent(self, event: QResizeEvent) -> None:

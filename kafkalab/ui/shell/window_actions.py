@@ -34,9 +34,7 @@ def add_window_actions(context: WindowContext) -> None:
             order=61,
             shortcut=keys.FullScreen,
             checkable=True,
-        )
-    )
-    add(
+        ),
         Action(
             "bootstrap.copy",
             tr("Copy bootstrap address"),
@@ -46,7 +44,7 @@ def add_window_actions(context: WindowContext) -> None:
             on=[LinkKind.CLUSTER],
             shortcut="Ctrl+Shift+C",
             why_not=lambda: "" if context.bootstrap else tr("The bootstrap address is not known yet."),
-        )
+        ),
     )
     _add_undo_actions(context)
     _add_appearance_actions(context)
@@ -68,9 +66,7 @@ def _add_undo_actions(context: WindowContext) -> None:
             shortcut=keys.Undo,
             label=lambda: tr("Undo: {change}").format(change=stack.undo_text) if stack.undo_text else tr("Undo"),
             why_not=lambda: why_not(stack.undo_text, tr("There is nothing to undo.")),
-        )
-    )
-    context.registry.add(
+        ),
         Action(
             "edit.redo",
             tr("Redo"),
@@ -80,7 +76,7 @@ def _add_undo_actions(context: WindowContext) -> None:
             shortcut=keys.Redo,
             label=lambda: tr("Redo: {change}").format(change=stack.redo_text) if stack.redo_text else tr("Redo"),
             why_not=lambda: why_not(stack.redo_text, tr("There is nothing to redo.")),
-        )
+        ),
     )
     stack.changed.connect(context.registry.refresh)
 

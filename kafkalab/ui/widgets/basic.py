@@ -24,7 +24,6 @@ from PySide6.QtWidgets import (
     QComboBox,
     QCompleter,
     QFrame,
-    QHBoxLayout,
     QLabel,
     QLayout,
     QLayoutItem,
@@ -33,7 +32,6 @@ from PySide6.QtWidgets import (
     QPushButton,
     QSizePolicy,
     QStyleOptionComboBox,
-    QVBoxLayout,
     QWidget,
 )
 
@@ -42,6 +40,7 @@ from kafkalab.ui.theme.eliding import Fit, fit_sentence
 from kafkalab.ui.theme.painter import Painter, TextDelegate
 from kafkalab.ui.theme.plain_text import caption, original_part, visible, visible_lines
 from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, set_background, vbox
 
 DOCK_PADDING = 14
 DOCK_TITLE_HEIGHT = 30
@@ -354,20 +353,13 @@ class EmptyState(QWidget):
         self._sentence = label(sentence, "muted", wrap=True)
         self._sentence.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self._sentence.setMaximumWidth(420)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(DOCK_PADDING, DOCK_PADDING, DOCK_PADDING, DOCK_PADDING)
-        column.setSpacing(12)
-        column.addStretch(1)
-        row = QHBoxLayout()
-        row.addStretch(1)
-        row.addWidget(self._sentence, 8)
-        row.addStretch(1)
+        column = vbox(STRETCH, on=self, margins=DOCK_PADDING, spacing=12)
+        row = hbox(STRETCH, (self._sentence, 8), STRETCH)
         column.addLayout(row)
         if action is not None:
             column.addWidget(ActionButton(action), 0, Qt.AlignmentFlag.AlignHCenter)
         column.addStretch(2)
-        self.setProperty("role", role)
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        set_background(self, role)
         self.setAccessibleName(sentence)
 
     def set_sentence(self, sentence: str) -> None:
@@ -381,13 +373,8 @@ class DockTitle(QWidget):
 
     def __init__(self, title: str, *extras: QWidget) -> None:
         super().__init__()
-        self.setProperty("role", "dockbar")
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(DOCK_PADDING, 4, 10, 2)
-        row.setSpacing(6)
-        row.addWidget(label(title.upper(), "dock"))
-        row.addStretch(1)
+        set_background(self, "dockbar")
+        row = hbox(label(title.upper(), "dock"), STRETCH, on=self, margins=(DOCK_PADDING, 4, 10, 2), spacing=6)
         for extra in extras:
             row.addWidget(extra)
         self.setFixedHeight(DOCK_TITLE_HEIGHT)
@@ -414,12 +401,7 @@ class Banner(QFrame):
         self._copy.clicked.connect(self._copy_details)
         self._close = QPushButton(tr("Dismiss"))
         self._close.clicked.connect(self.dismiss)
-        self._row = QHBoxLayout(self)
-        self._row.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
-        self._row.setSpacing(8)
-        self._row.addWidget(self._text, 1)
-        self._row.addWidget(self._copy)
-        self._row.addWidget(self._close)
+        self._row = hbox((self._text, 1), self._copy, self._close, on=self, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=8)
         self._button: ActionButton | None = None
         self.hide()
 

@@ -31,9 +31,7 @@ class CopyBox(QAbstractButton):
         self._theme: Theme = DARK
         self._words = ""
         self._copied = False
-        self._timer = QTimer(self)
-        self._timer.setSingleShot(True)
-        self._timer.setInterval(COPIED_SHOWN_MS)
+        self._timer = QTimer(self, singleShot=True, interval=COPIED_SHOWN_MS)
         self._timer.timeout.connect(self._forget_copied)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)

@@ -5,9 +5,10 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-from PySide6.QtWidgets import QFileDialog, QHBoxLayout, QLineEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QFileDialog, QLineEdit, QPushButton, QWidget
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.widgets.boxes import hbox
 
 
 class FileField(QWidget):
@@ -19,10 +20,7 @@ class FileField(QWidget):
         self.edit.setAccessibleName(name)
         browse = QPushButton(tr("Browse…"), autoDefault=False)
         browse.clicked.connect(self._browse)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.addWidget(self.edit, 1)
-        row.addWidget(browse)
+        hbox((self.edit, 1), browse, on=self, margins=0)
         self.setFocusProxy(self.edit)
 
     def path(self) -> Path | None:

@@ -15,13 +15,11 @@ from PySide6.QtWidgets import (
     QDialogButtonBox,
     QDoubleSpinBox,
     QFormLayout,
-    QHBoxLayout,
     QLineEdit,
     QPlainTextEdit,
     QProgressBar,
     QPushButton,
     QSpinBox,
-    QVBoxLayout,
     QWidget,
 )
 
@@ -31,6 +29,7 @@ from kafkalab.ui.bridge.jobs import Job, JobCancelled, Jobs
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.basic import label, set_role
+from kafkalab.ui.widgets.boxes import hbox, vbox
 
 _log = logging.getLogger(__name__)
 
@@ -104,14 +103,9 @@ class FormDialog(QDialog):
         self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         self.form.setLabelAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         self.content = QWidget()
-        self.body = QVBoxLayout(self.content)
-        self.body.setContentsMargins(0, 0, 0, 0)
-        self.body.addLayout(self.form)
+        self.body = vbox(self.form, on=self.content, margins=0)
         self.note, self.status = label(note, "muted", wrap=True), label("", "muted", wrap=True)
-        self.column = QVBoxLayout(self)
-        self.column.setContentsMargins(16, 16, 16, 16)
-        self.column.setSpacing(8)
-        self.column.addWidget(self.content, 1)
+        self.column = vbox((self.content, 1), on=self, margins=16, spacing=8)
         for line in (self.note, self.status):
             line.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
             self.column.addWidget(line)
@@ -130,9 +124,7 @@ class FormDialog(QDialog):
         self.close_button.setAutoDefault(False)
         buttons.accepted.connect(self.submit)
         buttons.rejected.connect(self.reject)
-        self._foot = QHBoxLayout()
-        self._foot.addWidget(self.bar, 1)
-        self._foot.addWidget(buttons)
+        self._foot = hbox((self.bar, 1), buttons)
         self.column.addLayout(self._foot)
         self.stop_button = self.add_button(tr("Stop"), self.stop)
         self.bar.hide()

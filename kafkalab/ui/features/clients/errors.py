@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtWidgets import QCheckBox, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from kafkalab.ui.features.clients.roster import Roster, RosterPage
 from kafkalab.ui.itemmodels.tables import Column
@@ -16,6 +16,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label
+from kafkalab.ui.widgets.boxes import vbox
 
 COLUMNS: Final[tuple[Column[ErrorRow], ...]] = (
     Column(translatable("Time"), lambda row: format_clock_second(row.given.last_ms), mono=True),
@@ -50,9 +51,7 @@ class ErrorsPage(RosterPage):
         self.origin = ElidedLabel("", "muted")
         self._explanation = QWidget()
         self._explanation.setProperty("role", "status")
-        lines = QVBoxLayout(self._explanation)
-        lines.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
-        lines.setSpacing(3)
+        lines = vbox(on=self._explanation, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=3)
         for line in (self.reason, self.advice, self.origin):
             # A long name without spaces must not widen the window.
             line.setMinimumWidth(1)

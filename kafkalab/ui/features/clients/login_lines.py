@@ -7,13 +7,14 @@ from typing import Final
 
 from PySide6.QtCore import QUrl
 from PySide6.QtGui import QDesktopServices, QGuiApplication
-from PySide6.QtWidgets import QHBoxLayout, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QPushButton, QWidget
 
 from kafkalab.engine.client.login import ADMIN, CODE_LINES, USERS, Login, language_title, languages_for
 from kafkalab.ui.features.clients.code_view import CodeView
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import Chooser, label
+from kafkalab.ui.widgets.boxes import vbox
 
 WIDTH: Final = 600
 
@@ -44,12 +45,7 @@ class LoginLines(QWidget):
         foot.addWidget(self.copy_button)
         foot.addWidget(folder)
         foot.addStretch(1)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addLayout(head)
-        column.addWidget(self.code, 1)
-        column.addWidget(self.note)
-        column.addLayout(foot)
+        vbox(head, (self.code, 1), self.note, foot, on=self, margins=0)
         self._show_lines()
 
     def _show_lines(self) -> None:

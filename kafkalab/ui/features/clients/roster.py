@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QObject, Qt, Signal
-from PySide6.QtWidgets import QVBoxLayout
+from PySide6.QtCore import QObject, Signal
 
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.client_entries import ClientEntry, EntryKey, client_entries
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.widgets.boxes import set_background, vbox
 
 
 class Roster(QObject):
@@ -76,11 +76,8 @@ class RosterPage(StageView):
         super().__init__()
         self._context = context
         self._roster = roster
-        self._column = QVBoxLayout(self)
-        self._column.setContentsMargins(0, 0, 0, 0)
-        self._column.setSpacing(0)
-        self.setProperty("role", "stage")
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        self._column = vbox(on=self, margins=0, spacing=0)
+        set_background(self, "stage")
         roster.choice_changed.connect(self._choice_changed)
 
     def _choice_changed(self) -> None:

@@ -17,6 +17,7 @@ from kafkalab.ui.model.connecting import OWN_SECURITY_TIP
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.widgets.basic import Chooser, label, segment_button
+from kafkalab.ui.widgets.boxes import hbox
 from kafkalab.ui.widgets.form import FormDialog
 
 LANGUAGE_KEY: Final = "clients/language"
@@ -58,8 +59,7 @@ class SnippetDialog(FormDialog):
         self._show_code()
 
     def _language_row(self) -> QHBoxLayout:
-        row = QHBoxLayout()
-        row.setSpacing(4)
+        row = hbox(spacing=4)
         self.languages = {name: segment_button(name) for name in LANGUAGES}
         group = QButtonGroup(self)
         for button in self.languages.values():
@@ -87,8 +87,7 @@ class SnippetDialog(FormDialog):
         self.topic = QLineEdit(self._sample.topic)
         self.group = QLineEdit(self._sample.group_id)
         self._group_label = label(tr("Group"), "muted")
-        row = QHBoxLayout()
-        row.addWidget(self.kind)
+        row = hbox(self.kind)
         for name, field in ((label(tr("Topic"), "muted"), self.topic), (self._group_label, self.group)):
             field.setAccessibleName(name.text())
             field.setPlaceholderText(field.text())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtWidgets import QHBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.ui.features.clients.roster import Roster, RosterPage
@@ -18,6 +18,7 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_ms, format_offset, join_names
 from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
+from kafkalab.ui.widgets.boxes import hbox
 from kafkalab.ui.widgets.row_table import RowTable
 
 NAMES_SHOWN_MAX: Final = 24
@@ -75,8 +76,7 @@ class SummaryPage(RosterPage):
         self.facts = TableModel(_FACT_COLUMNS, lambda row: row[0], lambda _: None, self)
         self.versions = TableModel(_VERSION_COLUMNS, lambda row: row[:2], lambda _: None, self)
         self._tables = QWidget()
-        row = QHBoxLayout(self._tables)
-        row.setContentsMargins(0, 0, 0, 0)
+        row = hbox(on=self._tables, margins=0)
         for table, stretch in (
             (RowTable(self.facts, tr("Summary"), widths=(150, 100), edge=DOCK_PADDING), 5),
             (RowTable(self.versions, tr("APIs used"), widths=(205, 70, 70), edge=DOCK_PADDING), 4),

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
-from PySide6.QtWidgets import QFileDialog, QHBoxLayout, QPushButton, QSizePolicy, QVBoxLayout
+from PySide6.QtWidgets import QFileDialog, QHBoxLayout, QPushButton, QSizePolicy
 
 from kafkalab.ui.bridge.saved_clusters import PRESETS, Listed, SavedCluster, Switch, Switcher, tell_window
 from kafkalab.ui.features.clusters.columns import COLUMNS, WIDTHS
@@ -20,6 +20,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import Banner, label
+from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.form import FormDialog
 
 SIZE: Final = QSize(1020, 540)
@@ -37,8 +38,7 @@ class _Card(QPushButton):
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Minimum)
         self.clicked.connect(lambda *_: choose())
-        self._column = QVBoxLayout(self)
-        self._column.setContentsMargins(12, 10, 12, 10)
+        self._column = vbox(on=self, margins=(12, 10, 12, 10))
         for text in (label(title, "strong"), label(sentence, "muted", wrap=True)):
             text.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
             self._column.addWidget(text)

@@ -9,7 +9,7 @@ from typing import Any, Final
 import pyqtgraph as pg
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QColor
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr
@@ -18,6 +18,7 @@ from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.formats import format_clock_second
 from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.tokens import DARK, Theme, broker_colour
+from kafkalab.ui.widgets.boxes import vbox
 
 SPAN_S: Final = 120.0
 CURVES_MAX: Final = 12
@@ -57,9 +58,7 @@ class LagPlot(QWidget):
         self._plot.showGrid(x=False, y=True, alpha=0.15)
         self._legend = self._plot.addLegend(offset=(8, 4), colCount=4)
         self._plot.setAccessibleName(tr("Lag over the last two minutes"))
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(self._plot)
+        vbox(self._plot, on=self, margins=0)
         self.setMinimumHeight(170)
         self.set_theme(DARK)
 

@@ -8,7 +8,7 @@ from typing import Final
 
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent
-from PySide6.QtWidgets import QFrame, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QWidget
 
 from kafkalab.ui.features.groups.chosen import ChosenGroup
 from kafkalab.ui.language import tr
@@ -20,6 +20,7 @@ from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import DOCK_PADDING, RADIUS_FIELD, ink_on, topic_colour
+from kafkalab.ui.widgets.boxes import scroll_area, vbox
 from kafkalab.ui.widgets.painting import colour, draw_name, draw_text, line_rect, pen, rounded, text_width
 
 LANE_HEIGHT: Final = 62
@@ -99,20 +100,12 @@ class PositionPicture(StageView):
         self._cluster = context.cluster
         self._chosen = chosen
         self.picture = _Lanes(context)
-        scroll = QScrollArea()
-        scroll.setWidget(self.picture)
-        scroll.setWidgetResizable(True)
-        scroll.setFrameShape(QFrame.Shape.NoFrame)
-        scroll.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        scroll = scroll_area(self.picture)
         scroll.setMinimumHeight(LANE_HEIGHT)
         card = QFrame()
         card.setProperty("role", "card")
-        inside = QVBoxLayout(card)
-        inside.setContentsMargins(3, 4, 3, 4)
-        inside.addWidget(scroll)
-        around = QVBoxLayout(self)
-        around.setContentsMargins(DOCK_PADDING, 10, DOCK_PADDING, 4)
-        around.addWidget(card)
+        vbox(scroll, on=card, margins=(3, 4, 3, 4))
+        vbox(card, on=self, margins=(DOCK_PADDING, 10, DOCK_PADDING, 4))
         context.selection.changed.connect(lambda _: self._refresh_when_seen())
 
     def refresh(self) -> None:

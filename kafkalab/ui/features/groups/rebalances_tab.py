@@ -5,7 +5,7 @@ from __future__ import annotations
 from math import isfinite
 
 from PySide6.QtCore import QAbstractItemModel
-from PySide6.QtWidgets import QFrame, QPushButton, QScrollArea
+from PySide6.QtWidgets import QPushButton
 
 from kafkalab.ui.features.groups.chosen import ChosenGroup
 from kafkalab.ui.features.groups.lanes import Span, cause_of, spans_of
@@ -20,6 +20,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import format_ago, format_clock
 from kafkalab.ui.widgets.basic import ElidedLabel
+from kafkalab.ui.widgets.boxes import scroll_area
 
 
 class RebalancesTab(StageView):
@@ -38,11 +39,7 @@ class RebalancesTab(StageView):
         self.earlier.clicked.connect(lambda: self._go(-1))
         self.later.clicked.connect(lambda: self._go(1))
         self.plot = LanesPlot(context)
-        scroll = QScrollArea()
-        scroll.setAccessibleName(tr("Rebalances"))
-        scroll.setFrameShape(QFrame.Shape.NoFrame)
-        scroll.setWidgetResizable(True)
-        scroll.setWidget(self.plot)
+        scroll = scroll_area(self.plot, tr("Rebalances"))
         column = stage_column(self)
         column.addLayout(padded_row(self.title, self.earlier, self.later, grows=self.title))
         column.addLayout(padded_row(self.cause))

@@ -95,9 +95,7 @@ class ClusterView(PaintedView):
         self._timer = QTimer(self)
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
         self._timer.timeout.connect(self._move)
-        self._slow = QTimer(self)
-        self._slow.setSingleShot(True)
-        self._slow.setInterval(SLOW_REFRESH_MS)
+        self._slow = QTimer(self, singleShot=True, interval=SLOW_REFRESH_MS)
         self._slow.timeout.connect(self._refresh_slowly)
 
     def facts(self) -> tuple[list[str], list[list[str]]]:

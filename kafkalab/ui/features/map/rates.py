@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from kafkalab.ui.features.map.sparkline import Sparkline
 from kafkalab.ui.language import tr
@@ -15,6 +15,7 @@ from kafkalab.ui.theme.formats import format_byte_rate
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.basic import ElidedLabel, label
+from kafkalab.ui.widgets.boxes import hbox
 
 RATE_WIDTH: Final = 78
 
@@ -30,11 +31,7 @@ class _Rate(QWidget):
         self._value.setFixedWidth(RATE_WIDTH)
         self._value.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Preferred)
         self.curve = Sparkline()
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(4)
-        row.addWidget(label(name, "muted"))
-        row.addWidget(self._value)
+        row = hbox(label(name, "muted"), self._value, on=self, margins=0, spacing=4)
         row.addSpacing(4)
         row.addWidget(self.curve)
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Preferred)
@@ -60,11 +57,7 @@ class Rates(StageView):
         self._out = _Rate(tr("out", "traffic"), tr("Record bytes to consumers"))
         # The tabs come first in a narrow window.
         self.setMinimumWidth(1)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 2)
-        row.setSpacing(16)
-        row.addWidget(self._in)
-        row.addWidget(self._out)
+        hbox(self._in, self._out, on=self, margins=(0, 0, 0, 2), spacing=16)
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""

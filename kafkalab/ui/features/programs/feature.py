@@ -53,9 +53,7 @@ class _Actions:
                 order=20,
                 on=[CLIENTS, *TOPIC_KINDS],
                 why_not=why_not,
-            )
-        )
-        add(
+            ),
             Action(
                 "programs.add_consumer",
                 tr("Add consumer…"),
@@ -65,7 +63,7 @@ class _Actions:
                 order=20,
                 on=[CLIENTS, *TOPIC_KINDS],
                 why_not=why_not,
-            )
+            ),
         )
         for key, preset in PRESETS.items():
             text = tr("Example: {title}").format(title=tr(preset.title))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QMenu, QPushButton, QScrollArea, QSplitter, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QMenu, QPushButton, QScrollArea, QSplitter, QWidget
 
 from kafkalab.ui.bridge.programs import PRESETS, Programs, ProgramStatus
 from kafkalab.ui.features.programs.gauges import Gauges
@@ -20,6 +20,7 @@ from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_count, join_names
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label, set_role
+from kafkalab.ui.widgets.boxes import hbox, scroll_area, vbox
 
 WIDTHS: Final = (130, 104, 240, 84, 62, 72, 120)
 
@@ -65,9 +66,7 @@ class ProgramsView(StageView):
         splitter.addWidget(self.panel)
         splitter.addWidget(self._inside)
         splitter.setSizes([4_300, 5_700])
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(splitter)
+        vbox(splitter, on=self, margins=0)
         programs.changed.connect(self._refresh_when_seen)
 
     def _make_table(self) -> TablePanel[ProgramStatus]:
@@ -108,28 +107,15 @@ class ProgramsView(StageView):
         return panel
 
     def _make_inside(self) -> QScrollArea:
-        head = QHBoxLayout()
-        head.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
-        head.addWidget(self._title, 1)
+        head = hbox((self._title, 1), margins=(DOCK_PADDING, 0, DOCK_PADDING, 0))
         for name, text in self._buttons.items():
             head.addWidget(ActionButton(self._context.registry[name], text=text))
         self.note.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
         self.note.setMinimumWidth(1)
         content = QWidget()
         content.setProperty("role", "stage")
-        column = QVBoxLayout(content)
-        column.setContentsMargins(0, 8, 0, 2)
-        column.setSpacing(5)
-        column.addLayout(head)
-        column.addWidget(self.note)
-        column.addWidget(self.gauges)
-        column.addWidget(self.lanes, 1)
-        area = QScrollArea()
-        area.setAccessibleName(tr("The selected program"))
-        area.setFrameShape(QFrame.Shape.NoFrame)
-        area.setWidgetResizable(True)
-        area.setWidget(content)
-        return area
+        vbox(head, self.note, self.gauges, (self.lanes, 1), on=content, margins=(0, 8, 0, 2), spacing=5)
+        return scroll_area(content, tr("The selected program"))
 
     def refresh(self) -> None:
         super().refresh()

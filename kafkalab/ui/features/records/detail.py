@@ -6,7 +6,7 @@ from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QTextOption
-from PySide6.QtWidgets import QButtonGroup, QGridLayout, QHBoxLayout, QPlainTextEdit, QPushButton, QStackedWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QButtonGroup, QGridLayout, QHBoxLayout, QPlainTextEdit, QPushButton, QStackedWidget, QWidget
 
 from kafkalab.engine.record.batch import SEQUENCE_MAX
 from kafkalab.engine.record.compression import Codec
@@ -22,6 +22,7 @@ from kafkalab.ui.theme.fonts import MONO_FAMILY
 from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_offset
 from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
 from kafkalab.ui.widgets.basic import ElidedLabel, FlowLayout, label, set_role
+from kafkalab.ui.widgets.boxes import vbox
 
 VALUE, KEY, HEADERS, BATCH = range(4)
 TREE, PRETTY, TEXT, HEX = range(4)
@@ -68,17 +69,19 @@ class RecordDetail(QWidget):
         for button in buttons:
             actions.addWidget(button)
 
-        column = QVBoxLayout(self)
-        column.setContentsMargins(DOCK_PADDING, 2, DOCK_PADDING, 10)
-        column.setSpacing(7)
-        column.addWidget(self.title)
-        column.addLayout(facts)
-        column.addWidget(self.standing)
-        column.addLayout(parts)
-        column.addLayout(forms)
-        column.addWidget(self.note)
-        column.addWidget(self._stack, 1)
-        column.addLayout(actions)
+        vbox(
+            self.title,
+            facts,
+            self.standing,
+            parts,
+            forms,
+            self.note,
+            (self._stack, 1),
+            actions,
+            on=self,
+            margins=(DOCK_PADDING, 2, DOCK_PADDING, 10),
+            spacing=7,
+        )
 
     def set_theme(self, theme: Theme) -> None:
         self.tree.set_theme(theme)

@@ -41,9 +41,7 @@ def install(context: WindowContext) -> None:
             shortcut="Ctrl+R",
             tip=tr("Browse and search the records of the topic"),
             why_not=lambda: "" if context.cluster.topics else tr("There is no topic yet."),
-        )
-    )
-    context.registry.add(
+        ),
         Action(
             "records.reload",
             tr("Read records again"),
@@ -51,6 +49,6 @@ def install(context: WindowContext) -> None:
             menu="Records",
             shortcut="F5",
             why_not=lambda: "" if visible_page(context) else tr("Open the records of a topic first."),
-        )
+        ),
     )
     context.add_inspector_button(TOPIC_KINDS, "records.show")

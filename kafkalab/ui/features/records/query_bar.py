@@ -7,7 +7,7 @@ import time
 from typing import Final
 
 from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QWidget
 
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.records.reading.query import RecordQuery, Start
@@ -22,6 +22,7 @@ from kafkalab.ui.shell.formats import formats_of
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import Chooser, label
+from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.format_chooser import FormatChooser
 
 TYPING_PAUSE_MS: Final = 350
@@ -64,9 +65,7 @@ class QueryBar(QWidget):
             chooser.chosen.connect(self.changed)
 
         export, more = self._buttons()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 8)
-        column.setSpacing(6)
+        column = vbox(on=self, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=6)
         for widgets in (
             (self.partitions, self.starts, self.position, export, more),
             (

@@ -10,7 +10,7 @@ from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
-from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QVBoxLayout
+from PySide6.QtWidgets import QProgressBar
 
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.records.reading.query import RecordQuery, Start
@@ -31,6 +31,7 @@ from kafkalab.ui.shell.records_focus import RecordsFocus
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, hairline, label, set_role
+from kafkalab.ui.widgets.boxes import hbox, set_background, vbox
 
 PROGRESS_STEPS: Final = 1000
 
@@ -78,16 +79,11 @@ class RecordsView(StageView):
         self.bar.follow(context.selection.link)
 
     def _lay_out(self) -> None:
-        self.setProperty("role", "stage")
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        foot = QHBoxLayout()
-        foot.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, 4)
-        foot.setSpacing(14)
+        set_background(self, "stage")
+        foot = hbox(margins=(DOCK_PADDING, 4, DOCK_PADDING, 4), spacing=14)
         for widget in (self.summary, self.progress, self.stop, self.rest, self.again):
             foot.addWidget(widget, int(widget is self.summary))
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
+        column = vbox(on=self, margins=0, spacing=0)
         for part in (self.bar, self.message, hairline(), self.table, hairline()):
             column.addWidget(part, int(part is self.table))
         column.addLayout(foot)

@@ -6,7 +6,7 @@ from typing import Final
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QScrollArea, QSplitter, QStackedLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QButtonGroup, QSplitter, QStackedLayout, QWidget
 
 from kafkalab.ui.features.topics.replica_bars import ReplicaBars, Scale
 from kafkalab.ui.features.topics.segments import SegmentsPanel
@@ -20,6 +20,7 @@ from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, segment_button
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, scroll_area, set_background, vbox
 
 BOTH_FROM: Final = 440
 """The height from which bars and segments are shown together."""
@@ -45,24 +46,14 @@ class TopicView(StageView):
         scales.addButton(self._tail)
         scales.addButton(self._whole)
         scales.addButton(self._only_segments)
-        head = QHBoxLayout()
-        head.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 4)
-        head.setSpacing(8)
-        head.addWidget(self._tail)
-        head.addWidget(self._whole)
-        head.addWidget(self._only_segments)
-        head.addStretch(1)
+        head = hbox(self._tail, self._whole, self._only_segments, STRETCH, margins=(DOCK_PADDING, 8, DOCK_PADDING, 4), spacing=8)
 
         self._bars = ReplicaBars()
         self._bars.selected.connect(selection.select)
         self._bars.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self._bars.customContextMenuRequested.connect(self._menu)
         self._tail.toggled.connect(lambda on: self._bars.set_scale(Scale.TAIL if on else Scale.WHOLE))
-        scroll = QScrollArea()
-        scroll.setAccessibleName(tr("Partitions"))
-        scroll.setWidget(self._bars)
-        scroll.setWidgetResizable(True)
-        scroll.setFrameShape(QFrame.Shape.NoFrame)
+        scroll = scroll_area(self._bars, tr("Partitions"))
         scroll.setProperty("role", "stage")
         self._bars.setProperty("role", "stage")
         legend = ElidedLabel(
@@ -74,16 +65,9 @@ class TopicView(StageView):
         legend.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, 8)
 
         page = QWidget()
-        column = QVBoxLayout(page)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addLayout(head)
+        column = vbox(head, on=page, margins=0, spacing=0)
         self._bars_pane = bars = QWidget()
-        bars_column = QVBoxLayout(bars)
-        bars_column.setContentsMargins(0, 0, 0, 0)
-        bars_column.setSpacing(0)
-        bars_column.addWidget(scroll, 1)
-        bars_column.addWidget(legend)
+        vbox((scroll, 1), legend, on=bars, margins=0, spacing=0)
         self._segments = SegmentsPanel()
         split = QSplitter(Qt.Orientation.Vertical)
         split.addWidget(bars)
@@ -92,8 +76,7 @@ class TopicView(StageView):
         split.setStretchFactor(1, 1)
         split.setSizes([300, 260])
         column.addWidget(split, 1)
-        page.setProperty("role", "stage")
-        page.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        set_background(page, "stage")
         self._page = page
         self._empty = EmptyState(tr("Partitions appear here with their leader, in-sync replicas and offsets."), registry["topic.create"])
         self._stack = QStackedLayout(self)

@@ -8,7 +8,7 @@ from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QSizePolicy, QTableView, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QTableView, QWidget
 
 from kafkalab.ui.features.topics.segment_lane import SegmentLane
 from kafkalab.ui.features.topics.segment_rows import SegmentRow, segment_rows, segment_table
@@ -19,6 +19,7 @@ from kafkalab.ui.model.retention import policy_words
 from kafkalab.ui.theme.formats import format_bytes, format_offset
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel
+from kafkalab.ui.widgets.boxes import set_background, vbox
 from kafkalab.ui.widgets.row_table import RowTable
 
 WIDTHS: Final = (112, 76, 132, 110, 200, 76, 206)
@@ -45,18 +46,11 @@ class SegmentsPanel(QWidget):
             tr("width: offsets · height: bytes per offset · outlined: active · pale: compacted · hatched: before the log start"), "small"
         )
         legend.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 4)
-        column_layout = QVBoxLayout(self)
-        column_layout.setContentsMargins(0, 0, 0, 0)
-        column_layout.setSpacing(0)
-        column_layout.addWidget(self._title)
-        column_layout.addWidget(self._lane)
-        column_layout.addWidget(legend)
-        column_layout.addWidget(self._table, 1)
+        vbox(self._title, self._lane, legend, (self._table, 1), on=self, margins=0, spacing=0)
         # More lanes shrink the table, not the rest of the window.
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Ignored)
         self.setMinimumHeight(HEIGHT_MIN)
-        self.setProperty("role", "stage")
-        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        set_background(self, "stage")
 
     @property
     def lane(self) -> SegmentLane:

@@ -6,12 +6,13 @@ import math
 from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import QSignalBlocker, Qt, QTimer, Signal
-from PySide6.QtWidgets import QButtonGroup, QGridLayout, QHBoxLayout, QPushButton, QSlider, QSpinBox, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QButtonGroup, QGridLayout, QPushButton, QSlider, QSpinBox, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
 from kafkalab.ui.widgets.basic import label, segment_button
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
 
 if TYPE_CHECKING:
     from kafkalab.workload.status import WorkloadStatus
@@ -50,6 +51,7 @@ class TrafficControls(QWidget):
         self._slider = QSlider(Qt.Orientation.Horizontal)
         self._slider.setRange(0, STEPS)
         self._slider.setAccessibleName(tr("Records per second"))
+        self.setFocusProxy(self._slider)
         self._rate = QSpinBox()
         self._rate.setRange(RATE_MIN, RATE_MAX)
         self._rate.setSuffix(" /s")
@@ -57,16 +59,13 @@ class TrafficControls(QWidget):
         self._rate.setAlignment(Qt.AlignmentFlag.AlignRight)
         self._rate.setFixedWidth(90)
         self._rate.setAccessibleName(tr("Records per second"))
-        self._settle = QTimer(self)
-        self._settle.setSingleShot(True)
-        self._settle.setInterval(SETTLE_MS)
+        self._settle = QTimer(self, singleShot=True, interval=SETTLE_MS)
         self._settle.timeout.connect(lambda: self.rate_wanted.emit(float(self._rate.value())))
         self._slider.valueChanged.connect(self._slid)
         self._rate.valueChanged.connect(self._typed)
         self._acks: dict[str, QPushButton] = {}
         group = QButtonGroup(self)
-        choices = QHBoxLayout()
-        choices.setSpacing(4)
+        choices = hbox(spacing=4)
         for acks in ACKS:
             button = segment_button(acks)
             button.setAccessibleName(f"acks={acks}")
@@ -88,13 +87,8 @@ class TrafficControls(QWidget):
         grid.addWidget(label("acks", "muted"), 1, 0)
         grid.addLayout(choices, 1, 1, 1, 2)
         grid.setColumnStretch(1, 1)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(8)
-        column.addLayout(grid)
-        row = QHBoxLayout()
-        row.addWidget(ActionButton(registry["traffic.toggle"]))
-        row.addStretch(1)
+        column = vbox(grid, on=self, margins=0, spacing=8)
+        row = hbox(ActionButton(registry["traffic.toggle"]), STRETCH)
         column.addLayout(row)
         column.addWidget(self._counters)
         column.addWidget(self._error)

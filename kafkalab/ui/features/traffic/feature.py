@@ -94,6 +94,7 @@ class SampleTraffic(QObject):
             dialog, controls = self._dialog = FormDialog(self._context.window, tr("Sample traffic"), is_kept=True), self._make_controls()
             controls.setFixedWidth(380)
             dialog.body.addWidget(controls)
+            controls.setFocus()
             # The dialog grows with the text of an error.
             dialog.column.setSizeConstraint(dialog.column.SizeConstraint.SetFixedSize)
         self._dialog[0].present()

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QStackedLayout, QTableView, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QStackedLayout, QTableView, QVBoxLayout, QWidget
 
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.language import tr, translatable, trn
@@ -21,6 +21,7 @@ from kafkalab.ui.shell.table_selection import TableSelection
 from kafkalab.ui.theme.formats import UNKNOWN, format_clock, format_count, format_span
 from kafkalab.ui.theme.tokens import DARK, Theme
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState
+from kafkalab.ui.widgets.boxes import hbox, set_background, vbox
 from kafkalab.ui.widgets.row_table import RowTable
 from kafkalab.ui.widgets.state_diagram import StateDiagram
 
@@ -106,30 +107,19 @@ class TransactionsView(StageView):
         self._only_open = QCheckBox(tr("Only open ones"))
         self._only_open.toggled.connect(lambda _: self.refresh())
         self._count = ElidedLabel("", "muted")
-        head = QHBoxLayout()
-        head.setContentsMargins(DOCK_PADDING, 12, DOCK_PADDING, 8)
-        head.setSpacing(12)
-        head.addWidget(self._filter)
-        head.addWidget(self._only_open)
-        head.addWidget(self._count, 1)
+        head = hbox(self._filter, self._only_open, (self._count, 1), margins=(DOCK_PADDING, 12, DOCK_PADDING, 8), spacing=12)
         self._diagram_place = QVBoxLayout()
         self._empty = EmptyState(
             tr("Transactions appear here with their state and partitions. There are none yet: connect a producer with a transactional.id.")
         )
         page = QWidget()
-        column = QVBoxLayout(page)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addLayout(head)
-        column.addLayout(self._diagram_place)
-        column.addWidget(self._table, 1)
+        vbox(head, self._diagram_place, (self._table, 1), on=page, margins=0, spacing=0)
         self._page = page
         self._stack = QStackedLayout(self)
         self._stack.addWidget(page)
         self._stack.addWidget(self._empty)
         for widget in (self, page):
-            widget.setProperty("role", "stage")
-            widget.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+            set_background(widget, "stage")
         selection.changed.connect(lambda _: self._show_state())
         self.refresh()
 

@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from PySide6.QtCore import QMimeData, Signal
 from PySide6.QtGui import QTextOption
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPlainTextEdit, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QPlainTextEdit, QWidget
 
 from kafkalab.records.exact_json import json_beginning
 from kafkalab.records.formats import FormatChoice, FormatKind, decode_or_guess, open_format
@@ -17,6 +17,7 @@ from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.theme.formats import format_bytes
 from kafkalab.ui.widgets.basic import LinkLabel, label, set_role
+from kafkalab.ui.widgets.boxes import hbox, vbox
 from kafkalab.ui.widgets.form import LatestCheck, reason_of
 from kafkalab.ui.widgets.format_chooser import FormatChooser
 from kafkalab.ui.widgets.format_store import FormatStore
@@ -97,16 +98,10 @@ class ContentEditor(QWidget):
         self.example_button.clicked.connect(self.insert_example)
         self.note = label("", "muted")
         self.problem = label("", "error", wrap=True)
-        head = QHBoxLayout()
-        head.setSpacing(12)
+        head = hbox(spacing=12)
         for widget in (label(title, "strong"), self.note, self.example_button, self.null, self.format):
             head.addWidget(widget, int(widget is self.note))
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(4)
-        column.addLayout(head)
-        column.addWidget(self.text, 1)
-        column.addWidget(self.problem)
+        vbox(head, (self.text, 1), self.problem, on=self, margins=0, spacing=4)
         self.problem.hide()
         self._edited()
 

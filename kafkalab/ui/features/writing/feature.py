@@ -63,9 +63,7 @@ def install(context: WindowContext) -> None:
     add(
         Action(
             "records.generate", tr("Generate records…"), lambda: dialogs().generate(), menu="Records", on=TOPIC_KINDS, why_not=why_not_write
-        )
-    )
-    add(
+        ),
         Action(
             "records.import",
             tr("Import records…"),
@@ -76,9 +74,7 @@ def install(context: WindowContext) -> None:
             on=TOPIC_KINDS,
             shortcut="Ctrl+I",
             why_not=why_not_write,
-        )
-    )
-    add(
+        ),
         Action(
             "records.export",
             tr("Export records…"),
@@ -88,7 +84,7 @@ def install(context: WindowContext) -> None:
             order=20,
             on=TOPIC_KINDS,
             why_not=why_not_export,
-        )
+        ),
     )
     context.add_inspector_button(TOPIC_KINDS, "records.write")
     context.add_drop_handler(tr("Import records"), is_importable, take)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QLineEdit, QPushButton, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QLineEdit, QPushButton, QScrollArea, QWidget
 
 from kafkalab.records.formats import FormatChoice, FormatKind, guess
 from kafkalab.records.formats.plain import HEX
@@ -13,6 +13,7 @@ from kafkalab.records.record import Headers
 from kafkalab.records.writing.drafts import Content, Typed
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.widgets.basic import Chooser, LinkLabel, label
+from kafkalab.ui.widgets.boxes import hbox, vbox
 
 LOADED_ROWS_MAX: Final = 50
 _EDITED_BYTES_MAX: Final = 10_000
@@ -42,8 +43,7 @@ class HeaderRow(QWidget):
         self.remove_button.setProperty("role", "quiet")
         self.remove_button.setAccessibleName(tr("Remove the header"))
         self.remove_button.setToolTip(tr("Remove the header"))
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
+        row = hbox(on=self, margins=0)
         for widget, stretch in ((self.name, 2), (self.value, 3), (self.kind, 0), (self.remove_button, 0)):
             row.addWidget(widget, stretch)
         self._show(content)
@@ -84,25 +84,15 @@ class HeadersEditor(QWidget):
         self.add_button = LinkLabel(tr("Add header"))
         self.add_button.setAutoDefault(False)
         self.add_button.clicked.connect(lambda: self._add(None).name.setFocus())
-        head = QHBoxLayout()
-        head.setSpacing(12)
-        head.addWidget(label(tr("Headers"), "strong"))
-        head.addWidget(self._note, 1)
-        head.addWidget(self.add_button)
+        head = hbox(label(tr("Headers"), "strong"), (self._note, 1), self.add_button, spacing=12)
         inner = QWidget()
-        self._list = QVBoxLayout(inner)
-        self._list.setContentsMargins(0, 0, 0, 0)
-        self._list.setSpacing(_SPACING)
+        self._list = vbox(on=inner, margins=0, spacing=_SPACING)
         self._area = QScrollArea(widgetResizable=True)
         self._area.setFrameShape(QFrame.Shape.NoFrame)
         self._area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self._area.setWidget(inner)
         self._area.verticalScrollBar().rangeChanged.connect(self._reveal_focus)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(_SPACING)
-        column.addLayout(head)
-        column.addWidget(self._area)
+        vbox(head, self._area, on=self, margins=0, spacing=_SPACING)
         self._fit()
 
     def headers(self) -> tuple[tuple[str, Content], ...]:

@@ -13,6 +13,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.shell.changes.tool_lines import command_line
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, ElidedLabel, set_role
+from kafkalab.ui.widgets.boxes import hbox, set_background, vbox
 from kafkalab.ui.widgets.copy_box import CopyBox
 from kafkalab.ui.widgets.row_table import RowTable
 
@@ -88,19 +89,14 @@ def chooser(name: str) -> Chooser:
 
 def stage_column(page: QWidget) -> QVBoxLayout:
     """Give a page the stage's background, and a layout without margins."""
-    page.setProperty("role", "stage")
-    page.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-    column = QVBoxLayout(page)
-    column.setContentsMargins(0, 0, 0, 0)
-    column.setSpacing(0)
+    set_background(page, "stage")
+    column = vbox(on=page, margins=0, spacing=0)
     return column
 
 
 def padded_row(*widgets: QWidget, grows: QWidget | None = None) -> QHBoxLayout:
     """Widgets side by side, within the stage's margins."""
-    row = QHBoxLayout()
-    row.setContentsMargins(DOCK_PADDING, 5, DOCK_PADDING, 3)
-    row.setSpacing(6)
+    row = hbox(margins=(DOCK_PADDING, 5, DOCK_PADDING, 3), spacing=6)
     for widget in widgets:
         row.addWidget(widget, int(widget is grows))
     return row
