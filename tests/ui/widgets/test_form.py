@@ -19,7 +19,7 @@ pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
 
 class Greeting(FormDialog):
-    """Its work waits for ``go`` or a cancel, and fails for the name "taken"."""
+    """Its work waits for ``go``, or with the name "slow" for a cancel. It fails for the name "taken"."""
 
     def __init__(self) -> None:
         super().__init__(None, "Greeting", "Greet", is_kept=True)
@@ -33,9 +33,8 @@ class Greeting(FormDialog):
 
     def carry_out(self, asked: str) -> None:
         def work(job: Job) -> str:
-            job.on_cancel(self.go.set)
             job.report((1, 4))
-            self.go.wait()
+            (job.cancelled if asked == "slow" else self.go).wait()
             job.check()
             if asked == "taken":
                 raise ValueError("The name is taken.")
