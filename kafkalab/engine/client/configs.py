@@ -97,12 +97,18 @@ def own_values(client: KafkaClient, owner: str | int, names: Sequence[str]) -> d
     return client.retry(attempt)
 
 
-def has_own_values(client: KafkaClient, topic: str, values: Changes) -> bool:
-    """Whether these settings are set on a topic itself, and those with None are not. One attempt."""
-    result = client.send(None, ApiKey.DESCRIBE_CONFIGS, {"resources": [_resource(TOPIC_RESOURCE, topic, list(values))]}).results[0]
+def has_own_values(client: KafkaClient, topic: str | None, values: Changes) -> bool:
+    """Whether these settings are set on a topic itself, or without one for all brokers, and those with None are not. One attempt."""
+    kind, source = (
+        (BROKER_RESOURCE, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) if topic is None else (TOPIC_RESOURCE, ConfigSource.TOPIC_CONFIG)
+    )
+    result = client.send(None, ApiKey.DESCRIBE_CONFIGS, {"resources": [_resource(kind, topic or "", list(values))]}).results[0]
     # The source shows whether a change has arrived: the value alone may be the default.
-    own = {config.name: config.value for config in result.configs if config.config_source == ConfigSource.TOPIC_CONFIG}
-    return all((key in own) == (value is not None) and (value is None or _same(own[key], value)) for key, value in values.items())
+    own = {config.name: config.value for config in result.configs if config.config_source == source}
+    # Brokers hide the value of a password.
+    return all(
+        (key in own) == (value is not None) and (own.get(key) is None or _same(own[key], value or "")) for key, value in values.items()
+    )
 
 
 def alter_at(client: KafkaClient, node_id: int | None, resource_type: int, changes: Mapping[str, Changes]) -> None:
@@ -124,6 +130,11 @@ def alter_at(client: KafkaClient, node_id: int | None, resource_type: int, chang
 def alter_topics(client: KafkaClient, changes: Mapping[str, Changes]) -> None:
     """Change settings of topics. One attempt."""
     alter_at(client, None, TOPIC_RESOURCE, changes)
+
+
+def alter_broker_defaults(client: KafkaClient, changes: Changes) -> None:
+    """Change settings of all brokers. One attempt."""
+    alter_at(client, None, BROKER_RESOURCE, {"": changes})
 
 
 def alter_broker(client: KafkaClient, broker: int, changes: Changes) -> None:

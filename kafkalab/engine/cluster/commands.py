@@ -160,15 +160,26 @@ class ClientCommands(WireCommands, AclCommands):
     @command("Change settings of topic {name}", title="Change settings of topic", tip="Takes effect while the topic is in use.", menu=TOPIC)
     def alter_topic(self, name: str, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Change settings of a topic, and wait until the brokers have applied them; None removes a setting."""
-        from kafkalab.engine.client.configs import alter_topics, has_own_values
+        self._alter(translatable("Changing topic {topic!r}").format(topic=name), name, config, timeout)
+
+    @command("Change settings of all brokers", tip="Takes effect at once. A setting of one broker or of a topic wins over it.")
+    def alter_brokers(self, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
+        """Change settings of all brokers, and wait until they have applied them; None removes a setting."""
+        self._alter(translatable("Changing the settings of all brokers"), None, config, timeout)
+
+    def _alter(self, what: str, topic: str | None, config: Settings, timeout: float) -> None:
+        from kafkalab.engine.client.configs import alter_broker_defaults, alter_topics, has_own_values
         from kafkalab.engine.client.errors import NO_SUCH_TOPIC
 
-        what, deadline = translatable("Changing topic {topic!r}").format(topic=name), time.monotonic() + timeout
+        deadline = time.monotonic() + timeout
         settings = {key: None if value is None else setting_text(value) for key, value in config.items()}
         with self._admin.task(what, timeout) as client:
-            client.retry(lambda: alter_topics(client, {name: settings}), final=NO_SUCH_TOPIC)
+            if topic is None:
+                client.retry(lambda: alter_broker_defaults(client, settings))
+            else:
+                client.retry(lambda: alter_topics(client, {topic: settings}), final=NO_SUCH_TOPIC)
         left_s = round(max(0.1, deadline - time.monotonic()), 1)
-        self._admin.wait_until_applied(what, lambda broker: has_own_values(broker, name, settings), left_s)
+        self._admin.wait_until_applied(what, lambda broker: has_own_values(broker, topic, settings), left_s)
 
     @command("Delete topic {name}", title="Delete topic", tip="Also deletes its records and the offsets that groups committed.", menu=TOPIC)
     def delete_topic(self, name: str, *, timeout: float = COMMAND_TIMEOUT_S) -> None:

@@ -185,6 +185,7 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
                 words,
                 Tone.WARN if one.epoch < quorum.epoch else Tone.TEXT,
                 Link.node(one.node_id),
+                prose=True,
             )
         )
     if quorum.elections:
@@ -209,6 +210,7 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
             f"{format_clock(vote.at_ms)}  {vote.voter_id} → {vote.candidate_id}",
             f"{_epoch(vote.epoch)} {tr('pre-vote') + ' ' if vote.pre_vote else ''}{tr('✓ granted') if vote.granted else tr('✕ refused')}",
             Tone.OK if vote.granted else Tone.WARN,
+            prose=True,
         )
         for vote in reversed(votes)
     ]

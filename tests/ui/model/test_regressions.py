@@ -213,11 +213,11 @@ def test_a_group_whose_coordinator_moved_during_a_rebalance_has_one_state() -> N
     cluster.members = 0
     cluster.kill(1)
     cluster.run(model, 1_000)
-    assert group.sign.word == "no coordinator" and group_line(group, model.now_ms).startswith("No coordinator · ")
+    assert group.sign.word == "no coordinator" and group_line(group, model.now_ms).startswith("no coordinator · ")
     assert fact(model, group.link, "rebalancing for") == ""
 
     model.apply([], {lv.GroupKey("billing"): group_level(2, "Stable", *members)}, 0, cluster.now_ms + 38_979)
-    assert group_line(group, model.now_ms).startswith("Stable · 3 members ") and "rebalancing" not in group_line(group, model.now_ms)
+    assert group_line(group, model.now_ms).startswith("stable · 3 members ") and "rebalancing" not in group_line(group, model.now_ms)
     assert fact(model, group.link, "rebalancing for") == ""
 
 

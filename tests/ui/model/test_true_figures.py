@@ -8,9 +8,9 @@ import pytest
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.ui.features.topics.forecast import deletion_words
 from kafkalab.ui.itemmodels.inspected_nodes import inspect_node
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.forecast import deletion_words
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.model.timeline.rows import LATE_MAX_MS

@@ -13,7 +13,6 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.page_head import Diagnosis, Heading
 from kafkalab.ui.theme.formats import format_clock_second, format_ms, format_offset, format_span, join_names
-from kafkalab.ui.widgets.state_diagram import spaced
 
 LONG_REBALANCE_MS: Final = 10_000
 
@@ -82,7 +81,7 @@ def group_line(group: Group, now_ms: float) -> str:
     coordinator = tr("coordinator: broker {id}, down") if group.is_orphaned else tr("coordinator: broker {id}")
     idle = sum(not member.assignment for member in group.members)
     parts = [
-        spaced(group.standing),
+        group.sign.word,
         trn("{n} member", "{n} members", len(group.members)) + (f" ({idle} {group.unassigned_word})" if idle else ""),
         group.epoch_words,
         tr("consumer protocol, {assignor}").format(assignor=group.protocol)

@@ -48,7 +48,9 @@ ROWS_SEARCHED_MAX: Final = 5_000
 
 CHANGES: Final[tuple[Column[TimelineRow], ...]] = (
     Column(translatable("Time"), lambda row: format_clock(row.at_ms), mono=True, tone=lambda _: Tone.MUTED),
-    Column(translatable("Change"), lambda row: row.headline.removeprefix(f"{row.link.name} "), tone=lambda row: row.tone),
+    Column(
+        translatable("Change"), lambda row: row.headline.removeprefix(f"{row.link.name} ").removeprefix("is "), tone=lambda row: row.tone
+    ),
     Column(translatable("Why"), lambda row: row.detail, tone=lambda _: Tone.MUTED),
 )
 

@@ -1,4 +1,4 @@
-"""Adds the table of topics, the tabs for settings and replicas, and the actions that change a topic."""
+"""Adds the table of topics, the tabs for the log and the replicas, and the actions that change a topic."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def _add_questions(context: WindowContext) -> None:
 
         ASKERS[order.asked.name](context, order)
 
-    for command in ("alter_topic", "empty_topic", "delete_records", "elect_leaders"):
+    for command in ("empty_topic", "delete_records", "elect_leaders"):
         context.questions.add(command, ask)
 
 
@@ -54,11 +54,6 @@ def _add_pages(context: WindowContext) -> None:
         view = TopicView(context.cluster, context.selection, context.registry)
         view.follow(context.selection.latest(*TOPIC_KINDS))
         return view
-
-    def settings() -> QWidget:
-        from kafkalab.ui.features.topics.settings_tab import SettingsTab
-
-        return SettingsTab(context)
 
     def replicas() -> QWidget:
         from kafkalab.ui.features.topics.replicas_tab import ReplicasTab
@@ -82,7 +77,7 @@ def _add_pages(context: WindowContext) -> None:
             kind=LinkKind.TOPIC,
             place=TOPICS,
             thing=thing,
-            parts=(*TOPIC_KINDS, LinkKind.QUORUM),
+            parts=TOPIC_KINDS,
             primary="records.write",
             help_page="topics.md",
         )
@@ -91,7 +86,6 @@ def _add_pages(context: WindowContext) -> None:
         context.cluster, context.topic
     )
     context.add_tab(TOPIC, "replicas", tr("Replicas"), replicas, order=30, help_page="topics.md#replicas")
-    context.add_tab(TOPIC, "settings", tr("Settings"), settings, order=40, help_page="topics.md#settings").takes_focus = True
     add_details(context, TOPIC)
 
 

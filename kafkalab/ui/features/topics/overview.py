@@ -13,10 +13,10 @@ from kafkalab.engine.client.offsets import MAX_TIMESTAMP, MAX_TIMESTAMP_FROM, li
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import RetentionFacts
-from kafkalab.ui.features.topics.forecast import RETENTION_SETTINGS, retention_of
 from kafkalab.ui.features.topics.rows import COLUMNS, WIDTHS, TopicRow, topic_row
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.forecast import RETENTION_SETTINGS, retention_of
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.changes.parts import stage_column
 from kafkalab.ui.shell.changes.query import Query

@@ -11,9 +11,9 @@ from kafkalab.engine.client.offsets import list_offsets, log_ranges, partitions_
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.times import parse_time
 from kafkalab.ui.bridge.calls import Call, call
-from kafkalab.ui.features.topics.forecast import deletion_words, unread_words
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.forecast import deletion_words, unread_words
 from kafkalab.ui.shell.changes import tool_lines
 from kafkalab.ui.shell.changes.amounts import is_integer, parse_integer
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog

@@ -23,10 +23,11 @@ def _quoted(word: str, platform: str) -> str:
     return word if re.fullmatch(r"[\w.:\\/-]+", word) else '"' + word.replace('"', '""') + '"'
 
 
-def alter_setting(topic: str, name: str, value: str | None) -> list[str]:
-    """Set a topic's setting, or with None remove it."""
+def alter_setting(topic: str | None, name: str, value: str | None) -> list[str]:
+    """Set a setting of a topic, or without one of all brokers. The value None removes it."""
     change = ["--delete-config", name] if value is None else ["--add-config", f"{name}=[{value}]" if "," in value else f"{name}={value}"]
-    return ["kafka-configs", "--alter", "--topic", topic, *change]
+    owner = ["--broker-defaults"] if topic is None else ["--topic", topic]
+    return ["kafka-configs", "--alter", *owner, *change]
 
 
 def add_partitions(topic: str, total: int) -> list[str]:

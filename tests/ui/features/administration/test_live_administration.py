@@ -14,6 +14,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog, QTableView, QWidget
 
 from kafkalab import Lab
+from kafkalab.engine.client.configs import describe_topic
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
 from kafkalab.ui.features.groups.dialogs import RemoveMembersDialog
@@ -23,7 +24,7 @@ from kafkalab.ui.features.topics.replica_bars import tail_span
 from kafkalab.ui.model.groups import group_words
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
-from kafkalab.ui.shell.stage import CLIENTS, GROUP, TOPIC, TOPICS
+from kafkalab.ui.shell.stage import CLIENTS, CLUSTER, GROUP, TOPIC, TOPICS
 from tests.support.clients.administration import CONFIG, HOUR_MS, client_of, consumer, hourly_topic, offsets_of, write
 from tests.support.window.clicks import click_in_sidebar, click_tab
 from tests.support.window.live_window import LiveWindow, open_window
@@ -312,3 +313,26 @@ def test_a_dialog_outlives_the_loss_of_a_broker(live: LiveWindow) -> None:
     live.wait(lambda: not deletion.fault())
     deletion.submit()
     live.wait(lambda: ("emails", "80") in cells(overview(live, TOPIC).table, 0, 3))
+
+
+def test_change_a_setting_of_all_brokers_and_undo_it(live: LiveWindow) -> None:
+    def retention() -> str | None:
+        with client_of(live.lab) as client:
+            return describe_topic(client, "plain")["retention.ms"].value
+
+    live.lab.create_topic("plain", 1)
+    click_tab(live.window, "settings")
+    tab: Any = live.context.content(CLUSTER, "settings")
+    live.wait(lambda: tab.field.text() == "7 d" and ("metadata.version", "4.3-IV0") in cells(tab.features, 0, 1))
+    type_in(live.window, "soon")
+    assert not tab.apply_button.isEnabled()
+    tab.field.selectAll()
+    type_in(live.window, "5 d", enter=True)
+    assert "--broker-defaults --add-config log.retention.ms=432000000" in tab.tool_line.words()
+    type_in(dialog(live, ConfirmDialog), "brokers", enter=True)
+    live.wait(lambda: live.context.undo.undo_text and cells(tab.table, 0, 1, 2, 3)[0] == ("log.retention.ms", "5 d", "7 d", "all brokers"))
+    assert retention() == "432000000"
+    live.context.undo.undo()
+    settle(live)
+    live.wait(lambda: cells(tab.table, 1, 3)[0] == ("7 d", "Kafka's default"))
+    assert retention() == "604800000"

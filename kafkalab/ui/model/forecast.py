@@ -78,7 +78,8 @@ def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[G
 
 
 def risk_words(name: str, old: str, new: str) -> str:
-    """What changing a setting can destroy, whatever the topic holds; empty if nothing."""
+    """What changing a setting can destroy, whatever the topic holds; empty if nothing. It may be a broker's default for topics."""
+    name = name.removeprefix("log.")
     if _begins_compaction(name, old, new):
         return tr("Compaction deletes all but the latest record of each key.")
     return tr("Records beyond the new limit are deleted at the next check.") if _is_stricter(name, old, new) else ""

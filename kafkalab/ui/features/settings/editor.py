@@ -1,22 +1,19 @@
-"""The settings of a topic, an editor for the selected one, and the segments that retention deletes next."""
+"""A table of settings, an editor for the selected one, and a second table beside or below them."""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import Final
+from typing import ClassVar, Final
 
 from PySide6.QtCore import QModelIndex, QStringListModel, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QPushButton, QSplitter
+from PySide6.QtWidgets import QPushButton, QSplitter, QWidget
 
-from kafkalab.engine.client.configs import Setting, describe_topic
+from kafkalab.engine.client.configs import Setting
 from kafkalab.engine.common.config.definition import ConfigSource
-from kafkalab.records.times import format_time
-from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandResult
-from kafkalab.ui.features.topics.forecast import SegmentForecast, forecast, loss_words
-from kafkalab.ui.features.topics.questions import confirm_settings, loss_by, push_undo
-from kafkalab.ui.features.topics.setting_values import choices_of, exact_words, read_value, show_value
+from kafkalab.ui.features.settings.questions import alteration, confirm_settings, describe, loss_by, push_undo
+from kafkalab.ui.features.settings.values import choices_of, exact_words, read_value, show_value
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.attachment import why_read_only
@@ -27,14 +24,11 @@ from kafkalab.ui.shell.changes.parts import PlainTable, StatusLine, ToolLine, pa
 from kafkalab.ui.shell.changes.query import Query
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
-from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset
 from kafkalab.ui.widgets.basic import completer, label, set_role
 
 ASK_INTERVAL_S: Final = 5.0
-FORECAST_INTERVAL_MS: Final = 1000
 STACKED_FROM: Final = 420
 """The height from which the two tables stand one above the other."""
-_FIRST: Final = ("retention.ms", "retention.bytes", "cleanup.policy", "min.insync.replicas", "segment.ms", "segment.bytes")
 _SOURCES: Final[dict[int, str]] = {
     ConfigSource.TOPIC_CONFIG: translatable("this topic"),
     ConfigSource.DYNAMIC_BROKER_CONFIG: translatable("one broker"),
@@ -54,44 +48,26 @@ _SETTINGS: Final[tuple[Column[Setting], ...]] = (
     ),
     Column(translatable("What it does"), lambda row: row.documentation, tone=lambda _: Tone.MUTED),
 )
-_SEGMENTS: Final[tuple[Column[SegmentForecast], ...]] = (
-    Column(
-        translatable("Segment"),
-        lambda row: f"{row.partition} @ {format_offset(row.segment.base_offset)}",
-        lambda row: row.partition.partition,
-        name=True,
-        tip=translatable("Its partition and base offset"),
-    ),
-    Column(
-        translatable("Deleted"),
-        lambda row: str(row.changed),
-        lambda row: row.changed.due_ms,
-        tone=lambda row: Tone.WARN if row.changed.due_ms == 0 else Tone.TEXT if row.changed == row.present else Tone.ACCENT,
-        detail=lambda row: row.changed.reason(),
-    ),
-    Column(translatable("Records"), lambda row: format_count(row.records), lambda row: row.records, mono=True),
-    Column(translatable("Size"), lambda row: format_bytes(row.segment.size_bytes), lambda row: row.segment.size_bytes, mono=True),
-    Column(translatable("Newest record"), lambda row: format_time(row.segment.max_timestamp), tone=lambda _: Tone.MUTED),
-    Column(
-        translatable("Without the change"), lambda row: "" if row.changed == row.present else row.present.words, tone=lambda _: Tone.MUTED
-    ),
-)
 
 
-class SettingsTab(StageView):
+class SettingsEditor(StageView):
     """Nothing changes before Apply. What was typed is kept for each topic and setting until then."""
 
     PARTS = (Part.TOPICS, Part.RATES)
+    FIRST: ClassVar[tuple[str, ...]]
+    """The settings that are listed first."""
 
-    def __init__(self, context: WindowContext) -> None:
+    def __init__(self, context: WindowContext, second: QWidget) -> None:
         super().__init__()
         self._context = context
-        self._topic, self._name = "", _FIRST[0]
+        self._topic: str | None = ""
+        """None stands for all brokers, and an empty name for no topic."""
+        self._name = self.FIRST[0]
         self._settings: dict[str, Setting] = {}
-        self._drafts: dict[tuple[str, str], str] = {}
+        self._drafts: dict[tuple[str | None, str], str] = {}
         self._refusal = self._load_failure = ""
         self._is_applying = False
-        self._shown_at_ms = 0.0
+        self._second = second
         self._query = Query(context, self, self._not_loaded)
 
         self._title = label("", "strong")
@@ -102,17 +78,10 @@ class SettingsTab(StageView):
         self.validity, self.note = StatusLine(), StatusLine()
         self.apply_button, self.default_button = QPushButton(tr("Apply")), QPushButton(tr("Use default"))
         self.table = PlainTable(context, tr("Settings"), _SETTINGS, lambda row: row.name, (170, 120, 76, 104))
-        self.segments = PlainTable(
-            context,
-            tr("Segments, the next to be deleted first"),
-            _SEGMENTS,
-            lambda row: (row.partition, row.segment.base_offset),
-            (124, 200, 70, 76, 180),
-        )
         self.tool_line = ToolLine(context)
         self._split = QSplitter()
         self._split.addWidget(self.table)
-        self._split.addWidget(self.segments)
+        self._split.addWidget(second)
         self._split.setSizes([1030, 970])
         search = self.table.make_filter_field()
         search.setFixedWidth(140)
@@ -123,8 +92,6 @@ class SettingsTab(StageView):
         column.addLayout(padded_row(self.note))
         column.addWidget(self._split, 1)
         column.addLayout(padded_row(self.tool_line))
-        # Kafka's protocol has no request that lists segments.
-        self.segments.setVisible(context.cluster.attachment is None)
 
         self.field.textEdited.connect(self._edited)
         self.field.returnPressed.connect(self.apply_button.click)
@@ -136,25 +103,32 @@ class SettingsTab(StageView):
         context.selection.changed.connect(self._refresh_when_seen)
         context.gateway.finished.connect(self._reload)
 
+    def _subject(self) -> str | None:
+        """The topic whose settings are to be shown, or None for those of all brokers."""
+        raise NotImplementedError
+
+    def _preview(self, value: str | None) -> str:
+        """Show what a new value of the selected setting would do. Returns what is lost by it."""
+        return "" if value is None else loss_by(self._context, self._topic, self._settings, {self._name: value})
+
+    def _arrange(self, *, is_stacked: bool) -> None:
+        self._split.setOrientation(Qt.Orientation.Vertical if is_stacked else Qt.Orientation.Horizontal)
+        self.table.setColumnWidth(0, 260 if is_stacked else 170)
+        self.table.setColumnHidden(4, not is_stacked)
+
     def refresh(self) -> None:
         """Follow the selected topic, and changes that other programs make."""
         super().refresh()
-        if (topic := self._context.topic) != self._topic:
+        if (topic := self._subject()) != self._topic:
             self._topic, self._refusal = topic, ""
             self._query.cancel()
             self._loaded({})
-        if topic and self._query.is_due(ASK_INTERVAL_S):
-            self._query.ask(partial(describe_topic, topic=topic), self._loaded)
-        if abs(self._context.cluster.now_ms - self._shown_at_ms) >= FORECAST_INTERVAL_MS:
-            self._show()
+        if topic != "" and self._query.is_due(ASK_INTERVAL_S):
+            self._query.ask(partial(describe, topic=topic), self._loaded)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        is_stacked = self.height() >= STACKED_FROM or self.segments.isHidden()
-        self._split.setOrientation(Qt.Orientation.Vertical if is_stacked else Qt.Orientation.Horizontal)
-        self.table.setColumnWidth(0, 260 if is_stacked else 170)
-        for table, column in ((self.table, 4), (self.segments, 3), (self.segments, 4), (self.segments, 5)):
-            table.setColumnHidden(column, not is_stacked)
+        self._arrange(is_stacked=self.height() >= STACKED_FROM or self._second.isHidden())
 
     def _reload(self) -> None:
         self._query.cancel()
@@ -163,7 +137,7 @@ class SettingsTab(StageView):
     def _loaded(self, settings: dict[str, Setting]) -> None:
         self._settings, self._load_failure = settings, ""
         self.table.source.set_rows(
-            sorted(settings.values(), key=lambda one: ((*_FIRST, one.name).index(one.name), one.own_value is None, one.name))
+            sorted(settings.values(), key=lambda one: ((*self.FIRST, one.name).index(one.name), one.own_value is None, one.name))
         )
         names = [row.name for row in self.table.shown.rows]
         if not self.table.currentIndex().isValid() and self._name in names:
@@ -201,7 +175,6 @@ class SettingsTab(StageView):
 
     def _show(self) -> None:
         """Check what is typed, and show what it would do."""
-        self._shown_at_ms = self._context.cluster.now_ms
         setting = self._settings.get(self._name)
         value, problem = None, ""
         if setting is not None and (self._topic, self._name) in self._drafts:
@@ -210,14 +183,14 @@ class SettingsTab(StageView):
             except ValueError as e:
                 problem = tr_message(str(e))
         is_change = setting is not None and value not in (None, setting.own_value)
-        rows, loss = self._forecast(value)
+        loss = self._preview(value)
         locked = why_read_only(self._context.cluster.attachment)
         can_change = setting is not None and not (locked or setting.is_read_only or self._is_applying)
         self.apply_button.setEnabled(can_change and is_change)
         self.default_button.setEnabled(can_change and setting is not None and setting.own_value is not None)
         set_role(self.field, "invalid" if problem else "")
         if value is None:
-            self.validity.say(self._topic)
+            self.validity.say(tr("all brokers") if self._topic is None else self._topic)
         else:
             self.validity.say(exact_words(self._name, value), "ok")
         if error := problem or self._refusal or self._load_failure:
@@ -225,20 +198,10 @@ class SettingsTab(StageView):
         elif is_change and (warning := locked or loss):
             self.note.say(warning, "warn")
         else:
-            self.note.say(setting.documentation if setting else tr("Asking the cluster…") if self._topic else tr("Select a topic first."))
-        self.segments.source.set_rows(rows)
+            waiting = tr("Select a topic first.") if self._topic == "" else tr("Asking the cluster…")
+            self.note.say(setting.documentation if setting else waiting)
         shown = value if value is not None or setting is None or problem else setting.value
         self.tool_line.show_tool(() if shown is None else tool_lines.alter_setting(self._topic, self._name, shown))
-
-    def _forecast(self, value: str | None) -> tuple[list[SegmentForecast], str]:
-        """The segments with a new value of the selected setting, and what is lost by it."""
-        cluster = self._context.cluster
-        if (topic := cluster.topics.get(self._topic)) is None:
-            return [], ""
-        if value is None:
-            return forecast(topic, {}, cluster.now_ms), ""
-        rows = forecast(topic, {self._name: value}, cluster.now_ms)
-        return rows, loss_words(topic, rows, cluster.groups.values(), self._name, self._settings[self._name].value or "", value)
 
     def _apply(self, value: str | None) -> None:
         topic, setting = self._topic, self._settings[self._name]
@@ -264,5 +227,5 @@ class SettingsTab(StageView):
             confirm_settings(self._context, topic, changes, loss).accepted.connect(applied)
         else:
             self._is_applying, self._refusal = True, ""
-            self._context.gateway.do(call("alter_topic", topic, changes), finished)
+            self._context.gateway.do(alteration(topic, changes), finished)
             self._show()

@@ -1,9 +1,10 @@
-"""Values of topic settings as people read and type them: ``7 d`` for 604800000."""
+"""Values of settings as people read and type them: ``7 d`` for 604800000."""
 
 from __future__ import annotations
 
 from typing import Final
 
+from kafkalab.engine.common.config.broker_definitions import BROKER_CONFIGS
 from kafkalab.engine.common.config.definition import ConfigError, ConfigType, ListOf, OneOf, to_text
 from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS
 from kafkalab.records.times import parse_duration
@@ -11,6 +12,8 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.shell.changes.amounts import is_integer, parse_integer, parse_size
 from kafkalab.ui.theme.formats import UNKNOWN, format_count
 
+_DEFINITIONS: Final = {**BROKER_CONFIGS, **TOPIC_CONFIGS}
+"""A name that brokers and topics share allows the same values for both."""
 _LONG_MAX: Final = str(2**63 - 1)
 _UNITS: Final = {
     "ms": (("d", 86_400_000), ("h", 3_600_000), ("min", 60_000), ("s", 1000), ("ms", 1)),
@@ -24,9 +27,9 @@ def _unit(name: str) -> str:
 
 def _no_limit(name: str) -> str | None:
     """The value that turns a limit off, if the setting has one."""
-    if name.removeprefix("local.") in ("retention.ms", "retention.bytes"):
+    if name.removeprefix("log.").removeprefix("local.") in ("retention.ms", "retention.bytes"):
         return "-1"
-    return _LONG_MAX if name in TOPIC_CONFIGS and TOPIC_CONFIGS[name].default == _LONG_MAX else None
+    return _LONG_MAX if name in _DEFINITIONS and _DEFINITIONS[name].default == _LONG_MAX else None
 
 
 def show_value(name: str, value: str | None) -> str:
@@ -51,7 +54,7 @@ def read_value(name: str, text: str) -> str:
     text = text.strip()
     if text.lower() in ("no limit", "forever", "unlimited", tr("no limit")) and (unlimited := _no_limit(name)):
         return unlimited
-    definition = TOPIC_CONFIGS.get(name)
+    definition = _DEFINITIONS.get(name)
     if definition is not None and definition.type in (ConfigType.INT, ConfigType.LONG):
         parse = parse_integer if is_integer(text) else {"ms": parse_duration, "bytes": parse_size}.get(_unit(name), parse_integer)
         text = str(parse(text))
@@ -70,7 +73,7 @@ def read_value(name: str, text: str) -> str:
 
 def choices_of(name: str) -> list[str]:
     """The values to offer while the user types."""
-    definition = TOPIC_CONFIGS.get(name)
+    definition = _DEFINITIONS.get(name)
     if definition is not None and definition.type is ConfigType.BOOLEAN:
         return ["true", "false"]
     if definition is not None and isinstance(definition.valid, OneOf | ListOf):

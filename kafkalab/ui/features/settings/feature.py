@@ -1,0 +1,39 @@
+"""Adds the Settings tabs of a topic and of the cluster."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.shell.stage import CLUSTER, TOPIC
+from kafkalab.ui.widgets.actions import Action
+
+
+def install(context: WindowContext) -> None:
+    """Add the tabs, and the question before a typed command lets retention delete records."""
+
+    def of_topic() -> QWidget:
+        from kafkalab.ui.features.settings.topic_tab import TopicSettings
+
+        return TopicSettings(context)
+
+    def of_cluster() -> QWidget:
+        from kafkalab.ui.features.settings.cluster_tab import ClusterSettings
+
+        return ClusterSettings(context)
+
+    def ask(order: Order) -> None:
+        from kafkalab.ui.features.settings.questions import ask_to_alter
+
+        ask_to_alter(context, order)
+
+    context.add_tab(TOPIC, "settings", tr("Settings"), of_topic, order=40, help_page="topics.md#settings").takes_focus = True
+    context.add_tab(CLUSTER, "settings", tr("Settings"), of_cluster, order=35, help_page="window.md#settings").takes_focus = True
+    for command in ("alter_topic", "alter_brokers"):
+        context.questions.add(command, ask)
+    show = partial(context.show_field, CLUSTER, "settings")
+    context.registry.add(Action("cluster.settings", tr("Settings of all brokers"), show, menu="Cluster", commands=["alter_brokers"]))

@@ -1,0 +1,95 @@
+"""Changes of settings: the question before one deletes records, and their undoing. The topic None stands for all brokers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import partial
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.configs import Changes, Setting, describe_broker_defaults, describe_topic
+from kafkalab.ui.bridge.calls import Call, call
+from kafkalab.ui.bridge.undo import Change
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.forecast import RETENTION_SETTINGS, forecast, loss_words, risk_words
+from kafkalab.ui.shell.changes import tool_lines
+from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog, confirm
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
+
+
+def describe(client: KafkaClient, topic: str | None) -> dict[str, Setting]:
+    """The present settings."""
+    return describe_broker_defaults(client) if topic is None else describe_topic(client, topic)
+
+
+def alteration(topic: str | None, changes: Changes) -> Call:
+    """The command for changes."""
+    return call("alter_brokers", changes) if topic is None else call("alter_topic", topic, changes)
+
+
+def ask_to_alter(context: WindowContext, order: Order) -> None:
+    """Ask if new settings delete records. The present ones decide, so they are read first."""
+    topic, config = order.asked.values.get("name"), order.asked.values["config"]
+    changes: Changes = {name: None if value is None else str(value) for name, value in config.items()}
+
+    def decide(settings: dict[str, Setting]) -> None:
+        try:
+            loss = loss_by(context, topic, settings, changes)
+        except ValueError:
+            loss = ""  # A limit is not a number, so the broker refuses all the changes.
+        if loss:
+            order.withdraw()
+            confirm_settings(context, topic, changes, loss).accepted.connect(partial(push_undo, context, topic, settings, changes))
+        else:
+            order.send()
+
+    def ask_anyway(reason: str) -> None:
+        order.withdraw()
+        loss = tr("This may delete records. The present settings are unknown: {reason}").format(reason=reason)
+        confirm_settings(context, topic, changes, loss)
+
+    if all(name.removeprefix("log.") not in RETENTION_SETTINGS for name in changes):
+        order.send()
+    else:
+        Query(context, context, ask_anyway).ask(partial(describe, topic=topic), decide)
+
+
+def loss_by(context: WindowContext, topic_name: str | None, settings: Mapping[str, Setting], changes: Changes) -> str:
+    """What changing settings destroys; empty if nothing."""
+    cluster, new = context.cluster, _in_effect(settings, changes)
+    if (topic := cluster.topics.get(topic_name or "")) is None:
+        words = (risk_words(name, settings[name].value or "", value) for name, value in new.items())
+    else:
+        rows = forecast(topic, new, cluster.now_ms)
+        words = (loss_words(topic, rows, cluster.groups.values(), name, settings[name].value or "", value) for name, value in new.items())
+    return _joined(words)
+
+
+def confirm_settings(context: WindowContext, topic: str | None, changes: Changes, loss: str) -> ConfirmDialog:
+    """Open the dialog that changes settings once the user has typed the topic's name, or ``brokers``."""
+    note = tr("Undo restores the setting, but not the records.")
+    tool = tool_lines.alter_setting(topic, *next(iter(changes.items()))) if len(changes) == 1 else ()
+    return confirm(context, alteration(topic, changes), tr("Apply"), f"▲ {loss}", note=note, tool=tool, name=topic or "brokers")
+
+
+def push_undo(context: WindowContext, topic: str | None, settings: Mapping[str, Setting], changes: Changes) -> None:
+    """Let Undo return from these changes to the settings."""
+    old = {name: settings[name].own_value for name in changes if name in settings}
+
+    def step(before: Changes, after: Changes) -> Change:
+        # One key must not delete records, so a step to a stricter value asks first.
+        present = _in_effect(settings, before)
+        if risk := _joined(risk_words(name, present[name], value) for name, value in _in_effect(settings, after).items()):
+            return partial(confirm_settings, context, topic, after, risk)
+        return alteration(topic, after)
+
+    context.undo.push(tr_message(alteration(topic, changes).text()), step(changes, old), step(old, changes))
+
+
+def _in_effect(settings: Mapping[str, Setting], changes: Changes) -> dict[str, str]:
+    return {name: settings[name].default or "" if value is None else value for name, value in changes.items() if name in settings}
+
+
+def _joined(sentences: Iterable[str]) -> str:
+    return " ".join(dict.fromkeys(filter(None, sentences)))

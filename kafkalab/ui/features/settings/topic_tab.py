@@ -1,0 +1,82 @@
+"""The settings of a topic, with the segments that retention deletes next."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.records.times import format_time
+from kafkalab.ui.features.settings.editor import SettingsEditor
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.forecast import SegmentForecast, forecast, loss_words
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.changes.parts import PlainTable
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset
+
+FORECAST_INTERVAL_MS: Final = 1000
+_SEGMENTS: Final[tuple[Column[SegmentForecast], ...]] = (
+    Column(
+        translatable("Segment"),
+        lambda row: f"{row.partition} @ {format_offset(row.segment.base_offset)}",
+        lambda row: row.partition.partition,
+        name=True,
+        tip=translatable("Its partition and base offset"),
+    ),
+    Column(
+        translatable("Deleted"),
+        lambda row: str(row.changed),
+        lambda row: row.changed.due_ms,
+        tone=lambda row: Tone.WARN if row.changed.due_ms == 0 else Tone.TEXT if row.changed == row.present else Tone.ACCENT,
+        detail=lambda row: row.changed.reason(),
+    ),
+    Column(translatable("Records"), lambda row: format_count(row.records), lambda row: row.records, mono=True),
+    Column(translatable("Size"), lambda row: format_bytes(row.segment.size_bytes), lambda row: row.segment.size_bytes, mono=True),
+    Column(translatable("Newest record"), lambda row: format_time(row.segment.max_timestamp), tone=lambda _: Tone.MUTED),
+    Column(
+        translatable("Without the change"), lambda row: "" if row.changed == row.present else row.present.words, tone=lambda _: Tone.MUTED
+    ),
+)
+
+
+class TopicSettings(SettingsEditor):
+    """Follows the selected topic."""
+
+    FIRST = ("retention.ms", "retention.bytes", "cleanup.policy", "min.insync.replicas", "segment.ms", "segment.bytes")
+
+    def __init__(self, context: WindowContext) -> None:
+        segments = PlainTable(
+            context,
+            tr("Segments, the next to be deleted first"),
+            _SEGMENTS,
+            lambda row: (row.partition, row.segment.base_offset),
+            (124, 200, 70, 76, 180),
+        )
+        super().__init__(context, segments)
+        self.segments = segments
+        self._shown_at_ms = 0.0
+        # Kafka's protocol has no request that lists segments.
+        segments.setVisible(context.cluster.attachment is None)
+
+    def refresh(self) -> None:
+        """Also let the forecast age."""
+        super().refresh()
+        if abs(self._context.cluster.now_ms - self._shown_at_ms) >= FORECAST_INTERVAL_MS:
+            self._show()
+
+    def _subject(self) -> str:
+        return self._context.topic
+
+    def _arrange(self, *, is_stacked: bool) -> None:
+        super()._arrange(is_stacked=is_stacked)
+        for column in (3, 4, 5):
+            self.segments.setColumnHidden(column, not is_stacked)
+
+    def _preview(self, value: str | None) -> str:
+        cluster = self._context.cluster
+        self._shown_at_ms, topic = cluster.now_ms, cluster.topics.get(self._topic or "")
+        rows = [] if topic is None else forecast(topic, {} if value is None else {self._name: value}, cluster.now_ms)
+        self.segments.source.set_rows(rows)
+        if topic is None or value is None:
+            return ""
+        return loss_words(topic, rows, cluster.groups.values(), self._name, self._settings[self._name].value or "", value)
