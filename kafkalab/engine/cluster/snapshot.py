@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from types import MappingProxyType
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.levels import (
     BrokerKey,
     BrokerLevel,
@@ -31,8 +32,8 @@ from kafkalab.engine.telemetry.levels import (
 )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NodeSnapshot:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class NodeSnapshot(ByFields):
     """One node, as its host knows it and, for a broker, as the controller sees it."""
 
     node_id: int
@@ -51,8 +52,8 @@ class NodeSnapshot:
         return self.state == "running"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ReplicaSnapshot:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ReplicaSnapshot(ByFields):
     """One replica as the broker that hosts it reported it."""
 
     node_id: int
@@ -64,8 +65,8 @@ class ReplicaSnapshot:
     segments: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PartitionSnapshot:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class PartitionSnapshot(ByFields):
     """A partition as the controller committed it, with its replicas' offsets."""
 
     topic: str
@@ -85,8 +86,8 @@ class PartitionSnapshot:
         return self.leader != -1 and set(self.isr) == set(self.replicas)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TopicSnapshot:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class TopicSnapshot(ByFields):
     """A topic and its partitions."""
 
     name: str
@@ -97,8 +98,8 @@ class TopicSnapshot:
     partitions: tuple[PartitionSnapshot, ...]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class GroupMemberSnapshot:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class GroupMemberSnapshot(ByFields):
     """A member of a group and its partitions."""
 
     member_id: str
@@ -112,8 +113,8 @@ class GroupMemberSnapshot:
     """What the member shall own; None in classic groups."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class GroupSnapshot:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class GroupSnapshot(ByFields):
     """A consumer group as its coordinator reported it."""
 
     group_id: str
@@ -128,8 +129,8 @@ class GroupSnapshot:
     assignment_epoch: int = -1
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ClusterSnapshot:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ClusterSnapshot(ByFields):
     """The whole cluster at one moment. Offsets are at most 50 ms old."""
 
     cluster_id: str
@@ -166,8 +167,8 @@ class ClusterSnapshot:
         return self.partition(topic, partition).leader
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NodeFacts:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class NodeFacts(ByFields):
     """What the host knows of a node without its telemetry."""
 
     node_id: int

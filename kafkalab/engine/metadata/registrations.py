@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
+from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.protocol.metadata_records import (
     DIRECTORY_LOST,
     DIRECTORY_MIGRATING,
@@ -33,8 +34,8 @@ class ConfigResource(NamedTuple):
     name: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class BrokerRegistration:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class BrokerRegistration(ByFields):
     """A broker's registration and state."""
 
     broker_id: int
@@ -72,8 +73,8 @@ class BrokerRegistration:
         return not self.log_dirs and directory != DIRECTORY_LOST
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ControllerRegistration:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ControllerRegistration(ByFields):
     """A controller's registration."""
 
     controller_id: int

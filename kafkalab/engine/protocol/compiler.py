@@ -10,6 +10,7 @@ import struct
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 from itertools import groupby
+from types import CodeType
 from typing import Any, Final
 
 from kafkalab.engine.protocol.layout import FIXED_SIZE, FieldLayout, Layout, default_object
@@ -47,8 +48,14 @@ class _Source:
 
     def compile(self, function: str) -> Any:
         # The source is generated from layouts only, never from received data.
-        exec("\n".join(self.lines), self.names)
+        exec(_code_of("\n".join(self.lines)), self.names)
         return self.names[function]
+
+
+@cache
+def _code_of(source: str) -> CodeType:
+    """A quarter of the sources at a start are repeated: many parts are the same in several messages and versions."""
+    return compile(source, "<string>", "exec")
 
 
 def _runs(declared: Sequence[FieldLayout]) -> Iterator[tuple[str, list[FieldLayout]]]:

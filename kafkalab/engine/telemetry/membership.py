@@ -10,12 +10,12 @@ from kafkalab.engine.telemetry.events import Event
 Presence = Literal["in_service", "fenced", "unreached"]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeRemoved(Event):
     """A node is no longer part of the cluster."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class NodeSighted(Event):
     """A client has learnt of a node, or of a change of it."""
 
@@ -27,7 +27,7 @@ class NodeSighted(Event):
     cause: str  # why it is not in service
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ContactMade(Event):
     """The cluster has answered one more poll."""
 
@@ -35,7 +35,7 @@ class ContactMade(Event):
     gaps: tuple[tuple[str, str], ...]  # (API, reason) for what the cluster does not tell
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ContactLost(Event):
     """No broker answers. The levels keep their last values."""
 

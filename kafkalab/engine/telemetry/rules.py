@@ -6,6 +6,7 @@ from dataclasses import dataclass, fields
 from enum import StrEnum
 from typing import Any, Literal, NamedTuple
 
+from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.events import Event
 
 
@@ -24,8 +25,8 @@ class Effect(StrEnum):
     FENCE = "fence"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Rule:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class Rule(ByFields):
     """Which requests to break, and how. The fields are the arguments of ``Lab.add_rule``, which explains them."""
 
     api: str | None = None
@@ -81,8 +82,8 @@ class Rule:
         return {one.name: getattr(self, one.name) for one in fields(self) if getattr(self, one.name) != one.default}
 
 
-@dataclass(frozen=True, slots=True)
-class RuleState:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class RuleState(ByFields):
     """A rule of a cluster, and its counts."""
 
     id: int
@@ -103,8 +104,8 @@ class RuleState:
         return self.is_on and not self.is_spent
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RulesLevel:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class RulesLevel(ByFields):
     """All rules in the order in which they are tried, reported by the cluster host. The level exists only while there are any."""
 
     rules: tuple[RuleState, ...]
@@ -137,8 +138,8 @@ class HeldField(NamedTuple):
     nullable: bool = False
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class HeldRequest:
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class HeldRequest(ByFields):
     """A request that waits until it is released, reported as a level by the node that holds it."""
 
     id: int
@@ -159,7 +160,7 @@ class HeldRequest:
     fields: tuple[HeldField, ...]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RuleChanged(Event):
     """A rule was added, removed or switched."""
 
@@ -168,7 +169,7 @@ class RuleChanged(Event):
     change: Change
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class RuleHit(Event):
     """A rule has hit a request. Of a rule that hits often, only some hits are reported."""
 
@@ -179,7 +180,7 @@ class RuleHit(Event):
     subject: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class HeldEnded(Event):
     """A request is no longer held: it was released, was answered with an error, or its client has closed the connection."""
 

@@ -12,6 +12,8 @@ from dataclasses import dataclass
 from enum import Enum, IntEnum
 from typing import Final, Protocol
 
+from kafkalab.engine.common.values import ByFields
+
 ConfigValue = bool | int | float | str | tuple[str, ...] | None
 
 
@@ -96,8 +98,8 @@ class Validator(Protocol):
         """Why a value is rejected, in Kafka's words; None when it is allowed."""
 
 
-@dataclass(frozen=True, slots=True)
-class Range:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class Range(ByFields):
     """A number between two bounds, both included; None means no bound."""
 
     low: int | float | None = None
@@ -122,8 +124,8 @@ class Range:
         return None
 
 
-@dataclass(frozen=True, slots=True)
-class RangeOr:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class RangeOr(ByFields):
     """A number between two bounds, or one value outside them that means the default."""
 
     low: int
@@ -141,8 +143,8 @@ class RangeOr:
         return f"Value must be between {self.low} and {self.high} or equal to {self.other}"
 
 
-@dataclass(frozen=True, slots=True)
-class OneOf:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class OneOf(ByFields):
     """A string from a fixed set."""
 
     words: tuple[str, ...]
@@ -165,8 +167,8 @@ _OF_THE_LIST: Final = "Configuration '{name}' "
 """How a complaint begins that is about the list itself and not about a value in it."""
 
 
-@dataclass(frozen=True, slots=True)
-class ListOf:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class ListOf(ByFields):
     """A list of strings, from a fixed set if ``words`` are given."""
 
     words: tuple[str, ...] = ()
@@ -192,8 +194,8 @@ class ListOf:
         return None
 
 
-@dataclass(frozen=True, slots=True)
-class NonEmpty:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class NonEmpty(ByFields):
     """A string with at least one character."""
 
     @property
@@ -207,8 +209,8 @@ class NonEmpty:
 _THROTTLED_REPLICA: Final = re.compile(r"[0-9]+:[0-9]+\Z", re.ASCII)
 
 
-@dataclass(frozen=True, slots=True)
-class ThrottledReplicas:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class ThrottledReplicas(ByFields):
     """``*``, or a list of ``partition:broker``. Empty items are ignored, as in Kafka."""
 
     @property
@@ -227,8 +229,8 @@ class ThrottledReplicas:
 _VOTER: Final = re.compile(r"[0-9]+@[^@\s]+:[0-9]+\Z", re.ASCII)
 
 
-@dataclass(frozen=True, slots=True)
-class Voters:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class Voters(ByFields):
     """A list of ``id@host:port``."""
 
     @property
@@ -254,8 +256,8 @@ _TYPE_WORDS: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class ConfigDefinition:
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class ConfigDefinition(ByFields):
     """One setting. ``default`` is text, as in a file; None is Kafka's null."""
 
     name: str
