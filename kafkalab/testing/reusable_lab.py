@@ -29,6 +29,7 @@ class ReusableLab(Lab):
 
     _baseline: Baseline
     _first_runners: list[object]
+    _capture_bytes: int
 
     def prepare(self, topics: Iterable[NewTopic]) -> None:
         """Start the cluster, create the internal topics and these, and remember that state."""
@@ -43,6 +44,7 @@ class ReusableLab(Lab):
                 self.create_topic(*topic)
             self._first_runners = self._runners()
             self._baseline = self._settle()
+            self._capture_bytes = self.hub.requests.capacity_bytes
         except BaseException:
             self.close()
             raise
@@ -64,6 +66,8 @@ class ReusableLab(Lab):
         # A coordinator that resigns leaves its levels to its successor, which knows nothing of them here.
         for key in [key for key in self.hub.levels() if isinstance(key, GroupKey | GroupOffsetKey | TransactionKey)]:
             self.hub.level(key, None)
+        self.capture(self._capture_bytes / 1_000_000)
+        self.clear_requests()
         return True
 
     def _has_faults(self) -> bool:

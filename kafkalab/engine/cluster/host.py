@@ -27,6 +27,7 @@ from kafkalab.engine.client.security import ClusterAccess
 from kafkalab.engine.client.topics import create_topic, delete_topic, write_first
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.broker_removal import BrokerRemoval
+from kafkalab.engine.cluster.captured_requests import CapturedRequests
 from kafkalab.engine.cluster.command import BY_YOU
 from kafkalab.engine.cluster.commands import ClusterCommands
 from kafkalab.engine.cluster.data_folder.absent_brokers import find_absent_brokers
@@ -103,7 +104,7 @@ HOST_LOCK_FILE: Final = ".kafkalab.lock"
 """The host's lock in the folder of a node of Apache Kafka, which ignores this file."""
 
 
-class LocalCluster(ClusterCommands):
+class LocalCluster(ClusterCommands, CapturedRequests):
     """A cluster on this machine. Each name without an underscore is public API, as a member of :class:`kafkalab.Lab`.
 
     :param has_own_process: the process runs nothing but the cluster.
@@ -127,6 +128,7 @@ class LocalCluster(ClusterCommands):
         self._settings = node_settings(options.config, options.brokers)
         self.hub: Final = TelemetryHub()
         """The telemetry of all nodes."""
+        self._ring = self.hub.requests
         self._event_log = EventLog(Voice(self._name_of))
         self.hub.on_event = self._event_log.write
         self._has_own_process = has_own_process

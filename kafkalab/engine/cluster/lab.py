@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final, Self
 from kafkalab.engine.cluster.commands import setting_text
 from kafkalab.engine.cluster.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
 from kafkalab.engine.cluster.options import ClusterOptions, Isolation
+from kafkalab.engine.telemetry.ring import CAPTURE_MB
 
 # The undocumented members of version 0.1.0, by where they are now.
 _OF_HOST: Final = ("access", "is_closing", "own_bootstrap_servers", "reach", "wait_until_all_gone")
@@ -39,6 +40,7 @@ class Lab(LocalCluster):
     :param advertised_host: the host that brokers advertise to clients, if it is not the one on which they listen.
     :param log_dirs: how many log directories each node has; the first one holds the metadata log.
     :param secure: TLS, users and the authorizer; :meth:`client_config` has what a client needs. None is as at the folder's last start.
+    :param capture_mb: the memory for the requests that :meth:`requests` returns; 0 captures none.
     """
 
     def __init__(
@@ -56,6 +58,7 @@ class Lab(LocalCluster):
         racks: Sequence[str] = (),
         log_dirs: int = 1,
         secure: bool | None = None,
+        capture_mb: float = CAPTURE_MB,
     ) -> None:
         super().__init__(
             ClusterOptions(
@@ -73,6 +76,7 @@ class Lab(LocalCluster):
                 secure=secure,
             )
         )
+        self.capture(capture_mb)
 
     def __enter__(self) -> Self:
         self.start()

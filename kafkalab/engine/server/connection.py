@@ -27,6 +27,8 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.faulty_links import party_of, party_of_first_bytes
 from kafkalab.engine.server.file_sender import FileSender, can_send_files
+from kafkalab.engine.server.tap import Tap
+from kafkalab.engine.telemetry.ring import Cause
 
 log = logging.getLogger(__name__)
 
@@ -120,10 +122,12 @@ class ServerConnection(asyncio.Protocol):
         self._on_gone: Callable[[], None] | None = None
         self.held_ms = 0.0
         """How long the connection quotas made it wait."""
-        self._accepted_ms = 0.0
+        self.accepted_ms = 0.0
         self.last_active_ms = 0.0
         self.info: ConnectionInfo
         self.client_id = ""
+        self.tap: Tap | None = None
+        """Set while its requests are captured."""
         self.is_dirty = False
         """Counters have changed since the last sample."""
 
@@ -132,7 +136,7 @@ class ServerConnection(asyncio.Protocol):
         """The number of unanswered requests: the one in progress and those that were received behind it."""
         if self._request is None:
             return 0
-        count, at, waiting = 1, 0, b"".join(self._pieces)
+        count, at, waiting = 1, 0, self.waiting_bytes()
         while at + 4 <= len(waiting):
             (size,) = _SIZE.unpack_from(waiting, at)
             at += 4 + size
@@ -140,6 +144,10 @@ class ServerConnection(asyncio.Protocol):
                 break
             count += 1
         return count
+
+    def waiting_bytes(self) -> bytes:
+        """What was received and is not being handled yet."""
+        return b"".join(self._pieces)
 
     @property
     def is_peer(self) -> bool:
@@ -203,10 +211,12 @@ class ServerConnection(asyncio.Protocol):
             # Finds clients whose machine has gone without closing the connection.
             sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
         self.info.sends_files = can_send_files(transport)
-        self._accepted_ms = self.last_active_ms = self._listener.clock.now_ms()
+        self.accepted_ms = self.last_active_ms = self._listener.clock.now_ms()
         self._listener.connected(self)
 
     def connection_lost(self, exc: Exception | None) -> None:
+        if self.tap is not None:
+            self.tap.closed(self._transport or self._closing, is_reset=exc is not None)
         # Requests that were received completely are still handled: a consumer may send LeaveGroup and disconnect without
         # waiting for the response. If the client did not even read its responses, they are dropped.
         if self._is_blocked:
@@ -225,7 +235,10 @@ class ServerConnection(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         self.info.stats.bytes_in += len(data)
         self._listener.active(self)
+        if self.tap is not None:
+            self.tap.received(self.last_active_ms)
         if self._is_silent:
+            self._discard(data)
             return
         if self._have or self._is_muted:
             self._keep(data)
@@ -237,7 +250,7 @@ class ServerConnection(asyncio.Protocol):
 
     def pause_writing(self) -> None:
         self._transport_is_full = True
-        self._taken_bytes_seen = self._taken_bytes()
+        self._taken_bytes_seen = self.taken_bytes()
 
     def resume_writing(self) -> None:
         self._transport_is_full = False
@@ -248,7 +261,7 @@ class ServerConnection(asyncio.Protocol):
     def files_blocked(self) -> None:
         """The file sender waits until the client has read more."""
         self._files_are_blocked = True
-        self._taken_bytes_seen = self._taken_bytes()
+        self._taken_bytes_seen = self.taken_bytes()
 
     def files_sent(self) -> None:
         """The file sender has sent everything."""
@@ -260,6 +273,10 @@ class ServerConnection(asyncio.Protocol):
     def files_failed(self, error: Exception) -> None:
         """A response was sent in part and cannot be completed, so the connection is of no use any more."""
         log.info("connection %d of %s is dropped: %s", self._id, self.info.client_host, error)
+        if self.tap is not None:
+            # The sender has forgotten what it had not sent.
+            self.tap.closing(Cause.CLIENT if isinstance(error, ConnectionError) else Cause.BROKER)
+            self.tap.closed(None, is_reset=True)
         self.drop()
 
     # --- requests ------------------------------------------------------------------------------
@@ -277,6 +294,8 @@ class ServerConnection(asyncio.Protocol):
     def mute(self, duration_ms: float) -> None:
         """Begin no further request for this long (KIP-219)."""
         self._is_throttled = True
+        if self.tap is not None:
+            self.tap.muted(duration_ms)
         self._throttle_timer = self._listener.clock.call_later(duration_ms, self._unmute)
 
     def _unmute(self) -> None:
@@ -291,14 +310,14 @@ class ServerConnection(asyncio.Protocol):
         """Handle the requests that were received."""
         self._is_held = False
         if self._have:
-            self.held_ms = self._listener.clock.now_ms() - self._accepted_ms
+            self.held_ms = self._listener.clock.now_ms() - self.accepted_ms
         self._go_on_soon()
 
     def silence(self) -> None:
         """Send nothing more and discard what arrives, as if the network had lost both. The connection stays open."""
         self._send_gathered()
-        self._forget_waiting()
         self._is_silent = True
+        self._forget_waiting()
         self._regulate_reading()
 
     def watch(self, on_gone: Callable[[], None] | None) -> None:
@@ -335,8 +354,14 @@ class ServerConnection(asyncio.Protocol):
     def _forget_waiting(self) -> None:
         """Drop everything that was received and not handled."""
         self._is_over = True
+        if self.tap is not None:
+            self._discard(self.waiting_bytes())
         self._pieces.clear()
         self._have = 0
+
+    def _discard(self, data: bytes) -> None:
+        if self.tap is not None:
+            self.tap.discard(data, Cause.RULE if self._is_silent else Cause.NONE)
 
     def _begin_requests(self, data: bytes) -> None:
         """Handle complete requests until one waits for its response; keep the rest."""
@@ -376,8 +401,12 @@ class ServerConnection(asyncio.Protocol):
             self._request = ctx
             # The clock was just read, as the request arrived or as the one before it was answered.
             self._request_began_ms = self.last_active_ms
-            self._router.run(ctx)
+            if self.tap is None:
+                self._router.run(ctx)
+            else:
+                self._run_tapped(self.tap, ctx)
             if self._is_over:
+                self._discard(data[at:])
                 return
         self._need = need
         if at < end:
@@ -386,6 +415,12 @@ class ServerConnection(asyncio.Protocol):
                 self._go_on_soon()
         if self._have or self._reading_paused:
             self._regulate_reading()
+
+    def _run_tapped(self, tap: Tap, ctx: RequestContext) -> None:
+        tap.begin(ctx, self._request_bytes)
+        self._router.run(ctx)
+        if self._request is ctx:
+            tap.waits()
 
     def _send_gathered(self) -> None:
         gathered, self._gathered = self._gathered, None
@@ -415,7 +450,7 @@ class ServerConnection(asyncio.Protocol):
 
     def send_response(self, ctx: RequestContext, body: Mapping[str, Any] | None) -> None:
         """Send the response to the request in progress; None if it has none (acks=0)."""
-        if body is None or self._transport is None:
+        if body is None or (self._transport is None and self.tap is None):
             self._answer(ctx, (), None)
         else:
             self._answer(ctx, codec.encode_response(ctx.api_key, ctx.version, ctx.correlation_id, body), body)
@@ -441,6 +476,8 @@ class ServerConnection(asyncio.Protocol):
             self._listener.active(self)
             if stats.last_error or ctx.api_key > _LAST_HOT_API:
                 error_code = self._router.errors.responded(ctx, response)
+        if self.tap is not None:
+            self.tap.answered(ctx, chunks, response, error_code, size > 0)
         stats.trail.fresh.append(
             (ctx.api_key, ctx.version, self._request_began_ms, self.last_active_ms, self._request_bytes, size, error_code)
         )
@@ -471,28 +508,33 @@ class ServerConnection(asyncio.Protocol):
         """Whether a request is in progress or, if responses wait for the client, whether it has read any since the last call."""
         if not self._is_blocked:
             return self._request is not None or self._is_throttled
-        before, self._taken_bytes_seen = self._taken_bytes_seen, self._taken_bytes()
+        before, self._taken_bytes_seen = self._taken_bytes_seen, self.taken_bytes()
         return self._taken_bytes_seen > before
 
-    def _taken_bytes(self) -> int:
+    def taken_bytes(self) -> int:
         """How many bytes of responses have left the process."""
         transport = self._transport or self._closing
         waiting = 0 if transport is None else transport.get_write_buffer_size()
         if self._files is not None:
             waiting += self._files.queued_bytes
-        return self.info.stats.bytes_out - waiting
+        return self.info.stats.bytes_out - waiting - sum(map(len, self._gathered or ()))
 
     def close(self, reason: str, detail: str) -> None:
         """Close the connection because of invalid bytes. Earlier responses are still sent."""
+        if self.tap is not None:
+            self.tap.closing(Cause.REFUSED, detail)
         if self._transport is not None:
             self._listener.bad_input(self, reason, detail)
             self._router.errors.closed(self.info, self._request, detail)
         self.end()
 
-    def drop(self) -> None:
+    def drop(self, cause: Cause = Cause.BROKER) -> None:
         """Close the connection at once and drop unsent responses."""
-        self._forget_waiting()
         transport = self._transport or self._closing
+        if self.tap is not None:
+            self.tap.closing(cause)
+            self.tap.closed(transport, is_reset=False)
+        self._forget_waiting()
         self._transport = self._closing = None
         if self._files is not None:
             # The file sender has a duplicate of the socket, which would keep the connection open.
@@ -514,6 +556,9 @@ class ServerConnection(asyncio.Protocol):
     def end(self) -> None:
         """Close the connection after everything that was written has been sent."""
         self._send_gathered()
+        if self.tap is not None:
+            self.tap.closing(Cause.BROKER)
+            self.tap.abandoned()
         self._forget_waiting()
         transport, self._transport = self._transport, None
         if transport is None:

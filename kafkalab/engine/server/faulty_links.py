@@ -138,6 +138,7 @@ class FaultyLink(asyncio.Protocol):
         self._is_reading = self._subject_reads
         self._files_allowed: bool | None = None
         self._is_moving = False
+        self._lost_bytes = 0
         self._subject_transport = _FaultyTransport(self, transport)
         if is_new:
             links.loop.call_soon(self._begin)
@@ -303,6 +304,7 @@ class FaultyLink(asyncio.Protocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._transport = None
+        self._lost_bytes += self._outgoing.held_bytes
         self._outgoing.clear()
         if not self._subject_has_ended:
             # The party is still unknown: deliver what was received, so that the subject refuses it as usual.
@@ -325,6 +327,7 @@ class FaultyLink(asyncio.Protocol):
     def write(self, data: Any) -> None:
         """Send bytes after everything that was sent before."""
         if self._transport is None or self._subject_has_ended:
+            self._lost_bytes += len(data)
             return
         if self._outgoing.fault is None and not len(self._outgoing):
             self._transport.write(data)
@@ -357,9 +360,9 @@ class FaultyLink(asyncio.Protocol):
 
     @property
     def held_bytes(self) -> int:
-        """The size of the data that was written and not sent yet."""
+        """The size of the data that was written and not sent, including what can no longer be sent."""
         waiting = 0 if self._transport is None else self._transport.get_write_buffer_size()
-        return waiting + self._outgoing.held_bytes
+        return waiting + self._outgoing.held_bytes + self._lost_bytes
 
     @property
     def is_ended(self) -> bool:

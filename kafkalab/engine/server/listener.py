@@ -20,6 +20,7 @@ from kafkalab.engine.server.connection_quotas import Gate
 from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.telemetry.events import BadInput
 from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.ring import Cause
 
 BACKLOG: Final = 128
 IDLE_LOOK_MIN_MS: Final = 1_000.0
@@ -51,6 +52,7 @@ class Listener:
         first_connection_id: int = 1,
         links: NodeLinks | None = None,
         has_room: Callable[[], bool] | None = None,
+        on_connected: Callable[[ServerConnection], None] = lambda connection: None,
         new_protocol: Callable[[Listener, int], asyncio.Protocol] = ServerConnection,
     ) -> None:
         """
@@ -58,6 +60,7 @@ class Listener:
         :param links: the faults of the links to clients and other nodes.
         :param has_room: says whether the process has a descriptor for one more connection. If not, new connections wait;
             without this function the event loop would close them.
+        :param on_connected: called with each accepted connection, before it is read.
         :param new_protocol: makes the protocol of an accepted socket, from the listener and the id of the connection.
         """
         self.name = name
@@ -80,6 +83,7 @@ class Listener:
         self._idle_timer: Timer | None = None
         self._links = links
         self._has_room = has_room
+        self._on_connected = on_connected
         self._new_protocol = new_protocol
         self._failures = FailureLog(node_id, name, clock, sink)
 
@@ -137,6 +141,7 @@ class Listener:
         """Take in a connection that was accepted."""
         self._connections[connection] = None
         self._sampler.opened(connection)
+        self._on_connected(connection)
         if self._is_closed:
             # Accepted while the listener closed: end() and reset() did not see it.
             connection.reset()
@@ -180,7 +185,7 @@ class Listener:
             elif connection.is_at_work:
                 connection.last_active_ms = now_ms
             else:
-                connection.drop()
+                connection.drop(Cause.IDLE)
         if self._connections:
             wait_ms = max(IDLE_LOOK_MIN_MS, oldest_ms + self._max_idle_ms - now_ms)
             self._idle_timer = self.clock.call_later(wait_ms, self._close_idle)
@@ -197,6 +202,8 @@ class Listener:
 
     def handshake_failed(self, connection: ServerConnection, error: HandshakeError) -> None:
         """Report why a client has not got in."""
+        if connection.tap is not None:
+            connection.tap.closing(Cause.REFUSED, str(error))
         self._failures.report(error, (connection.info.client_host, connection.info.client_port), connection.client_id)
 
     def _wrong_protocol(self, connection: ServerConnection, reason: Reason, what: str) -> None:

@@ -38,6 +38,7 @@ from kafkalab.engine.server.identity import identity_settings
 from kafkalab.engine.server.listener import PortBusy
 from kafkalab.engine.server.machine import Machine, this_machine
 from kafkalab.engine.server.metadata_log import open_metadata_log
+from kafkalab.engine.server.node_capture import NodeCapture
 from kafkalab.engine.server.node_connections import NodeConnections
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.server.node_dirs import ForeignDirectory, NodeDirectories
@@ -225,6 +226,11 @@ class KafkaNode:
         """Replace all faults of the node's disks by these."""
         self._storage.set_faults(faults)
 
+    @property
+    def capture(self) -> NodeCapture:
+        """The capture of its requests."""
+        return self._connections.capture
+
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
         """Replace all faults of the node's links by these."""
         self._connections.links.set(faults)
@@ -239,6 +245,7 @@ class KafkaNode:
         assert self._metadata_log is not None
         loader.add_publisher(FeatureGuard(self._fail_soon, is_controller="controller" in spec.roles))
         loader.add_publisher(DynamicConfig(spec.node_id, self._config))
+        loader.add_publisher(self._connections.capture)
         if self._connections.security is not None:
             loader.add_publisher(self._connections.security)
         return RaftNode(

@@ -16,6 +16,7 @@ from kafkalab.engine.server.connection_levels import LevelSampler
 from kafkalab.engine.server.connection_quotas import ConnectionQuotas
 from kafkalab.engine.server.faulty_links import NodeLinks, Subject
 from kafkalab.engine.server.listener import Listener
+from kafkalab.engine.server.node_capture import NodeCapture
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.server.node_network import AddressOf, NodeNetwork
 
@@ -41,6 +42,7 @@ class NodeConnections:
         self.security: NodeSecurity | None = None
         """None on a node that speaks only plaintext."""
         self.links = NodeLinks(spec.node_id, context.loop, clock, context.machine.rng, self._all, spec.link_faults)
+        self.capture = NodeCapture(context, self._accepted)
         self._quotas = ConnectionQuotas(spec.node_id, context.config, clock, context.loop, context.image, spec.inter_broker_listener)
         self._sampler = LevelSampler(spec.node_id, clock, context.sink, record_bytes, self._networks)
 
@@ -65,6 +67,9 @@ class NodeConnections:
     def _all(self) -> Iterable[Subject]:
         for network in self._networks:
             yield from network.connections
+        yield from self._accepted()
+
+    def _accepted(self) -> Iterable[ServerConnection]:
         for listener in self._listeners.values():
             yield from listener.connections
 
@@ -103,6 +108,7 @@ class NodeConnections:
             first_connection_id=number * CONNECTION_IDS_OF_A_LISTENER + 1,
             links=self.links,
             has_room=context.machine.has_room_for_connection,
+            on_connected=self.capture.opened,
             new_protocol=ServerConnection if security is None else security.accept,
         )
 
@@ -129,6 +135,7 @@ class NodeConnections:
         """Close all connections. Responses that were written are still sent."""
         self._close_outgoing()
         self._sampler.stop()
+        self.capture.stop()
         for listener in self._listeners.values():
             listener.end()
         self.links.close()
@@ -136,6 +143,7 @@ class NodeConnections:
     def reset(self) -> None:
         """Close all connections at once, as the end of a killed process does."""
         self._sampler.stop()
+        self.capture.stop()
         self.reset_accepted()
         self._close_outgoing()
         self.links.close()

@@ -16,6 +16,7 @@ from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.ring import CaptureSettings
 
 log = logging.getLogger(__name__)
 
@@ -122,6 +123,14 @@ class NodeRunner:
         """Set how far the node's wall clock is ahead of this machine's, and wait until that is in effect."""
         self._carry_out(lambda node: node.set_clock_offset(offset_ms))
 
+    def set_capture(self, settings: CaptureSettings) -> None:
+        """Set which requests the node captures. A paused node is not waited for."""
+        self._carry_out(lambda node: node.capture.configure(settings))
+
+    def flush_capture(self) -> None:
+        """Have the node hand over the requests that it has captured. A paused node is not waited for."""
+        self._carry_out(lambda node: node.capture.flush())
+
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call a function with the running node, in the node's thread, and return its result.
 
@@ -160,6 +169,8 @@ class NodeRunner:
         asleep = threading.Event()
 
         def sleep() -> None:
+            if self._node is not None:
+                self._node.capture.flush()
             asleep.set()
             self._awake.wait()
             if self._dying:

@@ -10,6 +10,7 @@ from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENE
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.log.files.meta_properties import log_directories
+from kafkalab.engine.telemetry.ring import CaptureSettings
 
 
 class NodeFailed(Exception):
@@ -52,6 +53,8 @@ class NodeSpec:
     """The name of the controllers' listener in the voters' records, which is that of the settings at formatting."""
     quorum_address: Address | None = None
     """Where the other nodes reach this controller; None if they are all on this machine."""
+    capture: CaptureSettings = field(default_factory=CaptureSettings)
+    """Which requests it captures."""
 
     @property
     def endpoints(self) -> tuple[Endpoint, ...]:

@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 from kafkalab.engine.simulation.scheduler import Scheduler
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.ring import CapturedBatch
 
 EVENTS_KEPT_MAX: Final = 100_000
 
@@ -51,6 +52,9 @@ class SimSink:
                 self.levels.pop(key, None)
             else:
                 self.levels[key] = value
+
+    def capture(self, batch: CapturedBatch) -> None:
+        """Simulated nodes capture no requests."""
 
     def of(self, kind: type[Event]) -> list[Event]:
         """The events of one kind."""

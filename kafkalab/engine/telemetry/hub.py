@@ -14,6 +14,7 @@ from typing import Final, Protocol
 
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupOffsetLevel, Level, LevelKey, TransactionLevel
+from kafkalab.engine.telemetry.ring import CapturedBatch, RequestRing
 
 EVENTS_KEPT_MAX: Final = 65_536
 _OF_COORDINATORS: Final = frozenset({"group", "groupoffset", "transaction"})
@@ -34,6 +35,9 @@ class TelemetrySink(Protocol):
 
     def level(self, key: LevelKey, value: Level | None) -> None:
         """Set the latest value of a level; None removes it."""
+
+    def capture(self, batch: CapturedBatch) -> None:
+        """Keep captured requests."""
 
 
 class HubSubscription:
@@ -90,6 +94,13 @@ class TelemetryHub:
         self._readers: set[HubSubscription] = set()
         self.on_event: Callable[[Event], None] = lambda event: None
         """Called with each event before readers get it, in the thread that reports it. For the log."""
+        self.requests: Final = RequestRing()
+        self.on_capture: Callable[[CapturedBatch], None] = self.requests.add
+        """The process of a single node sends its batches to the host's ring instead."""
+
+    def capture(self, batch: CapturedBatch) -> None:
+        """Keep captured requests."""
+        self.on_capture(batch)
 
     def emit(self, event: Event) -> None:
         """Report an event to every reader."""

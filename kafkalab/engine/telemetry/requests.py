@@ -49,7 +49,12 @@ class GivenError(NamedTuple):
         if self.error in ("COORDINATOR_NOT_AVAILABLE", "NOT_COORDINATOR"):
             # The internal topic is created at its first use, and the coordinator may be the last broker to learn of it.
             return ("coordinator_topic_exists", 0) in self.numbers
-        return self.error in _ROUTINE or (self.api, self.error) == ("ApiVersions", "UNSUPPORTED_VERSION")
+        return is_routine_error(self.api, self.error)
+
+
+def is_routine_error(api: str, error: str) -> bool:
+    """Whether an error is a normal step of the protocol, whatever the state of the broker."""
+    return error in _ROUTINE or (api, error) == ("ApiVersions", "UNSUPPORTED_VERSION")
 
 
 class RequestTrail:

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 import base64
 import csv
-import os
 import re
-import secrets
-import shutil
 import threading
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Any, Final, TextIO
+from typing import IO, Any, Final
 
 from kafkalab.engine.client.errors import Cancelled
 from kafkalab.engine.client.transport import CANCELLED
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.whole_file import whole_file
 from kafkalab.engine.record.batch import SEQUENCE_MAX, BinaryName
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.exact_json import JsonError, read_json, write_json
@@ -67,7 +65,7 @@ def export_records(
         if path.exists() and not path.is_file():
             raise FormatError(translatable("{path} is not a file. Choose another name.").format(path=path))
         # Excel reads UTF-8 only after a byte order mark.
-        with _whole_file(path, "utf-8-sig" if is_csv else "utf-8", replaces=replaces) as file:
+        with whole_file(path, "utf-8-sig" if is_csv else "utf-8", replaces=replaces) as file:
             write = _csv_writer(file) if is_csv else lambda row: file.write(write_json(row) + "\n")
             for record in records:
                 if cancel.is_set():
@@ -82,28 +80,6 @@ def export_records(
         message = translatable("{path} cannot be written ({reason}). Choose another place, or close the program that has it open.")
         raise FormatError(message.format(path=path, reason=error.strerror)) from None
     return count
-
-
-@contextmanager
-def _whole_file(path: Path, encoding: str, *, replaces: bool) -> Iterator[TextIO]:
-    # A link stays a link: the file behind it is the one that the user means.
-    path = Path(os.path.realpath(path))
-    partial = path.parent / f"{path.name}.{secrets.token_hex(3)}.part"
-    # Decoded JSON may hold half of a surrogate pair.
-    file = partial.open("x", encoding=encoding, errors="backslashreplace", newline="")
-    try:
-        with file:
-            with suppress(OSError):
-                shutil.copymode(path, partial)
-            yield file
-            file.flush()
-            os.fsync(file.fileno())
-        if not replaces:
-            path.touch(exist_ok=False)
-        partial.replace(path)
-    finally:
-        with suppress(OSError):
-            partial.unlink()
 
 
 def row_of_new(record: NewRecord, formats: Mapping[str, Format]) -> Row:
@@ -163,7 +139,7 @@ def _text_of(content: bytes) -> str | None:
         return None
 
 
-def _csv_writer(file: TextIO) -> Callable[[Row], object]:
+def _csv_writer(file: IO[str]) -> Callable[[Row], object]:
     writer = csv.writer(file)
     writer.writerow(COLUMNS)
 

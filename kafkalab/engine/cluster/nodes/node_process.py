@@ -5,8 +5,9 @@ from __future__ import annotations
 import signal
 import sys
 from functools import partial
-from typing import Final
+from typing import Any, Final
 
+from kafkalab.engine.cluster.nodes.batch_relay import BatchRelay
 from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.cluster.processes.frames import RemoteCall
 from kafkalab.engine.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
@@ -35,19 +36,29 @@ def _run(link: ParentLink, start: RemoteCall, spec: NodeSpec) -> int:
     collect_rarely()
     hub = TelemetryHub()
     link.report(hub.open_reader(), interval_s=TELEMETRY_INTERVAL_S)
+    relay = BatchRelay(spec.node_id, partial(link.send, "capture"))
+    hub.on_capture = relay.add
     runner = NodeRunner(spec, hub)
+
+    def act(call: RemoteCall) -> Any:
+        result = getattr(runner, call.name)(*call.args, **call.named)
+        # A caller that has its answer also has the requests that were captured before.
+        relay.send_now()
+        return result
+
     runner.on_exit = lambda _reason: link.end(LinkEnd.WORK_ENDED)
     runner.start()
     # Faults can be set while the node starts.
     link.carry_out_in_thread(start, partial(runner.wait_ready, START_TIMEOUT_S))
     while isinstance(message := link.take(), RemoteCall):
         carry_out = link.carry_out_in_thread if message.name in ENDING_CALLS else link.carry_out
-        carry_out(message, partial(getattr(runner, message.name), *message.args, **message.named))
+        carry_out(message, partial(act, message))
     if message is LinkEnd.TERMINATED:
         runner.stop(TERMINATED_STOP_TIMEOUT_S)
     elif message is LinkEnd.PARENT_GONE:
         # All nodes of the host end now: none is left to take leaderships over.
         runner.stop(ORPHAN_STOP_TIMEOUT_S, hands_over=False)
+    relay.send_now()
     link.send("exit", (runner.failure, int(signal.SIGTERM) if message is LinkEnd.TERMINATED else None))
     return 1 if message is LinkEnd.WORK_ENDED and runner.failure is not None else 0
 

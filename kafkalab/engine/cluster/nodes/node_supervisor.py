@@ -34,6 +34,7 @@ from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey
+from kafkalab.engine.telemetry.ring import CapturedBatch, Cause
 
 _log = logging.getLogger(__name__)
 
@@ -58,6 +59,7 @@ class RunState(StrEnum):
 
 
 DOWN: Final = frozenset({RunState.NEW, RunState.STOPPED, RunState.KILLED, RunState.CRASHED})
+_CAUSES: Final = {RunState.KILLED: Cause.KILLED, RunState.STOPPED: Cause.STOPPED}
 
 
 class _NodeSink:
@@ -77,6 +79,10 @@ class _NodeSink:
     def level(self, key: LevelKey, value: Level | None) -> None:
         if not self._closed:
             self._hub.level(key, value)
+
+    def capture(self, batch: CapturedBatch) -> None:
+        if not self._closed:
+            self._hub.capture(batch)
 
     def close(self) -> None:
         self._closed = True
@@ -161,6 +167,11 @@ class NodeSupervisor:
         with self.changed:
             return None if node.state in DOWN else node.runner
 
+    def live_runners(self) -> list[Runner]:
+        """The runners of all nodes that are not down."""
+        with self.changed:
+            return [runner for node in self.nodes.values() if (runner := self.live_runner(node)) is not None]
+
     def wait_until_all_gone(self, timeout: float | None) -> bool:
         """Wait until all nodes are down; False after the timeout."""
         with self.changed:
@@ -198,6 +209,7 @@ class NodeSupervisor:
                 disk_faults=tuple(node.faults.values()),
                 link_faults=self._links.of(node_id),
                 clock_offset_ms=self._clocks.offset_ms(node_id),
+                capture=self._hub.requests.settings,
             )
             runner = self._runner_factory(spec, sink)
             runner.on_exit = lambda reason: self._exited(node, runner, reason)
@@ -420,6 +432,7 @@ class NodeSupervisor:
                 return
             if node.sink is not None:
                 node.sink.close()
+            self._hub.requests.end_node(node.plan.node_id, _CAUSES.get(node.state, Cause.CRASHED))
             self._hub.forget(keys_of_node(node.plan.node_id, self._hub.levels()))
             if not self._closing.is_set():
                 self._hold_ports(node)

@@ -21,6 +21,7 @@ from kafkalab.engine.server.node_runner import FILES_WAIT_S
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.levels import LogsKey, LogsLevel
+from kafkalab.engine.telemetry.ring import CaptureSettings
 
 _log = logging.getLogger(__name__)
 
@@ -28,6 +29,7 @@ KILL_WAIT_S: Final = 10.0
 EXIT_WAIT_S: Final = 2.0
 COMMAND_WAIT_S: Final = 5.0
 PAUSE_POLL_S: Final = 0.1
+CAPTURE_WAIT_S: Final = 0.5
 _HAS_STOP_SIGNAL: Final = hasattr(signal, "SIGSTOP")
 
 
@@ -51,6 +53,7 @@ class ProcessRunner:
         self._is_end_ordered = False
         self._is_paused = False
         self._is_closing_logs = False
+        self._captures = spec.capture.of_clients
 
     @property
     def pid(self) -> int | None:
@@ -97,6 +100,7 @@ class ProcessRunner:
         """SIGKILL, and wait for the process to be gone."""
         self._is_end_ordered = True
         if self._child is not None and not self._gone.is_set():
+            self._save_capture()
             self._child.kill()
             if not self._gone.wait(KILL_WAIT_S):
                 _log.error("process %s of node %s outlives SIGKILL", self._child.pid, self.spec.node_id)
@@ -122,12 +126,27 @@ class ProcessRunner:
         """Set how much the node's wall clock is ahead. A paused process is not waited for."""
         self._set("set_clock_offset", offset_ms)
 
+    def set_capture(self, settings: CaptureSettings) -> None:
+        """Set which requests the node captures. A paused process is not waited for."""
+        self._captures = settings.of_clients
+        self._set("set_capture", settings)
+
+    def flush_capture(self) -> None:
+        """Have the node hand over the requests that it has captured. A paused process is not waited for."""
+        if not self._is_paused:
+            self._set("flush_capture")
+
+    def _save_capture(self) -> None:
+        """Before a signal: fetch the rows that would stay in the process."""
+        if self._captures and self.is_alive and not self._is_paused:
+            wait([self._call("flush_capture")], CAPTURE_WAIT_S)
+
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call a function with the running node, in its process, and return its result."""
         return self._call("visit", function, timeout).result(timeout)
 
-    def _set(self, method: str, value: Any) -> None:
-        answer = self._call(method, value)
+    def _set(self, method: str, *values: Any) -> None:
+        answer = self._call(method, *values)
         deadline = time.monotonic() + COMMAND_WAIT_S
         while self.is_alive and not self._is_paused and time.monotonic() < deadline:
             if wait([answer], PAUSE_POLL_S).done:
@@ -135,6 +154,7 @@ class ProcessRunner:
 
     def pause(self) -> None:
         """Stop the process; on Windows, which cannot, its event loop. Nothing is answered after this returns."""
+        self._save_capture()
         self._is_paused = True
         if not _HAS_STOP_SIGNAL:
             wait([self._call("pause")], COMMAND_WAIT_S)
@@ -166,6 +186,8 @@ class ProcessRunner:
     def _take(self, kind: str, value: Any) -> None:
         if kind == "telemetry":
             self._pass_on(*value)
+        elif kind == "capture":
+            self._sink.capture(value)
         else:
             assert kind == "exit", kind
             self.failure, self.exit_signal = value

@@ -9,6 +9,7 @@ from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.ring import CaptureSettings
 
 if TYPE_CHECKING:
     from kafkalab.engine.server.node import KafkaNode
@@ -57,6 +58,12 @@ class Runner(Protocol):
 
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set how far the node's wall clock is ahead. Returns when that is in effect, unless the node is paused."""
+
+    def set_capture(self, settings: CaptureSettings) -> None:
+        """Set which requests the node captures. A paused node is not waited for."""
+
+    def flush_capture(self) -> None:
+        """Have the node hand over the requests that it has captured. A paused node is not waited for."""
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call a function with the running node, in the node's thread, and return its result. Both must be fit for pickle."""

@@ -23,7 +23,10 @@ from kafkalab.engine.cluster.remote.host_facts import HostFacts
 TELEMETRY_INTERVAL_S: Final = 0.025
 """The window reads telemetry thirty times a second."""
 
-HOST_CALLS: Final = frozenset({"start", "wait_until_ready", "wait_until_healthy", "wait_until_all_gone", "kill_all", "describe", *COMMANDS})
+CAPTURE_CALLS: Final = ("capture", "clear_requests", "read_requests")
+HOST_CALLS: Final = frozenset(
+    {*CAPTURE_CALLS, "start", "wait_until_ready", "wait_until_healthy", "wait_until_all_gone", "kill_all", "describe", *COMMANDS}
+)
 """Calls that are methods of the host."""
 CHANGES_NODES: Final = frozenset({"start", "add_broker", "remove_broker", "add_controller", "remove_controller"})
 
@@ -45,6 +48,7 @@ class HostProcess:
         :raises ConfigError: when a setting is unknown or its value not allowed.
         """
         host = self._host = ClusterHost(options, has_own_process=True, has_window=True)
+        host.capture()
         self._link.report(host.hub.open_reader(), interval_s=TELEMETRY_INTERVAL_S, status=self._workload_status)
         collect_rarely()
 

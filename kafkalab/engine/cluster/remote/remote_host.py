@@ -27,6 +27,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import ClockKey, ConnectionKey, LinksKey, LogsKey, NodeKey, QuorumKey, ReplicaKey, SegmentsKey
+from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RingUpdate
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.command import Call
@@ -204,6 +205,21 @@ class RemoteClusterHost(ForwardedCommands):
     def carry_out(self, call: Call) -> Any:
         """Carry out a command in the child."""
         return self._ask(call.name, *call.args, **call.named)
+
+    # --- captured requests, which stay in the child until they are read --------------------------------
+
+    def capture(self, size_mb: float = CAPTURE_MB, *, nodes: bool = False) -> None:
+        """Set what is captured from now on; 0 MB turns it off."""
+        self._ask("capture", size_mb, nodes=nodes)
+
+    def clear_requests(self) -> None:
+        """Forget the requests that have arrived so far."""
+        self._ask("clear_requests")
+
+    def read_requests(self, cursor: Cursor, *, sync: bool = False) -> RingUpdate:
+        """What was captured since a cursor, for a :class:`~kafkalab.engine.capture.history.RequestHistory`."""
+        update: RingUpdate = self._ask("read_requests", cursor, sync=sync)
+        return update
 
     # --- the built-in traffic, which runs in the child -------------------------------------------------
 

@@ -63,13 +63,17 @@ class FileRegion:
         return len(truncations) == self._truncations_seen or min(truncations[self._truncations_seen :]) >= self.position + self.size
 
     def read(self) -> bytes:
-        """Read the bytes.
+        """Read all bytes; see :meth:`read_part`."""
+        return self.read_part(0, self.size)
+
+    def read_part(self, at: int, size: int) -> bytes:
+        """Read some of the bytes.
 
         :raises OSError: when the file was truncated meanwhile.
         """
         if not self.is_whole:
             raise OSError(f"the file was truncated to {min(self._truncations[self._truncations_seen :])} bytes")
         if _HAS_PREAD:
-            return os.pread(self.fd, self.size, self.position)
-        os.lseek(self.fd, self.position, os.SEEK_SET)
-        return os.read(self.fd, self.size)
+            return os.pread(self.fd, size, self.position + at)
+        os.lseek(self.fd, self.position + at, os.SEEK_SET)
+        return os.read(self.fd, size)

@@ -12,6 +12,8 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import Any, Final, cast
 
+from kafkalab.engine.server.tap import was_reset
+
 RECORD_BYTES_MAX: Final = 16_384
 ENCRYPTED_AT_ONCE_BYTES: Final = 262_144
 """OpenSSL's buffer keeps the largest size that it ever had."""
@@ -47,6 +49,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
         self.first_bytes = b""
         self.is_established = False
         self._is_over = False
+        self._was_reset = False
         self._unsent: list[bytes] = []
         self._socket: asyncio.Transport
 
@@ -107,7 +110,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
         if self.first_bytes and not self.is_established and not self._is_over:
             self._on_failed(None)
         self._is_over = True
-        self._protocol.connection_lost(exc)
+        self._protocol.connection_lost(exc or (ConnectionResetError() if self._was_reset else None))
         # The collector of cycles runs rarely and does not see OpenSSL's memory.
         del self.session, self._incoming, self._outgoing
 
@@ -138,6 +141,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
 
     def close(self) -> None:
         if self.is_established and not self._is_over:
+            self._was_reset = was_reset(self._socket)
             # Sends close_notify; the error says that the other end has not answered, which TLS does not require.
             with suppress(ssl.SSLError):
                 self.session.unwrap()
@@ -150,6 +154,9 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
         self._socket.abort()
 
     def get_extra_info(self, name: str, default: Any = None) -> Any:
+        if name == "socket" and self._is_over:
+            # A client that has closed its socket refuses close_notify, which must not be taken for a lost response.
+            return default
         # The file sender asks for "sslcontext": no bytes may be sent past this layer.
         return self._context if name == "sslcontext" else self._socket.get_extra_info(name, default)
 

@@ -177,8 +177,8 @@ def test_a_client_that_takes_a_little_is_waited_for(run: Callable[[Scenario], No
         connection = only_connection(served)
         left = FILE_BYTES
         for _ in range(4):
-            before = connection._taken_bytes()
-            while connection._taken_bytes() == before:
+            before = connection.taken_bytes()
+            while connection.taken_bytes() == before:
                 left -= len(await reader.read(1 << 20))
                 await asyncio.sleep(0)
             pass_time(served, MAX_IDLE_MS)

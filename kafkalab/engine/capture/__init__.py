@@ -1,0 +1,1 @@
+"""Captured requests: what nodes keep of them, and how they are read, worded, filtered, followed and exported."""

@@ -1,0 +1,60 @@
+"""A decoded message for users' programs and for export: Kafka's field names, and topic names beside topic ids."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Sequence
+from typing import Any, Final
+
+from kafkalab.engine.capture.frames import Frame
+from kafkalab.engine.capture.spans import Span, kafka_name
+from kafkalab.engine.capture.subjects import NameOf, topic_name
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import uuid_to_text
+
+HIDDEN: Final = "[hidden]"
+"""In place of a secret, as Kafka prints one."""
+NAME_FIELDS: Final = ("name", "topic", "topic_name")
+_KNOWN_ERRORS: Final = {int(error): error for error in Errors}
+
+
+class Fields(dict[str, Any]):
+    """A message or a part of one. ``fields["acks"]`` and ``fields.acks`` are the same."""
+
+    __slots__ = ()
+
+    def __getattr__(self, name: str) -> Any:
+        try:
+            return self[name]
+        except KeyError:
+            raise AttributeError(f"This version of the message has no field {name}; it has {', '.join(self)}.") from None
+
+
+def fields_of(spans: Sequence[Span], frame: Frame, name_of: NameOf, name_field: str) -> Fields:
+    """The fields of a message.
+
+    :param name_field: the field that has the name of a topic in the versions of this API without topic ids.
+    """
+    fields = Fields()
+    for span in spans:
+        if span.field.name == "topic_id" and span.value and not any(one.field.name in NAME_FIELDS for one in spans):
+            fields[name_field] = topic_name(span.value, name_of)
+        fields[kafka_name(span.field)] = _value(span, frame, name_of, name_field)
+    return fields
+
+
+def _value(span: Span, frame: Frame, name_of: NameOf, name_field: str) -> Any:
+    value = span.value
+    if value is None:
+        return None
+    if span.is_array:
+        return [_value(element, frame, name_of, name_field) for element in span.children]
+    if span.field.message is not None:
+        return fields_of(span.children, frame, name_of, name_field)
+    if isinstance(value, uuid.UUID):
+        return uuid_to_text(value)
+    if span.field.kafka_type == "error_code":
+        return _KNOWN_ERRORS.get(value, value)
+    if isinstance(value, str | bytes) and value and (gap := frame.gap_in(span.content, span.end)) is not None:
+        return HIDDEN if gap[2] else value[: max(0, gap[0] - span.content)]
+    return value

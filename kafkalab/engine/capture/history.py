@@ -1,0 +1,92 @@
+"""A reader's copy of the ring, as rows."""
+
+from __future__ import annotations
+
+import time
+import uuid
+from bisect import bisect_left
+from collections.abc import Iterable, Mapping
+from operator import attrgetter
+from typing import Final, NamedTuple
+
+from kafkalab.engine.capture.packing import CLOSED, unpack
+from kafkalab.engine.capture.row import Origin, Row
+from kafkalab.engine.telemetry.ring import Chunk, Cursor, Delivery, RingUpdate
+
+_ARRIVAL: Final = attrgetter("arrived_ms")
+_ORDER: Final = attrgetter("arrived_ms", "number")
+_WITHOUT_ANSWER: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.UNANSWERED})
+
+
+class HistoryChange(NamedTuple):
+    """What one update has brought."""
+
+    finished: list[Row]  # each row comes once, when it has ended
+    has_dropped: bool  # rows have left the history
+
+
+class RequestHistory:
+    """Follows a ring: ``history.update(host.read_requests(history.cursor))``.
+
+    :param keeps_rows: False for a reader that needs only the changes.
+    """
+
+    def __init__(self, *, keeps_rows: bool = True) -> None:
+        self.cursor = Cursor()
+        self.rows: list[Row] = []
+        """The rows that have ended, by arrival. A long poll ends late, so a new row may come before older ones."""
+        self.unfinished: list[Row] = []
+        self.dropped = 0
+        """How many rows the ring has dropped to stay within its bound."""
+        self.size_bytes = 0
+        self.capacity_bytes = 0
+        self.has_nodes = False
+        self._keeps_rows = keeps_rows
+        self._floors: Mapping[int, int] = {}
+        self._topic_names: dict[uuid.UUID, str] = {}
+
+    def all_rows(self) -> list[Row]:
+        """The finished and the unfinished rows, by arrival."""
+        return _merged(list(self.rows), self.unfinished)
+
+    def update(self, update: RingUpdate) -> HistoryChange:
+        """Apply what the ring returned for :attr:`cursor`."""
+        count = len(self.rows)
+        if update.cursor.ring_id != self.cursor.ring_id:
+            self.rows, self._topic_names = [], {}
+        elif update.floors != self._floors:
+            floor_of = update.floors.get
+            self.rows = [row for row in self.rows if row.origin.sequence > floor_of(row.origin.queue, 0)]
+        has_dropped = len(self.rows) < count
+        self.cursor, self._floors, self.has_nodes = update.cursor, update.floors, update.has_nodes
+        self.dropped, self.size_bytes, self.capacity_bytes = update.dropped, update.size_bytes, update.capacity_bytes
+        self._topic_names.update(update.topic_names)
+        now_ms = time.monotonic() * 1000
+        self.unfinished = self._rows_of([(0, 0, chunk._replace(ended_ms=now_ms)) for chunk in update.unfinished], update.since_ms)
+        finished = self._rows_of(update.finished, update.since_ms)
+        if self._keeps_rows:
+            _merged(self.rows, finished)
+        return HistoryChange(finished, has_dropped)
+
+    def _rows_of(self, chunks: Iterable[tuple[int, int, Chunk]], since_ms: float) -> list[Row]:
+        rows = []
+        for sequence, queue, chunk in chunks:
+            connection, packed_rows = unpack(chunk)
+            origin = Origin(connection, chunk.kind, chunk.delivery, chunk.cause, self._topic_names, queue, sequence)
+            for packed in packed_rows:
+                row = Row(origin, packed)
+                if chunk.ended_ms and row.api_key == CLOSED:
+                    row.arrived_ms = row.ended_ms = chunk.ended_ms
+                elif chunk.ended_ms and chunk.delivery in _WITHOUT_ANSWER:
+                    row.ended_ms = chunk.ended_ms
+                if row.arrived_ms >= since_ms:
+                    rows.append(row)
+        return sorted(rows, key=_ORDER)
+
+
+def _merged(rows: list[Row], more: list[Row]) -> list[Row]:
+    """Insert sorted rows into sorted rows; only the end that they reach into is sorted again."""
+    if more:
+        at = bisect_left(rows, more[0].arrived_ms, key=_ARRIVAL)
+        rows[at:] = sorted(rows[at:] + more, key=_ORDER)
+    return rows

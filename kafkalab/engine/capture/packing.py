@@ -1,0 +1,74 @@
+"""The form in which rows travel and are kept: plain tuples, marshalled for each chunk.
+
+Tuples are the cheapest thing that a node can make for each request. As bytes they have an exact size, are no work for the garbage
+collector, and cross a pipe with one copy. The bytes never leave the running program, so their format may change at any time.
+"""
+
+from __future__ import annotations
+
+import marshal
+import zlib
+from collections.abc import Iterator, Sequence
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.capture.frames import Gap
+from kafkalab.engine.telemetry.ring import Cause, Chunk, Delivery
+
+OPENED: Final = -1
+CLOSED: Final = -2
+"""In place of the API key in the rows of a connection."""
+CHUNK_ROWS_MAX: Final = 128
+_WITHOUT_REFERENCES: Final = 2
+"""This version of marshal does not look for objects that recur, which makes it twice as fast."""
+
+
+class CapturedConnection(NamedTuple):
+    """The connection of a row, as it was shortly after the row."""
+
+    node_id: int
+    id: int
+    client_id: str
+    address: str
+    local_address: str
+    listener: str
+    security: str
+    principal: str
+    software_name: str
+    software_version: str
+    peer_node_id: int  # -1: a client
+    opened_ms: float  # on the monotonic clock
+    wall_offset_ms: float  # this machine's wall clock minus the monotonic clock
+
+
+class Rare(NamedTuple):
+    """What most rows of a busy producer do not have."""
+
+    groups: tuple[str, ...] = ()
+    transactional_id: str = ""
+    request_gaps: tuple[Gap, ...] = ()
+    response_gaps: tuple[Gap, ...] = ()
+    session: tuple[tuple[str, int, int], ...] = ()  # topic, partition and fetch offset
+    session_size: int = 0
+    throttled_ms: float = 0.0
+    rule: tuple[Any, ...] = ()
+    detail: str = ""
+
+
+PackedRow = tuple[int, int, int, int, float, float, float, float, bytes, bytes, int, tuple[str, ...], tuple[Any, ...]]
+"""How many bytes the connection had sent after this row; its number in the connection; API key; version; when the request arrived,
+began, left its handler and ended, on the monotonic clock; the request without its size; the response; its first error code; the
+topics; and :class:`Rare` as a plain tuple, which may end early."""
+
+
+def pack(connection: CapturedConnection, kind: int, delivery: Delivery, cause: Cause, rows: Sequence[PackedRow]) -> Iterator[Chunk]:
+    """The chunks of some rows."""
+    client = zlib.crc32(connection.client_id.encode())
+    for at in range(0, len(rows), CHUNK_ROWS_MAX):
+        some: Any = rows[at : at + CHUNK_ROWS_MAX]
+        yield Chunk(client, kind, len(some), delivery, cause, marshal.dumps((tuple(connection), some), _WITHOUT_REFERENCES))
+
+
+def unpack(chunk: Chunk) -> tuple[CapturedConnection, Sequence[PackedRow]]:
+    """The inverse of :func:`pack`."""
+    connection, rows = marshal.loads(chunk.packed)
+    return CapturedConnection._make(connection), rows

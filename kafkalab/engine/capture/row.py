@@ -1,0 +1,283 @@
+"""A row of the capture: a request with its response, or the opening or closing of a connection. Messages are decoded when they are read."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Mapping
+from typing import Any, Final, Literal, NamedTuple
+
+from kafkalab.engine.capture.fields import Fields, fields_of
+from kafkalab.engine.capture.frames import SIZE_BYTES, Frame
+from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection, PackedRow, Rare
+from kafkalab.engine.capture.spans import Span, layout_of, read_spans
+from kafkalab.engine.capture.subjects import topic_name
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.telemetry.ring import IDLE_KIND, Cause, Delivery
+from kafkalab.engine.telemetry.rules import AppliedRule
+
+UNFINISHED: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.SENDING})
+_NOTHING_RARE: Final = Rare()
+_API_NAMES: Final = {int(key): spec.name for key, spec in API_SPECS.items()}
+
+
+class Origin(NamedTuple):
+    """What the rows of one chunk share."""
+
+    connection: CapturedConnection
+    kind: int
+    delivery: Delivery
+    cause: Cause
+    topic_names: Mapping[uuid.UUID, str]
+    queue: int = 0
+    sequence: int = 0
+
+
+class Timing(NamedTuple):
+    """Where the time of a request went. The parts add up to its latency."""
+
+    behind_ms: float  # behind earlier requests of the connection
+    throttled_ms: float  # while the connection was muted by a quota
+    handling_ms: float  # in the handler; for a Produce this is the append
+    waiting_ms: float  # after that: for replication, records, other members or the controller
+    rule_ms: float  # held or delayed by a rule
+
+
+class Message(NamedTuple):
+    """A request or a response."""
+
+    frame: Frame
+    whole: bytes
+    version: int
+    body_at: int
+    decoded: Any  # the codec's object; None if the body was not kept
+
+
+class Row:
+    """Rows do not change: one that has not ended is replaced by another with the same :attr:`id`."""
+
+    __slots__ = (
+        "_began_ms",
+        "_handled_ms",
+        "_rare",
+        "_request",
+        "_response",
+        "api_key",
+        "arrived_ms",
+        "ended_ms",
+        "error_code",
+        "number",
+        "origin",
+        "topics",
+        "version",
+    )
+
+    def __init__(self, origin: Origin, packed: PackedRow) -> None:
+        self.origin = origin
+        (
+            _,
+            self.number,
+            self.api_key,
+            self.version,
+            self.arrived_ms,
+            self._began_ms,
+            self._handled_ms,
+            self.ended_ms,
+            self._request,
+            self._response,
+            self.error_code,
+            self.topics,
+            rare,
+        ) = packed
+        self._rare = Rare(*rare) if rare else _NOTHING_RARE
+
+    def __repr__(self) -> str:
+        what = f"{self.api} v{self.version}" if self.api else f"connection {self.kind}"
+        facts = [*self.groups, *self.topics, self.error, self.delivery if self.api else "", self.cause]
+        return f"<{what} of {self.client_id!r} at node {self.node_id}: {' '.join(filter(None, facts))}>"
+
+    # --- known without decoding ------------------------------------------------------------------
+
+    @property
+    def id(self) -> tuple[int, float, int, int]:
+        """Tells the row from all others of its cluster."""
+        connection = self.origin.connection
+        return connection.node_id, connection.opened_ms, connection.id, self.number
+
+    @property
+    def kind(self) -> Literal["request", "opened", "closed"]:
+        return "opened" if self.api_key == OPENED else "closed" if self.api_key == CLOSED else "request"
+
+    @property
+    def api(self) -> str:
+        """As Kafka spells it, such as ``OffsetCommit``; empty for the row of a connection."""
+        return _API_NAMES.get(self.api_key, "")
+
+    @property
+    def connection(self) -> CapturedConnection:
+        return self.origin.connection
+
+    @property
+    def client_id(self) -> str:
+        return self.origin.connection.client_id
+
+    @property
+    def node_id(self) -> int:
+        """The node that got the request."""
+        return self.origin.connection.node_id
+
+    @property
+    def at_ms(self) -> float:
+        """When the request arrived, by this machine's wall clock. ``arrived_ms`` and ``ended_ms`` are on the monotonic clock."""
+        return self.arrived_ms + self.origin.connection.wall_offset_ms
+
+    @property
+    def latency_ms(self) -> float:
+        """From the arrival to the answer, or as far as it has waited. For a closed connection: the time since its last request."""
+        return self.arrived_ms - self._began_ms if self.api_key == CLOSED else self.ended_ms - self.arrived_ms
+
+    @property
+    def timing(self) -> Timing:
+        throttled_ms = self._rare.throttled_ms
+        waiting_ms = self.ended_ms - self._handled_ms
+        rule_ms = 0.0 if (rule := self.rule) is None else min(rule.waited_ms, waiting_ms)
+        behind_ms = max(0.0, self._began_ms - self.arrived_ms - throttled_ms)
+        return Timing(behind_ms, throttled_ms, self._handled_ms - self._began_ms, waiting_ms - rule_ms, rule_ms)
+
+    @property
+    def delivery(self) -> Delivery:
+        return self.origin.delivery
+
+    @property
+    def is_delivered(self) -> bool:
+        """Whether the whole answer was written to an open connection."""
+        return self.origin.delivery is Delivery.DELIVERED
+
+    @property
+    def is_finished(self) -> bool:
+        return self.origin.delivery not in UNFINISHED
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether it is a fetch without records or a heartbeat without news."""
+        return self.origin.kind == IDLE_KIND
+
+    @property
+    def cause(self) -> Cause:
+        """Why the answer was lost or never made, or why the connection was closed."""
+        return self.origin.cause
+
+    @property
+    def detail(self) -> str:
+        """For a connection that the node has closed: the reason, in English."""
+        return self._rare.detail
+
+    @property
+    def error(self) -> str:
+        """The name of the first error in the response; empty if it has none."""
+        return Errors.name_of(self.error_code) if self.error_code else ""
+
+    @property
+    def groups(self) -> tuple[str, ...]:
+        return self._rare.groups
+
+    @property
+    def transactional_id(self) -> str:
+        return self._rare.transactional_id
+
+    @property
+    def rule(self) -> AppliedRule | None:
+        """What a rule did to the request; for a closed connection, to its last request."""
+        return AppliedRule(*self._rare.rule) if self._rare.rule else None
+
+    @property
+    def session(self) -> tuple[tuple[str, int, int], ...]:
+        """For a consumer's fetch in a session: topic, partition and fetch offset of its first partitions, also those left unnamed."""
+        return self._rare.session
+
+    @property
+    def session_size(self) -> int:
+        """The number of partitions in that session."""
+        return self._rare.session_size
+
+    @property
+    def request_frame(self) -> Frame | None:
+        if self.api_key < 0:
+            return None
+        gaps = self._rare.request_gaps
+        return Frame(Frame(self._request, gaps).size.to_bytes(SIZE_BYTES) + self._request, gaps)
+
+    @property
+    def response_frame(self) -> Frame | None:
+        return Frame(self._response, self._rare.response_gaps) if self._response else None
+
+    @property
+    def request_size(self) -> int:
+        """The bytes on the wire."""
+        return 0 if self.api_key < 0 else SIZE_BYTES + Frame(self._request, self._rare.request_gaps).size
+
+    @property
+    def response_size(self) -> int:
+        return Frame(self._response, self._rare.response_gaps).size
+
+    def topic_name(self, topic_id: uuid.UUID) -> str:
+        """The name of a topic, also of a deleted one; the id as text if no topic had it."""
+        return topic_name(topic_id, self.origin.topic_names.get)
+
+    # --- decoded each time -----------------------------------------------------------------------
+
+    @property
+    def request(self) -> Fields | None:
+        """The request's fields; None if it was malformed."""
+        return self._fields(is_response=False)
+
+    @property
+    def response(self) -> Fields | None:
+        """The response's fields, also if it was not delivered; None if there is none."""
+        return self._fields(is_response=True)
+
+    @property
+    def decoded_request(self) -> Any:
+        """The request as the codec decodes it, or None. Cut bytes are zero."""
+        return None if (message := self.message(is_response=False)) is None else message.decoded
+
+    @property
+    def decoded_response(self) -> Any:
+        return None if (message := self.message(is_response=True)) is None else message.decoded
+
+    def message(self, *, is_response: bool) -> Message | None:
+        """The request or the response; None if there is none."""
+        frame = self.response_frame if is_response else self.request_frame
+        if frame is None:
+            return None
+        whole, version = frame.whole(), self.version
+        is_served = version <= API_SPECS[self.api_key].max_version
+        if is_response and not is_served:
+            # An ApiVersions request that is too new is answered in version 0.
+            version = 0
+        body_at, decoded = SIZE_BYTES, None
+        try:
+            if is_response:
+                body_at = codec.read_response_header(self.api_key, version, whole, SIZE_BYTES)[1]
+            elif len(frame.kept) > SIZE_BYTES:
+                body_at = codec.read_request_header(whole, SIZE_BYTES).body_at
+            if (is_response or is_served) and not (frame.gaps and frame.gaps[0][0] <= body_at):
+                decoded = (codec.decode_response if is_response else codec.decode_request)(self.api_key, version, whole, body_at)
+        except codec.DecodeError:
+            pass
+        return Message(frame, whole, version, body_at, decoded)
+
+    def spans(self, message: Message, *, is_response: bool) -> list[Span]:
+        """The fields of one of its messages with their places."""
+        if message.decoded is None:
+            return []
+        layout = layout_of(self.api_key, message.version, is_response=is_response)
+        return read_spans(layout, message.decoded, message.whole, message.body_at)[0]
+
+    def _fields(self, *, is_response: bool) -> Fields | None:
+        message = self.message(is_response=is_response)
+        if message is None or message.decoded is None:
+            return None
+        name_field = "topic" if self.api_key == ApiKey.FETCH else "name"
+        return fields_of(self.spans(message, is_response=is_response), message.frame, self.origin.topic_names.get, name_field)

@@ -1,0 +1,72 @@
+"""Removes secrets from a frame before it is kept: logins, tokens, SCRAM credentials, sensitive settings and the metadata log.
+
+In a message that can have secrets, bytes that its schema does not explain are removed too.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import Any, Final
+
+from kafkalab.engine.broker.config_resources import ConfigResourceType
+from kafkalab.engine.capture.frames import Frame, Gap
+from kafkalab.engine.capture.spans import UNKNOWN_TAG, Span, all_spans, layout_of, read_spans
+from kafkalab.engine.common.config.describe import is_sensitive_on_broker
+from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS
+from kafkalab.engine.protocol.apis import ApiKey
+
+_SETS_CONFIGS: Final = frozenset({ApiKey.ALTER_CONFIGS, ApiKey.INCREMENTAL_ALTER_CONFIGS, ApiKey.CREATE_TOPICS})
+WITH_SECRETS: Final = _SETS_CONFIGS | {
+    ApiKey.SASL_HANDSHAKE,
+    ApiKey.SASL_AUTHENTICATE,
+    ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
+    ApiKey.CREATE_DELEGATION_TOKEN,
+    ApiKey.RENEW_DELEGATION_TOKEN,
+    ApiKey.EXPIRE_DELEGATION_TOKEN,
+    ApiKey.DESCRIBE_DELEGATION_TOKEN,
+    ApiKey.ENVELOPE,
+    ApiKey.FETCH_SNAPSHOT,
+}
+"""A Fetch has secrets too if a controller answers it: the metadata log holds credentials and settings."""
+_SECRET_FIELDS: Final = frozenset({"auth_bytes", "salt", "salted_password", "hmac", "records", "unaligned_records"})
+_SOUNDS_SECRET: Final = re.compile(r"passw|passphrase|secret|jaas|token|credential|user\.info|private|keystore|[._-]key$", re.IGNORECASE)
+
+
+def without_secrets(api_key: int, version: int, frame: bytes, body_at: int, message: Any, *, answers: Frame | None = None) -> Frame:
+    """A frame with gaps for its secrets.
+
+    :param message: the decoded body.
+    :param answers: for a response, the kept request.
+    """
+    spans, end = read_spans(layout_of(api_key, version, is_response=answers is not None), message, frame, body_at)
+    secret = [span for span in all_spans(spans) if span.field.name in _SECRET_FIELDS or span.field.kafka_type == UNKNOWN_TAG]
+    if answers is None:
+        secret += _secrets_of_request(api_key, spans)
+    elif answers.gaps and api_key in _SETS_CONFIGS | {ApiKey.ENVELOPE}:
+        # A refusal may quote the value.
+        secret += [span for span in all_spans(spans) if span.field.name in ("error_message", "response_data")]
+    return hiding(frame, [*sorted((span.content, span.end) for span in secret), (end, len(frame))])
+
+
+def hiding(frame: bytes, ranges: Sequence[tuple[int, int]]) -> Frame:
+    """A frame without these ranges, which are in order."""
+    gaps: list[Gap] = [(start, end - start, True) for start, end in ranges if end > start]
+    starts, ends = [0, *(end for _, end in ranges)], [*(start for start, _ in ranges), len(frame)]
+    return Frame(b"".join(frame[start:end] for start, end in zip(starts, ends, strict=True)), tuple(gaps))
+
+
+def _secrets_of_request(api_key: int, spans: Sequence[Span]) -> Iterator[Span]:
+    if api_key == ApiKey.ENVELOPE and int.from_bytes(spans[0].value[:2]) in WITH_SECRETS:
+        yield spans[0]
+    elif api_key in _SETS_CONFIGS:
+        for resource in spans[0].children:
+            of_broker = getattr(resource.value, "resource_type", None) == ConfigResourceType.BROKER
+            for entry in next(span for span in resource.children if span.field.name == "configs").children:
+                if _is_sensitive(entry.value.name, of_broker=of_broker):
+                    yield next(span for span in entry.children if span.field.name == "value")
+
+
+def _is_sensitive(name: str, *, of_broker: bool) -> bool:
+    """Topics and groups have no sensitive settings, but a client may send one to them by mistake. Other mistakes stay readable."""
+    return is_sensitive_on_broker(name) and (of_broker or (name not in TOPIC_CONFIGS and _SOUNDS_SECRET.search(name) is not None))

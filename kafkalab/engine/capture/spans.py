@@ -1,0 +1,105 @@
+"""Finds where each field of a message lies in its bytes.
+
+The codec has decoded and checked the message before, so only lengths are read here.
+"""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Iterator, Sequence
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.protocol.layout import FIXED_SIZE, FieldLayout, Layout, layout_of_schema
+from kafkalab.engine.protocol.primitives import read_uvarint
+from kafkalab.engine.protocol.schemas import request_schema, response_schema
+
+UNKNOWN_TAG: Final = "unknown_tag"
+"""The type of a tagged field that the version does not define."""
+_IN_MS: Final = frozenset({"timedelta_i32", "timedelta_i64", "datetime_i64"})
+_UUID_BYTES: Final = 16
+
+
+class Span(NamedTuple):
+    """A field or an element of an array. A tagged field that is absent has no bytes."""
+
+    field: FieldLayout
+    value: Any
+    start: int
+    content: int  # where the value begins, after its length
+    end: int
+    children: Sequence[Span] = ()
+    is_array: bool = False
+
+
+def layout_of(api_key: int, version: int, *, is_response: bool) -> Layout:
+    """The layout of a request's or response's body."""
+    return layout_of_schema((response_schema if is_response else request_schema)(api_key, version))
+
+
+def kafka_name(field: FieldLayout) -> str:
+    """The name in Kafka's protocol guide. kio leaves out the unit of times."""
+    return f"{field.name}_ms" if field.kafka_type in _IN_MS else field.name
+
+
+def read_spans(layout: Layout, message: Any, data: bytes, at: int) -> tuple[list[Span], int]:
+    """The fields of a message that was decoded from ``data`` at this position, and the position after it."""
+    spans = []
+    tagged = {}
+    for field in layout.fields:
+        if field.tag is None:
+            spans.append(_read_field(field, getattr(message, field.name), data, at, layout.is_flexible))
+            at = spans[-1].end
+        else:
+            tagged[field.tag] = field
+    if layout.is_flexible:
+        count, at = read_uvarint(data, at)
+        for _ in range(count):
+            tag, content = read_uvarint(data, at)
+            size, content = read_uvarint(data, content)
+            if (known := tagged.pop(tag, None)) is None:
+                unknown = FieldLayout(name=f"tag_{tag}", kafka_type=UNKNOWN_TAG, tag=tag)
+                spans.append(Span(unknown, data[content : content + size], at, content, content + size))
+            else:
+                spans.append(_read_field(known, getattr(message, known.name), data, content, True)._replace(start=at))
+            at = content + size
+    return spans + [_absent(field, getattr(message, field.name), at) for field in tagged.values()], at
+
+
+def all_spans(spans: Sequence[Span]) -> Iterator[Span]:
+    """The spans and those inside them, in the order of their bytes."""
+    for span in spans:
+        yield span
+        yield from all_spans(span.children)
+
+
+def _absent(field: FieldLayout, value: Any, at: int) -> Span:
+    parts = () if field.message is None or field.is_array or value is None else field.message.fields
+    return Span(field, value, at, at, at, [_absent(part, getattr(value, part.name), at) for part in parts], field.is_array)
+
+
+def _read_field(field: FieldLayout, value: Any, data: bytes, at: int, is_flexible: bool) -> Span:
+    if not field.is_array:
+        has_marker = field.message is not None and field.nullable
+        return _read_value(field, value, data, at + has_marker, is_flexible)._replace(start=at)
+    content = end = read_uvarint(data, at)[1] if is_flexible else at + 4
+    elements = []
+    for element in value or ():
+        elements.append(_read_value(field, element, data, end, is_flexible))
+        end = elements[-1].end
+    return Span(field, value, at, content, end, elements, True)
+
+
+def _read_value(field: FieldLayout, value: Any, data: bytes, at: int, is_flexible: bool) -> Span:
+    kind = field.kafka_type
+    if field.message is not None:
+        children, end = ([], at) if value is None else read_spans(field.message, value, data, at)
+        return Span(field, value, at, at, end, children)
+    if kind == "uuid" or kind in FIXED_SIZE:
+        return Span(field, value, at, at, at + (_UUID_BYTES if kind == "uuid" else struct.calcsize(f">{FIXED_SIZE[kind]}")))
+    if is_flexible:
+        size, content = read_uvarint(data, at)
+        size -= 1
+    else:
+        content = at + (2 if kind == "string" else 4)
+        size = int.from_bytes(data[at:content], signed=True)
+    return Span(field, value, at, content, content + max(0, size))

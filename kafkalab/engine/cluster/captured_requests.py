@@ -1,0 +1,112 @@
+"""A cluster's methods for the requests that its nodes have captured."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.names import UnknownName, api_named
+from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RequestRing, RingUpdate
+
+if TYPE_CHECKING:
+    from kafkalab.engine.capture.row import Row
+    from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor
+
+CAPTURE_MB_MAX: Final = 4_000
+
+
+class CaptureRefused(HostError, ValueError):
+    """An argument of one of these methods is invalid."""
+
+
+class CapturedRequests:
+    """A part of the cluster host. The readers' modules are imported when they are used, so that a cluster starts without them."""
+
+    _ring: RequestRing
+    _supervisor: NodeSupervisor
+
+    def capture(self, size_mb: float = CAPTURE_MB, *, nodes: bool = False) -> None:
+        """Set what is captured from now on.
+
+        :param size_mb: the memory for captured requests; 0 turns capturing off and forgets them.
+        :param nodes: capture the requests between nodes too.
+        """
+        if isinstance(size_mb, bool) or not isinstance(size_mb, int | float) or not 0 <= size_mb <= CAPTURE_MB_MAX:
+            text = translatable("The size of the capture was {size}; it can be 0 to {most} MB.")
+            raise CaptureRefused(text.format(size=repr(size_mb), most=CAPTURE_MB_MAX))
+        self._ring.configure(round(size_mb * 1_000_000), of_nodes=bool(nodes))
+        for runner in self._supervisor.live_runners():
+            runner.set_capture(self._ring.settings)
+
+    def requests(
+        self,
+        api: str | None = None,
+        client: str | None = None,
+        topic: str | None = None,
+        group: str | None = None,
+        *,
+        where: str = "",
+        connections: bool = False,
+    ) -> list[Row]:
+        """The captured requests that match all arguments, oldest first, including those that still wait for their answers.
+
+        :param api: such as ``Produce``.
+        :param client: a client id.
+        :param where: a filter, such as ``error:any latency>100``.
+        :param connections: also return a row for each opening and closing of a connection.
+        :raises HostError: for an unknown API or a mistake in the filter, with the nearest valid choice; or when capturing is off.
+        """
+        from kafkalab.engine.capture.history import RequestHistory
+        from kafkalab.engine.capture.query import InvalidRequestFilter, parse_filter
+
+        try:
+            api_key, wanted = None if api is None else api_named(api), parse_filter(where)
+        except (InvalidRequestFilter, UnknownName) as e:
+            raise CaptureRefused(*e.args) from None
+        if not self._ring.settings.of_clients:
+            raise HostError(translatable("Requests are not captured. Call capture() first."))
+        history = RequestHistory()
+        history.update(self.read_requests(history.cursor, sync=True))
+        return wanted.select(
+            row
+            for row in history.all_rows()
+            if (connections or row.api_key >= 0)
+            and api_key in (None, row.api_key)
+            and client in (None, row.client_id)
+            and (topic is None or topic in row.topics)
+            and (group is None or group in row.groups)
+        )
+
+    def export_requests(self, path: str | os.PathLike[str], rows: Iterable[Row] | None = None) -> int:
+        """Write rows, by default all, as JSON Lines (``.jsonl``) or for Wireshark (``.pcapng``). Returns their number.
+
+        :raises HostError: for another ending, or when the file cannot be written.
+        """
+        from kafkalab.engine.capture.export import export_rows
+
+        chosen = self.requests(connections=True) if rows is None else list(rows)
+        try:
+            export_rows(chosen, Path(path))
+        except ValueError as e:
+            raise CaptureRefused(*e.args) from None
+        except OSError as e:
+            raise HostError(translatable("{path} cannot be written: {reason}.").format(path=path, reason=e.strerror or e)) from e
+        return len(chosen)
+
+    def clear_requests(self) -> None:
+        """Forget the requests that have arrived so far."""
+        self._ring.clear()
+
+    def read_requests(self, cursor: Cursor, *, sync: bool = False) -> RingUpdate:
+        """What was captured since a cursor, for a :class:`~kafkalab.engine.capture.history.RequestHistory`.
+
+        :param sync: have the nodes hand over their newest rows first. They do so by themselves ten times a second.
+        """
+        if sync:
+            for runner in self._supervisor.live_runners():
+                runner.flush_capture()
+        return self._ring.read(cursor)

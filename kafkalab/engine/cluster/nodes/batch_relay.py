@@ -1,0 +1,63 @@
+"""Sends what a node in a process of its own has captured to the host, without making the node wait for the pipe."""
+
+from __future__ import annotations
+
+import threading
+import uuid
+from collections import deque
+from collections.abc import Callable, Sequence
+from typing import Final
+
+from kafkalab.engine.telemetry.ring import CapturedBatch, Chunk, size_of
+
+WAITING_BYTES_MAX: Final = 32_000_000
+"""While the host does not read, as at a debugger's breakpoint, older rows are dropped beyond this."""
+
+
+class BatchRelay:
+    """Merges the batches that wait, and sends them from its own thread."""
+
+    def __init__(self, node_id: int, send: Callable[[CapturedBatch], None]) -> None:
+        self._node_id = node_id
+        self._send = send
+        self._has_news = threading.Condition()
+        self._sending = threading.Lock()
+        self._empty()
+        threading.Thread(target=self._run, name="kafkalab-capture", daemon=True).start()
+
+    def _empty(self) -> None:
+        self._finished: deque[Chunk] = deque()
+        self._unfinished: dict[int, Sequence[Chunk]] = {}
+        self._topic_names: dict[uuid.UUID, str] = {}
+        self._size_bytes = self._dropped = 0
+        self._is_empty = True
+
+    def add(self, batch: CapturedBatch) -> None:
+        """Take a batch; returns at once."""
+        with self._has_news:
+            self._finished += batch.finished
+            self._unfinished.update(batch.unfinished)
+            self._topic_names.update(batch.topic_names)
+            self._size_bytes += size_of(batch.finished)
+            while self._size_bytes > WAITING_BYTES_MAX:
+                oldest = self._finished.popleft()
+                self._size_bytes -= size_of([oldest])
+                self._dropped += oldest.row_count
+            self._is_empty = False
+            self._has_news.notify()
+
+    def send_now(self) -> None:
+        """Return when all batches so far are sent."""
+        with self._sending:
+            with self._has_news:
+                if self._is_empty:
+                    return
+                batch = CapturedBatch(self._node_id, self._finished, self._unfinished, self._topic_names, self._dropped)
+                self._empty()
+            self._send(batch)
+
+    def _run(self) -> None:
+        while True:
+            with self._has_news:
+                self._has_news.wait_for(lambda: not self._is_empty)
+            self.send_now()

@@ -1,0 +1,38 @@
+"""Writes a user's file so that it appears complete or not at all."""
+
+from __future__ import annotations
+
+import os
+import secrets
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import IO, Any
+
+
+@contextmanager
+def whole_file(path: Path, encoding: str | None = None, *, replaces: bool = True) -> Iterator[IO[Any]]:
+    """An open file that takes the place of ``path`` when the block ends without an error.
+
+    :param encoding: None opens it for bytes.
+    :param replaces: if False, an existing file raises :class:`FileExistsError`.
+    """
+    # A link stays a link: the file behind it is the one that the user means.
+    path = Path(os.path.realpath(path))
+    partial = path.parent / f"{path.name}.{secrets.token_hex(3)}.part"
+    # Decoded JSON may hold half of a surrogate pair.
+    file: IO[Any] = partial.open("xb") if encoding is None else partial.open("x", encoding=encoding, errors="backslashreplace", newline="")
+    try:
+        with file:
+            with suppress(OSError):
+                shutil.copymode(path, partial)
+            yield file
+            file.flush()
+            os.fsync(file.fileno())
+        if not replaces:
+            path.touch(exist_ok=False)
+        partial.replace(path)
+    finally:
+        with suppress(OSError):
+            partial.unlink()

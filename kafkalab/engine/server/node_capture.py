@@ -1,0 +1,104 @@
+"""Gives a node's connections their taps, and hands their rows to the telemetry in batches."""
+
+from __future__ import annotations
+
+import time
+import uuid
+from collections.abc import Callable, Iterable
+from typing import Final
+
+from kafkalab.engine.common.time import Timer
+from kafkalab.engine.metadata.delta import MetadataDelta
+from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.server.tap import Tap, TappedConnection
+from kafkalab.engine.telemetry.ring import CapturedBatch, CaptureSettings, Chunk
+
+BATCH_INTERVAL_MS: Final = 100.0
+CLOCK_STEP_MS: Final = 50.0
+"""A smaller change between wall clock and monotonic clock is taken for the time between reading them."""
+
+
+class NodeCapture:
+    """The capture of one node. While it is off, connections have no taps and nothing runs.
+
+    :param connections: returns the accepted connections.
+    """
+
+    def __init__(self, context: NodeContext, connections: Callable[[], Iterable[TappedConnection]]) -> None:
+        self.node_id = context.spec.node_id
+        self.settings = context.spec.capture
+        self.name_of: Callable[[uuid.UUID], str | None] = context.image.topic_name
+        self._context = context
+        self._connections = connections
+        self._changed: list[Tap] = []
+        self._new_topics: dict[uuid.UUID, str] = {}
+        self._timer: Timer | None = None
+        self._wall_offset_ms = 0.0
+        self._is_stopped = False
+
+    def configure(self, settings: CaptureSettings) -> None:
+        """Change what is captured, also on open connections."""
+        self.flush()
+        self.settings = settings
+        untapped: dict[int, list[Chunk]] = {}
+        for connection in self._connections():
+            tap = connection.tap or Tap(self, connection, is_new=False)
+            connection.tap = tap if tap.is_wanted() else None
+            if connection.tap is None:
+                untapped[connection.info.id] = []
+        names = {topic_id: topic.name for topic_id, topic in self._context.image.topics_by_id.items()}
+        self._context.sink.capture(CapturedBatch(self.node_id, (), untapped, names))
+
+    def opened(self, connection: TappedConnection) -> None:
+        """Tap a new connection."""
+        if self.settings.of_clients and not self._is_stopped:
+            connection.tap = Tap(self, connection, is_new=True)
+
+    def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
+        """Note the names of new topics, since rows may outlive them."""
+        if self.settings.of_clients and delta.created_topics:
+            self._new_topics.update((topic_id, topic.name) for topic_id, topic in delta.created_topics.items())
+            self._arm()
+
+    def changed(self, tap: Tap) -> None:
+        """Collect this tap's rows with the next batch."""
+        if not tap.is_changed:
+            tap.is_changed = True
+            self._changed.append(tap)
+            self._arm()
+
+    def flush(self) -> None:
+        """Hand over all rows now."""
+        if self._timer is not None:
+            self._timer.cancel()
+            self._timer = None
+        if self._is_stopped or not (self._changed or self._new_topics):
+            return
+        # This machine's time, not the node's clock with its offset.
+        wall_offset_ms = (time.time() - time.monotonic()) * 1000
+        if abs(wall_offset_ms - self._wall_offset_ms) > CLOCK_STEP_MS:
+            self._wall_offset_ms = wall_offset_ms
+        taps, self._changed = self._changed, []
+        names, self._new_topics = self._new_topics, {}
+        finished: list[Chunk] = []
+        unfinished: dict[int, list[Chunk]] = {}
+        for tap in taps:
+            tap.is_changed = False
+            if tap.is_attached:
+                ended, unfinished[tap.connection_id] = tap.collect(self._wall_offset_ms)
+                finished += ended
+                if tap.has_unsent:
+                    self.changed(tap)
+        self._context.sink.capture(CapturedBatch(self.node_id, finished, unfinished, names))
+
+    def stop(self) -> None:
+        """Hand over the last rows. The host ends the unfinished ones, as it must for a killed process."""
+        self.flush()
+        self._is_stopped = True
+        for connection in self._connections():
+            connection.tap = None
+
+    def _arm(self) -> None:
+        if self._timer is None and not self._is_stopped:
+            self._timer = self._context.machine.clock.call_later(BATCH_INTERVAL_MS, self.flush)

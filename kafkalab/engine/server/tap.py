@@ -1,0 +1,417 @@
+"""Turns what happens on one connection into rows of the capture.
+
+The tap keeps its rows until the node collects them, and decides only then whether their answers were delivered: by how many bytes
+have left the process, and by whether the client's system has refused them.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import socket
+import time
+import uuid
+from collections import defaultdict, deque
+from collections.abc import Callable, Iterator, Sequence
+from itertools import islice
+from typing import Any, Final, NamedTuple, Protocol
+
+from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
+from kafkalab.engine.broker.response_errors import find_errors
+from kafkalab.engine.capture.cutting import WHOLE_BYTES_MAX, Cutter
+from kafkalab.engine.capture.frames import SIZE_BYTES, Frame
+from kafkalab.engine.capture.keeping import decode, keep_request, keep_response
+from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection, PackedRow, Rare, pack
+from kafkalab.engine.capture.subjects import Subjects, subjects_of
+from kafkalab.engine.faults.network import CLIENTS
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
+from kafkalab.engine.telemetry.requests import TEXT_KEPT_MAX
+from kafkalab.engine.telemetry.ring import CONNECTION_KIND, IDLE_KIND, TROUBLE_KIND, CaptureSettings, Cause, Chunk, Delivery
+from kafkalab.engine.telemetry.rules import Effect
+
+ARRIVALS_MAX: Final = 256
+"""How many reads are told apart while their bytes wait; further ones count as the last."""
+QUEUED_SHOWN_MAX: Final = 32
+"""How many requests are shown behind the one in progress."""
+DISCARDED_FRAME_BYTES_MAX: Final = 4 << 20
+SESSION_KEPT_MAX: Final = 64
+_PRODUCE: Final = int(ApiKey.PRODUCE)
+_HEARTBEATS: Final = frozenset({ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.BROKER_HEARTBEAT})
+_monotonic = time.monotonic
+
+
+def was_reset(transport: asyncio.BaseTransport) -> bool:
+    """Whether the other end's system has refused data, as it does when its program has closed the socket or left data unread."""
+    try:
+        sock = transport.get_extra_info("socket")
+        return sock is not None and sock.fileno() >= 0 and sock.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR) != 0
+    except OSError:
+        return False
+
+
+class TappedConnection(Protocol):
+    """What a tap needs of its connection."""
+
+    info: ConnectionInfo
+    client_id: str
+    tap: Tap | None
+    accepted_ms: float
+
+    @property
+    def transport(self) -> asyncio.Transport | None: ...
+
+    @property
+    def party(self) -> int | None: ...
+
+    @property
+    def is_on_controller(self) -> bool: ...
+
+    def taken_bytes(self) -> int: ...
+
+    def waiting_bytes(self) -> bytes: ...
+
+
+class TapOwner(Protocol):
+    """What a tap needs of its node."""
+
+    node_id: int
+    settings: CaptureSettings
+    name_of: Callable[[uuid.UUID], str | None]
+
+    def changed(self, tap: Tap) -> None:
+        """Collect this tap's rows soon."""
+
+
+class _Asked(NamedTuple):
+    """A request that has arrived in full."""
+
+    number: int
+    api_key: int
+    version: int
+    frame: bytes
+    body_at: int
+    arrived_ms: float
+    began_ms: float
+
+
+class Tap:
+    """The tap of one connection. It removes itself if the first request shows that the connection is not to be captured."""
+
+    def __init__(self, owner: TapOwner, connection: TappedConnection, *, is_new: bool) -> None:
+        self.connection_id = connection.info.id
+        self.is_changed = False
+        self._owner = owner
+        self._connection = connection
+        stats = self._stats = connection.info.stats
+        transport = connection.transport
+        self._local_address = "{}:{}".format(*((transport and transport.get_extra_info("sockname")) or ("?", 0))[:2])
+        self._party: int | None = None
+        """Known from the first request on."""
+        self._owes_opening = is_new
+        self._number = stats.requests
+        self._begun_bytes = stats.bytes_in - len(connection.waiting_bytes())
+        self._arrivals: deque[tuple[int, float]] = deque([(stats.bytes_in, _monotonic() * 1000)])
+        """For the reads whose requests have not all begun: the bytes received up to their end, and their time."""
+        self._ctx: RequestContext | None = None
+        self._asked: tuple[int, int, int, bytes, int, float, float] = (0, 0, 0, b"", 0, connection.accepted_ms, 0.0)
+        """The request in progress or the last one, as an :class:`_Asked`; a plain tuple is made in a fifth of the time."""
+        self._handled_ms = 0.0
+        self._muted_ms = (0.0, 0.0)
+        self._last_rule: tuple[Any, ...] = ()
+        self._discarded: bytearray | None = bytearray()
+        self._cutter = Cutter()
+        self._written: defaultdict[int, list[PackedRow]] = defaultdict(list)
+        """Rows by kind whose answers were given to the transport."""
+        self._ended: defaultdict[tuple[int, Delivery, Cause], list[PackedRow]] = defaultdict(list)
+        self._read_bytes = stats.bytes_out
+        """What was sent before the client last sent something. After a reset, the rest counts as unread."""
+        self._has_unsent = False
+        self._final_bytes: int | None = None
+        """What the client has got in all, once it can get no more."""
+        self._cause = Cause.NONE
+        self._detail = ""
+        self._is_closed = False
+
+    # --- told by the connection ------------------------------------------------------------------
+
+    def received(self, now_ms: float) -> None:
+        """Bytes have arrived."""
+        arrivals = self._arrivals
+        if len(arrivals) == ARRIVALS_MAX:
+            arrivals.pop()
+        arrivals.append((self._stats.bytes_in, now_ms))
+        if not self._has_unsent:
+            self._read_bytes = self._stats.bytes_out
+        if not self.is_changed:
+            self._owner.changed(self)
+
+    def begin(self, ctx: RequestContext, size: int) -> None:
+        """A request is about to be handled."""
+        if self._party is None and not self.is_wanted():
+            self._connection.tap = None
+            return
+        arrivals = self._arrivals
+        self._begun_bytes = until = self._begun_bytes + size
+        while arrivals[0][0] < until and len(arrivals) > 1:
+            arrivals.popleft()
+        self._number = number = self._number + 1
+        self._ctx = ctx
+        self._handled_ms = 0.0
+        at = ctx.frame_at
+        self._asked = (number, int(ctx.api_key), ctx.version, ctx.frame[at:], ctx.body_at - at, arrivals[0][1], _monotonic() * 1000)
+
+    def waits(self) -> None:
+        """The handler has returned without an answer."""
+        self._handled_ms = _monotonic() * 1000
+        if not self.is_changed:
+            self._owner.changed(self)
+
+    def answered(self, ctx: RequestContext, chunks: Sequence[Any], body: Any, error_code: int, is_written: bool) -> None:
+        """The request in progress has ended.
+
+        :param body: what the chunks were made from: a mapping, an encoded frame, or None.
+        :param error_code: the first error of a response that was written.
+        """
+        if ctx is not self._ctx:
+            return
+        self._ctx = None
+        if not self.is_changed:
+            self._owner.changed(self)
+        number, api_key, version, frame, _, arrived_ms, began_ms = self._asked
+        now_ms = _monotonic() * 1000
+        if api_key == _PRODUCE and is_written and not error_code and ctx.rule is None and arrived_ms >= self._muted_ms[1]:
+            # The most frequent row, without the calls that the others can afford.
+            request = ctx.request
+            topics = request.topic_data
+            if len(topics) == 1 == len(chunks) and request.transactional_id is None:
+                topic = topics[0]
+                name = topic.name if topic.topic_id is None else self._owner.name_of(topic.topic_id)
+                rare: tuple[Any, ...] = ()
+                if len(frame) > WHOLE_BYTES_MAX:
+                    frame, gaps = self._cutter.cut((frame,), [part.records for part in topic.partition_data], now_ms, SIZE_BYTES)
+                    rare = ((), "", gaps)
+                sent, handled_ms = self._stats.bytes_out, self._handled_ms or now_ms
+                self._written[_PRODUCE].append(
+                    (sent, number, api_key, version, arrived_ms, began_ms, handled_ms, now_ms, frame, chunks[0], 0, (name or "",), rare)
+                )
+                return
+        self._end_request(ctx, chunks, body, error_code, is_written)
+
+    def abandoned(self) -> None:
+        """The connection is closed in place of an answer to the request in progress."""
+        if self._ctx is not None:
+            self.answered(self._ctx, (), None, 0, False)
+
+    def muted(self, duration_ms: float) -> None:
+        """The next request has to wait, because the client has exceeded a quota."""
+        now_ms = _monotonic() * 1000
+        self._muted_ms = (now_ms, now_ms + duration_ms)
+
+    def discard(self, data: bytes, cause: Cause = Cause.NONE) -> None:
+        """These bytes follow the last request, and will never be handled."""
+        if not data or self._discarded is None or self._party is None:
+            return
+        self._discarded += data
+        for asked, size in list(self._read_requests(self._discarded)):
+            self._number, self._begun_bytes = asked.number, self._begun_bytes + size
+            self._ended[TROUBLE_KIND, Delivery.UNANSWERED, cause or self._cause].append(self._row(asked, None))
+            del self._discarded[:size]
+        if len(self._discarded) > DISCARDED_FRAME_BYTES_MAX:
+            self._discarded = None
+        self._owner.changed(self)
+
+    def closing(self, cause: Cause, detail: str = "") -> None:
+        """The connection is about to be closed. The first cause and the first detail count."""
+        if cause is Cause.BROKER and self._ctx is not None and self._ctx.rule is not None and self._ctx.rule.effect == Effect.CLOSE:
+            cause = Cause.RULE
+        self._cause = self._cause or cause
+        self._detail = self._detail or detail[:TEXT_KEPT_MAX]
+
+    def closed(self, transport: asyncio.Transport | None, *, is_reset: bool) -> None:
+        """Nothing more reaches the client. Requests that it has sent may still be handled."""
+        if self._is_closed:
+            return
+        self._is_closed = True
+        self.closing(Cause.CLIENT)
+        if self._final_bytes is None:
+            taken = self._connection.taken_bytes()
+            self._final_bytes = min(taken, self._read_bytes) if is_reset or (transport and was_reset(transport)) else taken
+        # Port probes and health checks send nothing.
+        if self._party is not None or self._stats.bytes_in or self._detail:
+            self._ended[CONNECTION_KIND, Delivery.NOT_EXPECTED, self._cause].append(self._closing_row())
+        self._owner.changed(self)
+
+    # --- asked by the node -----------------------------------------------------------------------
+
+    def is_wanted(self) -> bool:
+        """Whether the settings ask for this connection. Before its first request that is assumed."""
+        if not self._stats.requests:
+            return self._owner.settings.of_clients
+        self._party = self._connection.party
+        if self._party != CLIENTS:
+            return self._owner.settings.of_nodes
+        return self._owner.settings.of_clients and not self._connection.client_id.startswith(OWN_CLIENT_PREFIXES)
+
+    @property
+    def is_attached(self) -> bool:
+        """Whether the connection still has this tap."""
+        return self._connection.tap is self
+
+    @property
+    def has_unsent(self) -> bool:
+        """Whether the last collection found answers that had not left the process."""
+        return self._has_unsent
+
+    def collect(self, wall_offset_ms: float) -> tuple[list[Chunk], list[Chunk]]:
+        """Take the rows that have ended, and show those that have not."""
+        if self._party is None and not self._ended:
+            return [], []
+        connection = self._describe(wall_offset_ms)
+        if self._owes_opening:
+            self._owes_opening = False
+            at_ms = connection.opened_ms
+            opening: PackedRow = (0, 0, OPENED, 0, at_ms, at_ms, at_ms, at_ms, b"", b"", 0, (), ())
+            self._ended[CONNECTION_KIND, Delivery.NOT_EXPECTED, Cause.NONE].append(opening)
+        self._settle_written()
+        finished = [chunk for fate, rows in self._ended.items() for chunk in pack(connection, *fate, rows)]
+        self._ended.clear()
+        return finished, [
+            chunk for kind, delivery, rows in self._unfinished() for chunk in pack(connection, kind, delivery, Cause.NONE, rows)
+        ]
+
+    # --- rows ------------------------------------------------------------------------------------
+
+    def _end_request(self, ctx: RequestContext, chunks: Sequence[Any], body: Any, error_code: int, is_written: bool) -> None:
+        asked = _Asked._make(self._asked)
+        if chunks and (not is_written or ctx.rule is not None):
+            error_code = _first_error(ctx, body)
+        row = self._row(asked, ctx, chunks, body, error_code)
+        self._last_rule = tuple(ctx.rule or ())
+        if error_code or ctx.rule is not None:
+            kind = TROUBLE_KIND
+        else:
+            kind = IDLE_KIND if chunks and _is_idle(ctx, body) else asked.api_key
+        if is_written:
+            self._written[kind].append(row)
+        elif chunks:
+            self._ended[kind, Delivery.LOST, self._cause or (Cause.RULE if ctx.rule else Cause.CLIENT)].append(row)
+        elif not asked.body_at or getattr(ctx.request, "acks", None) == 0:
+            self._ended[kind, Delivery.NOT_EXPECTED, Cause.NONE].append(row)
+        else:
+            self._ended[kind, Delivery.UNANSWERED, self._cause or Cause.RULE].append(row)
+
+    def _row(
+        self, asked: _Asked, ctx: RequestContext | None, chunks: Sequence[Any] = (), body: Any = None, error_code: int = 0
+    ) -> PackedRow:
+        number, api_key, version, frame, body_at, arrived_ms, began_ms = asked
+        now_ms = _monotonic() * 1000
+        # Rules edit the decoded request, and the authorizer takes refused topics out of it.
+        is_original = ctx is not None and ctx.request is not None and ctx.rule is None and (ctx.access is None or api_key == ApiKey.FETCH)
+        request = ctx.request if ctx is not None and is_original else decode(api_key, version, frame, body_at)
+        kept = keep_request(api_key, version, frame, body_at, request, self._cutter, now_ms)
+        response = Frame(b"")
+        if ctx is not None and chunks:
+            on_controller = self._connection.is_on_controller
+            response = keep_response(api_key, ctx.version, chunks, body, kept, self._cutter, now_ms, on_controller=on_controller)
+        topics, groups, transactional_id = Subjects() if request is None else subjects_of(api_key, version, request, self._owner.name_of)
+        reads = (
+            self._stats.reads if ctx is not None and api_key == ApiKey.FETCH and request is not None and request.session_epoch > 0 else ()
+        )
+        session = tuple([(*item.key, item.fetch_offset) for item in reads[:SESSION_KEPT_MAX]])
+        if api_key == ApiKey.FETCH:
+            # In a session, the request names only what has changed.
+            answered = [topic.get("topic") for topic in body.get("responses", ())] if chunks else []
+            topics = tuple(filter(None, dict.fromkeys([*topics, *answered, *[item.key[0] for item in reads]])))
+        muted_from_ms, muted_until_ms = self._muted_ms
+        throttled_ms = max(0.0, min(muted_until_ms, began_ms) - max(muted_from_ms, arrived_ms))
+        rule = () if ctx is None else tuple(ctx.rule or ())
+        rare = tuple(Rare(groups, transactional_id, kept.gaps, response.gaps, session, len(reads), throttled_ms, rule))
+        handled_ms = (self._handled_ms if ctx is not None else 0.0) or now_ms
+        sent = self._stats.bytes_out
+        return sent, number, api_key, version, arrived_ms, began_ms, handled_ms, now_ms, kept.kept, response.kept, error_code, topics, rare
+
+    def _closing_row(self) -> PackedRow:
+        now_ms = _monotonic() * 1000
+        rule = self._last_rule if self._ctx is None else tuple(self._ctx.rule or ())
+        rare = tuple(Rare(rule=rule, detail=self._detail))
+        return 0, -1, CLOSED, 0, now_ms, self._asked[5], now_ms, now_ms, b"", b"", 0, (), rare
+
+    def _read_requests(self, data: bytes | bytearray) -> Iterator[tuple[_Asked, int]]:
+        """The complete requests in bytes that follow the last request, with their sizes."""
+        at, number, now_ms = 0, self._number, _monotonic() * 1000
+        while at + SIZE_BYTES < (end := at + SIZE_BYTES + int.from_bytes(data[at : at + SIZE_BYTES])) <= len(data):
+            frame = bytes(data[at + SIZE_BYTES : end])
+            try:
+                header = codec.read_request_header(frame)
+            except codec.DecodeError:
+                return
+            spec = API_SPECS.get(header.api_key)
+            # Another client id means that this is no header, but perhaps a password.
+            if spec is None or not spec.min_version <= header.version <= spec.max_version or header.client_id != self._connection.client_id:
+                return
+            number += 1
+            arrived_ms = next((at_ms for until, at_ms in self._arrivals if until >= self._begun_bytes + end), now_ms)
+            yield _Asked(number, header.api_key, header.version, frame, header.body_at, arrived_ms, now_ms), end - at
+            at = end
+
+    def _settle_written(self) -> None:
+        """End the rows whose answers have left, or can leave no more."""
+        transport = self._connection.transport
+        if self._final_bytes is None and self._written and transport is not None and was_reset(transport):
+            self._final_bytes = min(self._connection.taken_bytes(), self._read_bytes)
+        taken = self._connection.taken_bytes() if self._final_bytes is None else self._final_bytes
+        written, self._written = self._written, defaultdict(list)
+        for kind, rows in written.items():
+            sent = len(rows) if rows[-1][0] <= taken else sum(row[0] <= taken for row in rows)
+            self._ended[kind, Delivery.DELIVERED, Cause.NONE] += rows[:sent]
+            if self._final_bytes is not None:
+                self._ended[kind, Delivery.LOST, self._cause or Cause.CLIENT] += rows[sent:]
+            elif sent < len(rows):
+                self._written[kind] = rows[sent:]
+        self._has_unsent = bool(self._written)
+
+    def _unfinished(self) -> Iterator[tuple[int, Delivery, Sequence[PackedRow]]]:
+        for kind, rows in self._written.items():
+            yield kind, Delivery.SENDING, rows
+        if self._ctx is not None:
+            asked = _Asked._make(self._asked)
+            yield asked.api_key, Delivery.WAITING, [self._row(asked, self._ctx)]
+        if self._ctx is not None or not self._is_closed:
+            queued = islice(self._read_requests(self._connection.waiting_bytes()), QUEUED_SHOWN_MAX)
+            yield TROUBLE_KIND, Delivery.QUEUED, [self._row(asked, None) for asked, _ in queued]
+        if not self._is_closed:
+            # A killed process cannot report its end, so the ring holds this row ready.
+            yield CONNECTION_KIND, Delivery.NOT_EXPECTED, [self._closing_row()]
+
+    def _describe(self, wall_offset_ms: float) -> CapturedConnection:
+        info = self._connection.info
+        return CapturedConnection(
+            node_id=self._owner.node_id,
+            id=info.id,
+            client_id=self._connection.client_id or info.refused_client_id,
+            address=f"{info.client_host}:{info.client_port}",
+            local_address=self._local_address,
+            listener=info.listener_name,
+            security=", ".join(filter(None, (info.security_protocol.name, info.sasl_mechanism))),
+            principal=str(info.principal),
+            software_name=info.software_name,
+            software_version=info.software_version,
+            peer_node_id=-1 if self._party is None or self._party == CLIENTS else self._party,
+            opened_ms=self._connection.accepted_ms,
+            wall_offset_ms=wall_offset_ms,
+        )
+
+
+def _first_error(ctx: RequestContext, body: Any) -> int:
+    if type(body) is bytes:
+        body = codec.decode_response(ctx.api_key, ctx.version, body, codec.read_response_header(ctx.api_key, ctx.version, body)[1])
+    return next((found.code for found in find_errors(ctx.api_key, ctx.version, body)), 0)
+
+
+def _is_idle(ctx: RequestContext, body: Any) -> bool:
+    if ctx.api_key is ApiKey.FETCH:
+        return not any(part.get("records") for topic in body.get("responses", ()) for part in topic["partitions"])
+    if ctx.api_key is ApiKey.CONSUMER_GROUP_HEARTBEAT:
+        return ctx.request.member_epoch > 0 and ctx.request.topic_partitions is None and body.get("assignment") is None
+    return ctx.api_key in _HEARTBEATS

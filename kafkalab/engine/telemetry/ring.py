@@ -1,0 +1,229 @@
+"""The ring of captured requests: keeps the packed rows of all nodes within a bound, for readers that follow it with a cursor.
+
+Each client has a queue for each kind of row. When the ring is full, the largest queue loses its oldest rows, so a flood displaces
+only itself. Rows that have not ended are kept apart, because their node sends them again as they change.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+import uuid
+from collections import deque
+from collections.abc import Iterable, Mapping, Sequence
+from enum import StrEnum
+from itertools import islice, takewhile
+from typing import Final, NamedTuple
+
+CAPTURE_MB: Final = 32
+CHUNK_OVERHEAD_BYTES: Final = 400
+"""The memory of a chunk beside its packed rows: the tuple, its numbers, and its entries in the ring's tables."""
+CLIENT_SLOTS: Final = 32
+"""Further client ids share the queues of earlier ones. Otherwise a program that invents ids would fill the ring with small queues."""
+CLIENT_IDS_KEPT_MAX: Final = 1_024
+TOPIC_NAMES_KEPT_MAX: Final = 50_000
+IDLE_WEIGHT: Final = 8
+"""Idle rows count this many times in the choice of the largest queue."""
+FREED_SHARE: Final = 256
+"""One choice of a queue frees up to this part of the ring, so that it is not made for each chunk."""
+
+IDLE_KIND: Final = -1
+"""Fetches without records and heartbeats without news. The other kinds are API keys and the next two."""
+TROUBLE_KIND: Final = -2
+CONNECTION_KIND: Final = -3
+
+
+class Delivery(StrEnum):
+    """How far a request and its answer have come."""
+
+    QUEUED = "queued"
+    """The request waits behind an earlier one of its connection."""
+    WAITING = "waiting"
+    SENDING = "sending"
+    """The answer has not left the node: the link is cut or slow, or the client does not read."""
+    DELIVERED = "delivered"
+    """The answer was written to an open connection in full. A broker cannot know more."""
+    LOST = "lost"
+    UNANSWERED = "unanswered"
+    NOT_EXPECTED = "not_expected"
+    """A Produce with acks=0, or the row of a connection."""
+
+
+class Cause(StrEnum):
+    """Why a connection was closed, and so why an answer was lost or never made."""
+
+    NONE = ""
+    CLIENT = "client"
+    RULE = "rule"
+    IDLE = "idle"
+    REFUSED = "refused"
+    """The node closed it because of invalid bytes, a failed login or a limit."""
+    BROKER = "broker"
+    KILLED = "killed"
+    STOPPED = "stopped"
+    CRASHED = "crashed"
+
+
+class CaptureSettings(NamedTuple):
+    """What nodes capture."""
+
+    of_clients: bool = False
+    of_nodes: bool = False
+
+
+class Chunk(NamedTuple):
+    """Rows of one connection with the same kind and fate; :mod:`kafkalab.engine.capture.packing` makes and reads ``packed``."""
+
+    client: int  # a hash of the client id
+    kind: int
+    row_count: int
+    delivery: Delivery
+    cause: Cause
+    packed: bytes
+    ended_ms: float = 0.0  # on the monotonic clock; set if the end of their node has ended the rows
+
+
+class CapturedBatch(NamedTuple):
+    """What one node has captured since its last batch."""
+
+    node_id: int
+    finished: Sequence[Chunk]
+    unfinished: Mapping[int, Sequence[Chunk]]  # by connection; replaces the earlier ones
+    topic_names: Mapping[uuid.UUID, str]
+    dropped: int = 0
+
+
+class Cursor(NamedTuple):
+    """How far a reader has read."""
+
+    ring_id: int = 0
+    sequence: int = 0
+
+
+class RingUpdate(NamedTuple):
+    """What has changed in the ring since a cursor. After a cursor of another ring, or of this one before it was cleared: everything."""
+
+    cursor: Cursor
+    finished: Sequence[tuple[int, int, Chunk]]  # sequence number, queue, chunk
+    unfinished: Sequence[Chunk]
+    floors: Mapping[int, int]  # by queue: the sequence number of its newest dropped chunk
+    topic_names: Mapping[uuid.UUID, str]
+    since_ms: float  # on the monotonic clock: rows that began earlier were cleared
+    dropped: int
+    size_bytes: int
+    capacity_bytes: int
+    has_nodes: bool
+
+
+def size_of(chunks: Iterable[Chunk]) -> int:
+    """The memory that chunks take."""
+    return sum(len(chunk.packed) + CHUNK_OVERHEAD_BYTES for chunk in chunks)
+
+
+class RequestRing:
+    """May be called from any thread. It is off until it is configured."""
+
+    def __init__(self) -> None:
+        self.settings = CaptureSettings()
+        self._lock = threading.Lock()
+        self.capacity_bytes = 0
+        self._sequence = 0
+        self._unfinished: dict[tuple[int, int], Sequence[Chunk]] = {}
+        self._topic_names: dict[uuid.UUID, tuple[int, str]] = {}
+        self._begin(since_ms=0.0)
+
+    def _begin(self, since_ms: float) -> None:
+        self._id = uuid.uuid4().int
+        self._since_ms = since_ms
+        self._chunks: dict[int, tuple[int, int, Chunk]] = {}
+        self._queues: dict[int, deque[int]] = {}
+        self._weights: dict[int, int] = {}
+        self._floors: dict[int, int] = {}
+        self._slots: dict[int, int] = {}
+        self._size_bytes = sum(map(size_of, self._unfinished.values()))
+        self._dropped = 0
+
+    def configure(self, capacity_bytes: int, *, of_nodes: bool) -> None:
+        """Set the bound; 0 turns capturing off. The caller gives :attr:`settings` to the nodes."""
+        with self._lock:
+            self.settings = CaptureSettings(capacity_bytes > 0, capacity_bytes > 0 and of_nodes)
+            self.capacity_bytes = capacity_bytes
+            self._make_room()
+
+    def clear(self) -> None:
+        """Forget all rows that have begun until now."""
+        with self._lock:
+            self._begin(since_ms=time.monotonic() * 1000)
+
+    def add(self, batch: CapturedBatch) -> None:
+        """Take in what a node has captured."""
+        with self._lock:
+            for topic_id, name in batch.topic_names.items():
+                if topic_id not in self._topic_names:
+                    self._sequence += 1
+                    self._topic_names[topic_id] = (self._sequence, name)
+            for topic_id in list(islice(self._topic_names, max(0, len(self._topic_names) - TOPIC_NAMES_KEPT_MAX))):
+                del self._topic_names[topic_id]
+            for connection_id, chunks in batch.unfinished.items():
+                self._size_bytes += size_of(chunks) - size_of(self._unfinished.pop((batch.node_id, connection_id), ()))
+                if chunks:
+                    self._unfinished[batch.node_id, connection_id] = chunks
+            self._dropped += batch.dropped
+            self._append(batch.finished)
+
+    def end_node(self, node_id: int, cause: Cause) -> None:
+        """End the unfinished rows of a node that is gone, which closes its connections too."""
+        now_ms = time.monotonic() * 1000
+        fates = {Delivery.SENDING: Delivery.LOST, Delivery.NOT_EXPECTED: Delivery.NOT_EXPECTED}
+        with self._lock:
+            chunks = [chunk for key in list(self._unfinished) if key[0] == node_id for chunk in self._unfinished.pop(key)]
+            self._size_bytes -= size_of(chunks)
+            self._append(
+                one._replace(delivery=fates.get(one.delivery, Delivery.UNANSWERED), cause=cause, ended_ms=now_ms) for one in chunks
+            )
+
+    def read(self, cursor: Cursor) -> RingUpdate:
+        """What has changed since the cursor of an earlier update."""
+        with self._lock:
+            after = cursor.sequence if cursor.ring_id == self._id else 0
+            return RingUpdate(
+                cursor=Cursor(self._id, self._sequence),
+                finished=list(takewhile(lambda entry: entry[0] > after, reversed(self._chunks.values())))[::-1],
+                # The row that a connection holds ready for the end of its node is not shown before.
+                unfinished=[chunk for chunks in self._unfinished.values() for chunk in chunks if chunk.kind != CONNECTION_KIND],
+                floors=dict(self._floors),
+                topic_names={
+                    key: name for key, (_, name) in takewhile(lambda item: item[1][0] > after, reversed(self._topic_names.items()))
+                },
+                since_ms=self._since_ms,
+                dropped=self._dropped,
+                size_bytes=self._size_bytes,
+                capacity_bytes=self.capacity_bytes,
+                has_nodes=self.settings.of_nodes,
+            )
+
+    def _append(self, chunks: Iterable[Chunk]) -> None:
+        for chunk in chunks:
+            if len(self._slots) >= CLIENT_IDS_KEPT_MAX:
+                self._slots.clear()
+            queue = chunk.kind * CLIENT_SLOTS + self._slots.setdefault(chunk.client, len(self._slots) % CLIENT_SLOTS)
+            self._sequence += 1
+            self._chunks[self._sequence] = (self._sequence, queue, chunk)
+            self._queues.setdefault(queue, deque()).append(self._sequence)
+            self._count(queue, chunk, 1)
+        self._make_room()
+
+    def _count(self, queue: int, chunk: Chunk, sign: int) -> None:
+        size_bytes = sign * (len(chunk.packed) + CHUNK_OVERHEAD_BYTES)
+        self._size_bytes += size_bytes
+        self._weights[queue] = self._weights.get(queue, 0) + size_bytes * (IDLE_WEIGHT if chunk.kind == IDLE_KIND else 1)
+
+    def _make_room(self) -> None:
+        while self._size_bytes > self.capacity_bytes and self._chunks:
+            queue = max(self._weights, key=self._weights.__getitem__)
+            sequences = self._queues[queue]
+            until_bytes = self._size_bytes - self.capacity_bytes // FREED_SHARE
+            while sequences and self._size_bytes >= until_bytes:
+                self._floors[queue], _, chunk = self._chunks.pop(sequences.popleft())
+                self._count(queue, chunk, -1)
+                self._dropped += chunk.row_count
