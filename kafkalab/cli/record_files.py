@@ -191,7 +191,7 @@ def _format(part: str, given: str, message: str, registry: str, topic: str) -> F
         if given in [kind for kind in FormatKind if not kind.needs_file]:
             return FormatChoice(FormatKind(given))
         if not (path := Path(given)).is_file():
-            raise typer.BadParameter(f"{given!r} is no format and no file. Give {_FORMAT_HELP}", param_hint=flag)
+            raise typer.BadParameter(f"{given!r} is neither a format nor a file. Give {_FORMAT_HELP}", param_hint=flag)
         kind = kind_of_file(path)
         language_of(kind).from_file(path)
     except FormatError as error:

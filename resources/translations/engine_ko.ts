@@ -416,8 +416,8 @@
       <translation>실행 중인 브로커 없음</translation>
     </message>
     <message>
-      <source>{what} did not succeed within {seconds:g} s: {reason}.</source>
-      <translation>{what}에 {seconds:g}초 안에 성공하지 못했습니다: {reason}.</translation>
+      <source>{what} did not succeed within {seconds:g} s: {reason}</source>
+      <translation>{what} 작업이 {seconds:g}초 안에 성공하지 못했습니다: {reason}</translation>
     </message>
     <message>
       <source>{what} was accepted, but some brokers had not applied it after {seconds:g} s.</source>
@@ -637,6 +637,18 @@
     <message>
       <source>Takes effect while the topic is in use.</source>
       <translation>토픽을 사용하는 중에도 적용됩니다.</translation>
+    </message>
+    <message>
+      <source>Changing the settings of all brokers</source>
+      <translation>모든 브로커의 설정 변경</translation>
+    </message>
+    <message>
+      <source>Change settings of all brokers</source>
+      <translation>모든 브로커의 설정 변경</translation>
+    </message>
+    <message>
+      <source>Takes effect at once. A setting on a single broker or topic overrides it.</source>
+      <translation>즉시 적용됩니다. 개별 브로커나 토픽의 설정이 우선합니다.</translation>
     </message>
     <message>
       <source>Deleting topic {topic!r}</source>
@@ -2111,11 +2123,11 @@
     <name>kafkalab/engine/protocol/names.py</name>
     <message>
       <source>There is no API '{name}'. The nearest is {nearest}.</source>
-      <translation>'{name}' API는 없습니다. 가장 비슷한 이름: {nearest}.</translation>
+      <translation>'{name}' API는 없습니다. 가장 가까운 것은 {nearest}입니다.</translation>
     </message>
     <message>
       <source>There is no error '{name}'. The nearest is {nearest}.</source>
-      <translation>'{name}' 오류는 없습니다. 가장 비슷한 이름: {nearest}.</translation>
+      <translation>'{name}' 오류는 없습니다. 가장 가까운 것은 {nearest}입니다.</translation>
     </message>
   </context>
   <context>
@@ -2838,7 +2850,7 @@
     <name>kafkalab/engine/telemetry/wording/rules.py</name>
     <message>
       <source>Fail {requests} with {detail}</source>
-      <translation>{requests}에 {detail} 오류 반환</translation>
+      <translation>{requests}을(를) {detail}(으)로 실패 처리</translation>
     </message>
     <message>
       <source>Delay {requests} by {detail}</source>
@@ -2862,7 +2874,7 @@
     </message>
     <message>
       <source>Corrupt a batch in the response to {requests}</source>
-      <translation>{requests} 응답의 배치 손상시키기</translation>
+      <translation>{requests} 응답의 배치 손상</translation>
     </message>
     <message>
       <source>Hold {requests}</source>
@@ -2870,7 +2882,7 @@
     </message>
     <message>
       <source>Expire the member's session at {requests}</source>
-      <translation>{requests}에서 멤버 세션 만료시키기</translation>
+      <translation>{requests}에서 멤버 세션 만료</translation>
     </message>
     <message>
       <source>Fence the producer at {requests}</source>
@@ -2878,43 +2890,43 @@
     </message>
     <message>
       <source>{detail} given by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 {detail} 반환</translation>
+      <translation>규칙 {rule}이(가) {detail} 반환</translation>
     </message>
     <message>
       <source>delayed {detail} by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 {detail} 지연</translation>
+      <translation>규칙 {rule}이(가) {detail} 지연</translation>
     </message>
     <message>
       <source>throttled {detail} by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 {detail} 속도 제한</translation>
+      <translation>규칙 {rule}이(가) {detail} 속도 제한</translation>
     </message>
     <message>
       <source>request dropped by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 요청 버림</translation>
+      <translation>규칙 {rule}이(가) 요청 버림</translation>
     </message>
     <message>
       <source>response dropped by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 응답 버림</translation>
+      <translation>규칙 {rule}이(가) 응답 버림</translation>
     </message>
     <message>
       <source>connection closed by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 연결 닫음</translation>
+      <translation>규칙 {rule}이(가) 연결 닫음</translation>
     </message>
     <message>
       <source>batch corrupted by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 배치 손상</translation>
+      <translation>규칙 {rule}이(가) 배치 손상</translation>
     </message>
     <message>
       <source>held by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 보류</translation>
+      <translation>규칙 {rule}이(가) 보류</translation>
     </message>
     <message>
       <source>session expired by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 세션 만료</translation>
+      <translation>규칙 {rule}이(가) 세션 만료</translation>
     </message>
     <message>
       <source>producer fenced by rule {rule}</source>
-      <translation>규칙 {rule}에 따라 프로듀서 펜싱</translation>
+      <translation>규칙 {rule}이(가) 프로듀서 펜싱</translation>
     </message>
     <message>
       <source>client {name}</source>
@@ -2922,7 +2934,7 @@
     </message>
     <message>
       <source>on node {name}</source>
-      <translation>노드 {name}</translation>
+      <translation>노드 {name}에서</translation>
     </message>
     <message>
       <source>topic {name}</source>
@@ -2942,27 +2954,27 @@
     </message>
     <message>
       <source>rule {rule} added</source>
-      <translation>규칙 {rule} 추가됨</translation>
+      <translation>규칙 {rule} 추가</translation>
     </message>
     <message>
       <source>rule {rule} removed</source>
-      <translation>규칙 {rule} 제거됨</translation>
+      <translation>규칙 {rule} 제거</translation>
     </message>
     <message>
       <source>rule {rule} switched on</source>
-      <translation>규칙 {rule} 켜짐</translation>
+      <translation>규칙 {rule} 켬</translation>
     </message>
     <message>
       <source>rule {rule} switched off</source>
-      <translation>규칙 {rule} 꺼짐</translation>
+      <translation>규칙 {rule} 끔</translation>
     </message>
     <message>
       <source>held {api} of {client} released</source>
-      <translation>보류한 {client}의 {api} 해제됨</translation>
+      <translation>{client}의 보류된 {api} 해제</translation>
     </message>
     <message>
       <source>held {api} of {client} answered with an error</source>
-      <translation>보류한 {client}의 {api}에 오류로 응답</translation>
+      <translation>{client}의 보류된 {api}에 오류로 응답</translation>
     </message>
     <message>
       <source>{client} disconnected while its {api} was held</source>
@@ -2970,23 +2982,23 @@
     </message>
     <message>
       <source>any request</source>
-      <translation>모든 요청</translation>
+      <translation>임의의 요청</translation>
     </message>
     <message>
       <source>once</source>
-      <translation>1회</translation>
+      <translation>한 번</translation>
     </message>
     <message>
       <source>{count} times</source>
-      <translation>{count}회</translation>
+      <translation>{count}번</translation>
     </message>
     <message>
       <source>after it was handled</source>
-      <translation>처리한 뒤</translation>
+      <translation>처리 후</translation>
     </message>
     <message>
       <source>from nodes</source>
-      <translation>노드의 요청</translation>
+      <translation>노드가 보낸 요청</translation>
     </message>
     <message>
       <source>after the first {count}</source>
@@ -2994,7 +3006,7 @@
     </message>
     <message>
       <source>with a chance of {percent:g} %</source>
-      <translation>확률 {percent:g} %</translation>
+      <translation>{percent:g} % 확률</translation>
     </message>
     <message>
       <source>{api} of {client}: {effect}</source>

@@ -217,7 +217,7 @@
       </translation>
     </message>
     <message>
-      <source>Not counted, for lack of a committed offset: the records of {partitions}. There auto.offset.reset decides.</source>
+      <source>The records of {partitions} are not counted, because no offset is committed. auto.offset.reset decides where reading starts.</source>
       <translation>커밋된 오프셋이 없어 {partitions}의 레코드는 세지 않았습니다. 이 파티션은 auto.offset.reset을 따릅니다.</translation>
     </message>
     <message>

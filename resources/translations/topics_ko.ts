@@ -157,45 +157,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/topics/forecast.py</name>
-    <message numerus="yes">
-      <source>{n} records ({size}) expire within five minutes.</source>
-      <translation>
-        <numerusform>레코드 {n}개({size})가 5분 안에 만료됩니다.</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>Deletes {n} records ({size}) at the next check.</source>
-      <translation>
-        <numerusform>다음 검사 때 레코드 {n}개({size})를 삭제합니다.</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>Compaction deletes all but the latest record of each key.</source>
-      <translation>컴팩션은 키마다 최신 레코드만 남기고 삭제합니다.</translation>
-    </message>
-    <message>
-      <source>Records beyond the new limit are deleted at the next check.</source>
-      <translation>새 한도를 넘는 레코드는 다음 검사 때 삭제됩니다.</translation>
-    </message>
-    <message numerus="yes">
-      <source>Deletes at most {n} records.</source>
-      <translation>
-        <numerusform>레코드를 최대 {n}개 삭제합니다.</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>Deletes {n} records.</source>
-      <translation>
-        <numerusform>레코드 {n}개를 삭제합니다.</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>Not yet read by {groups}.</source>
-      <translation>{groups} 그룹이 아직 읽지 않았습니다.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/topics/heading.py</name>
     <message>
       <source>Topics</source>
@@ -545,7 +506,7 @@
       <translation>파티션 추가</translation>
     </message>
     <message>
-      <source>Partitions in all</source>
+      <source>Total partitions</source>
       <translation>전체 파티션 수</translation>
     </message>
     <message>
@@ -581,7 +542,7 @@
       <translation>{topic} 레코드 삭제</translation>
     </message>
     <message>
-      <source>This cannot be undone. Settings and committed offsets stay, and offsets go on counting.</source>
+      <source>This cannot be undone. Settings and committed offsets stay, and new records continue from the current offset.</source>
       <translation>실행 취소할 수 없습니다. 설정과 커밋된 오프셋은 유지되며 오프셋 번호는 이어집니다.</translation>
     </message>
     <message>
@@ -611,18 +572,6 @@
   </context>
   <context>
     <name>kafkalab/ui/features/topics/questions.py</name>
-    <message>
-      <source>This may delete records. The present settings are unknown: {reason}</source>
-      <translation>레코드가 삭제될 수 있습니다. 현재 설정을 알 수 없습니다: {reason}</translation>
-    </message>
-    <message>
-      <source>Undo restores the setting, but not the records.</source>
-      <translation>실행 취소는 설정만 복원하며 레코드는 복원하지 않습니다.</translation>
-    </message>
-    <message>
-      <source>Apply</source>
-      <translation>적용</translation>
-    </message>
     <message>
       <source>Delete records</source>
       <translation>레코드 삭제</translation>
@@ -975,112 +924,6 @@
     <message>
       <source>log start {offset}</source>
       <translation>로그 시작 {offset}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/topics/setting_values.py</name>
-    <message>
-      <source>no limit</source>
-      <translation>제한 없음</translation>
-    </message>
-    <message>
-      <source>Allowed: {values}</source>
-      <translation>허용되는 값: {values}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/topics/settings_tab.py</name>
-    <message>
-      <source>this topic</source>
-      <translation>이 토픽</translation>
-    </message>
-    <message>
-      <source>one broker</source>
-      <translation>개별 브로커</translation>
-    </message>
-    <message>
-      <source>all brokers</source>
-      <translation>모든 브로커</translation>
-    </message>
-    <message>
-      <source>broker's file</source>
-      <translation>브로커 파일</translation>
-    </message>
-    <message>
-      <source>Kafka's default</source>
-      <translation>Kafka 기본값</translation>
-    </message>
-    <message>
-      <source>Setting</source>
-      <translation>설정</translation>
-    </message>
-    <message>
-      <source>Value</source>
-      <translation>값</translation>
-    </message>
-    <message>
-      <source>Default</source>
-      <translation>기본값</translation>
-    </message>
-    <message>
-      <source>Comes from</source>
-      <translation>출처</translation>
-    </message>
-    <message>
-      <source>What it does</source>
-      <translation>설명</translation>
-    </message>
-    <message>
-      <source>Segment</source>
-      <translation>세그먼트</translation>
-    </message>
-    <message>
-      <source>Its partition and base offset</source>
-      <translation>파티션과 기준 오프셋</translation>
-    </message>
-    <message>
-      <source>Deleted</source>
-      <translation>삭제 시점</translation>
-    </message>
-    <message>
-      <source>Records</source>
-      <translation>레코드</translation>
-    </message>
-    <message>
-      <source>Size</source>
-      <translation>크기</translation>
-    </message>
-    <message>
-      <source>Newest record</source>
-      <translation>최신 레코드</translation>
-    </message>
-    <message>
-      <source>Without the change</source>
-      <translation>변경하지 않을 때</translation>
-    </message>
-    <message>
-      <source>Apply</source>
-      <translation>적용</translation>
-    </message>
-    <message>
-      <source>Use default</source>
-      <translation>기본값 사용</translation>
-    </message>
-    <message>
-      <source>Settings</source>
-      <translation>설정</translation>
-    </message>
-    <message>
-      <source>Segments, the next to be deleted first</source>
-      <translation>세그먼트(삭제될 순서)</translation>
-    </message>
-    <message>
-      <source>Asking the cluster…</source>
-      <translation>클러스터에 조회 중…</translation>
-    </message>
-    <message>
-      <source>Select a topic first.</source>
-      <translation>먼저 토픽을 선택하세요.</translation>
     </message>
   </context>
   <context>

@@ -395,7 +395,7 @@
       <translation>시작 시각</translation>
     </message>
     <message>
-      <source>seen so since</source>
+      <source>in this state since</source>
       <translation>관찰 시점</translation>
     </message>
     <message>
@@ -603,7 +603,7 @@
       <translation>최근 당선</translation>
     </message>
     <message>
-      <source>stood because</source>
+      <source>candidate because</source>
       <translation>입후보 이유</translation>
     </message>
     <message>
@@ -1900,6 +1900,45 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/forecast.py</name>
+    <message numerus="yes">
+      <source>{n} records ({size}) expire within five minutes.</source>
+      <translation>
+        <numerusform>레코드 {n}개({size})가 5분 안에 만료됩니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes {n} records ({size}) at the next check.</source>
+      <translation>
+        <numerusform>다음 검사 때 레코드 {n}개({size})를 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Compaction deletes all but the latest record of each key.</source>
+      <translation>컴팩션은 키마다 최신 레코드만 남기고 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>Records beyond the new limit are deleted at the next check.</source>
+      <translation>새 한도를 넘는 레코드는 다음 검사 때 삭제됩니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes at most {n} records.</source>
+      <translation>
+        <numerusform>레코드를 최대 {n}개 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes {n} records.</source>
+      <translation>
+        <numerusform>레코드 {n}개를 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Not yet read by {groups}.</source>
+      <translation>{groups} 그룹이 아직 읽지 않았습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/groups.py</name>
     <message>
       <source>{name} assignor</source>
@@ -2048,6 +2087,10 @@
   </context>
   <context>
     <name>kafkalab/ui/model/nodes.py</name>
+    <message>
+      <source>controlled shutdown</source>
+      <translation>정상 종료</translation>
+    </message>
     <message>
       <source>not started</source>
       <translation>시작되지 않음</translation>

@@ -144,7 +144,9 @@ def _flattened(scope: ast.AST, outer: Collection[str] = ()) -> Iterator[str]:
                 yield from _flattened(node, names)
             case ast.FormattedValue(part) | ast.Call(ast.Attribute(ast.Constant(), "join"), [part]) if _is_marked(part, names):
                 yield f"{node.lineno}: a text loses its template here; make it a value of another, or use joined()"
-            case ast.Subscript(part, ast.Slice()) | ast.Call(ast.Attribute(part, "replace" | "capitalize")) if _is_marked(part, names):
+            case ast.Subscript(part, ast.Slice()) | ast.Call(ast.Attribute(part, "replace" | "removesuffix" | "capitalize")) if _is_marked(
+                part, names
+            ):
                 yield f"{node.lineno}: a text loses its template in this change; use edited()"
             case ast.Call(ast.Attribute(ast.Constant(), "join"), [ast.Name(name)]) if f"{name}[]" in names:
                 yield f"{node.lineno}: the texts of this list lose their templates; use joined()"

@@ -67,9 +67,10 @@ class AdminClient:
             except ClientError as e:
                 if not isinstance(e, TimedOut) or e.__cause__ is None:
                     raise HostError(joined((what, e), ": ")) from e
-                trouble = str(e.__cause__).removesuffix(".") if self._addresses() else translatable("no broker is running")
-                text = translatable("{what} did not succeed within {seconds:g} s: {reason}.")
-                raise HostError(text.format(what=what, seconds=timeout_s, reason=trouble)) from e
+                trouble = str(e.__cause__) if self._addresses() else translatable("no broker is running")
+                sentence = trouble if trouble.endswith(".") else joined((trouble, "."), "")
+                text = translatable("{what} did not succeed within {seconds:g} s: {reason}")
+                raise HostError(text.format(what=what, seconds=timeout_s, reason=sentence)) from e
 
     def wait_until_applied(self, what: str, is_applied: Callable[[KafkaClient], bool], timeout_s: float) -> None:
         """Wait until every broker that responds has applied a change of the metadata. ``is_applied`` gets a client of one broker.

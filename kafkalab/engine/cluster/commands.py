@@ -162,7 +162,7 @@ class ClientCommands(WireCommands, AclCommands):
         """Change settings of a topic, and wait until the brokers have applied them; None removes a setting."""
         self._alter(translatable("Changing topic {topic!r}").format(topic=name), name, config, timeout)
 
-    @command("Change settings of all brokers", tip="Takes effect at once. A setting of one broker or of a topic wins over it.")
+    @command("Change settings of all brokers", tip="Takes effect at once. A setting on a single broker or topic overrides it.")
     def alter_brokers(self, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Change settings of all brokers, and wait until they have applied them; None removes a setting."""
         self._alter(translatable("Changing the settings of all brokers"), None, config, timeout)
@@ -507,7 +507,7 @@ def parse_order(line: str) -> Call:
     try:
         return by_verb[verb].read(words)
     except ValueError as e:
-        raise ValueError(f"It is written so: {by_verb[verb].usage}") from e
+        raise ValueError(f"Usage: {by_verb[verb].usage}") from e
 
 
 def setting_text(value: object) -> str:

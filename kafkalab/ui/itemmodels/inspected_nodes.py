@@ -32,7 +32,7 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
     if node.since_ms > 0:
         facts.append(
             Fact(
-                tr("since") if model.attachment is None else tr("seen so since"),
+                tr("since") if model.attachment is None else tr("in this state since"),
                 f"{format_clock(node.since_ms)} · {format_ago(now_ms - node.since_ms)}",
             )
         )
@@ -155,7 +155,7 @@ def _member_facts(model: ClusterModel, node_id: int, now_ms: float) -> list[Fact
         won = elections[-1]
         facts.append(Fact(tr("last won"), f"{format_clock(won.at_ms)} · {_epoch(won.epoch)}", tip=tr_message(won.cause)))
         if won.cause and quorum.leader_id == node_id:
-            facts.append(Fact(tr("stood because"), tr_message(won.cause), prose=True, tip=tr_message(won.cause)))
+            facts.append(Fact(tr("candidate because"), tr_message(won.cause), prose=True, tip=tr_message(won.cause)))
     return facts
 
 

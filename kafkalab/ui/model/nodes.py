@@ -24,7 +24,7 @@ REPORTS_WITHIN_MS: Final = 1_000.0
 """A node in service reports its counters more often than this, because its followers send it requests twice a second."""
 EPOCH_UNKNOWN: Final = -2
 """The earlier epoch of a broker that was started before the controller reported any."""
-_SHUTTING_DOWN: Final = "controlled shutdown"
+_SHUTTING_DOWN: Final = translatable("controlled shutdown")
 
 StateChanged = Callable[[Node, NodeState, float, ChangeSet], None]
 """Called with a node in its new state, its old state and the time of the change."""

@@ -48,7 +48,7 @@ def test_orders_are_parsed_as_commands(line: str, expected: Any) -> None:
     "line", ["isolate", "cut 1", "cut 1 2 3", "kill one", "kill clients", "delay 1 2", "lose 1 2 much", "heal 1 2 3", "cut 1 2 one-way"]
 )
 def test_an_invalid_order_is_answered_with_its_usage(line: str) -> None:
-    with pytest.raises(ValueError, match="It is written so: " + line.split()[0]):
+    with pytest.raises(ValueError, match="Usage: " + line.split()[0]):
         parse_order(line)
 
 

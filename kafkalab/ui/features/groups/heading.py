@@ -70,9 +70,9 @@ def _without_members(cluster: ClusterModel, group: Group) -> Diagnosis | None:
     name, cause = group.group_id, ""
     headline = trn("{group} has no members, and {n} record waits.", "{group} has no members, and {n} records wait.", group.lag, group=name)
     if unread:
-        cause = tr("Not counted, for lack of a committed offset: the records of {partitions}. There auto.offset.reset decides.").format(
-            partitions=join_names(sorted(str(one.topic_partition) for one in unread))
-        )
+        cause = tr(
+            "The records of {partitions} are not counted, because no offset is committed. auto.offset.reset decides where reading starts."
+        ).format(partitions=join_names(sorted(str(one.topic_partition) for one in unread)))
     return Diagnosis(headline if group.lag else tr("{group} has no members.").format(group=name), cause, tone=Tone.MUTED)
 
 

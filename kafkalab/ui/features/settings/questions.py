@@ -46,7 +46,7 @@ def ask_to_alter(context: WindowContext, order: Order) -> None:
 
     def ask_anyway(reason: str) -> None:
         order.withdraw()
-        loss = tr("This may delete records. The present settings are unknown: {reason}").format(reason=reason)
+        loss = tr("This may delete records. The current settings are unknown: {reason}").format(reason=reason)
         confirm_settings(context, topic, changes, loss)
 
     if all(name.removeprefix("log.") not in RETENTION_SETTINGS for name in changes):

@@ -33,9 +33,9 @@ class AddPartitionsDialog(ChangeDialog):
         note = tr("Records stay where they are, so the order of a key that changes partition is lost. Partitions cannot be removed.")
         super().__init__(context, tr("Add partitions to {topic}").format(topic=topic), tr("Add partitions"), note)
         self._topic, self._count = topic, len(context.cluster.topics[topic].partitions)
-        self.total = text_field(tr("Partitions in all"))
+        self.total = text_field(tr("Total partitions"))
         self.total.setText(str(self._count + 1))
-        self.add_field(tr("Partitions in all"), self.total)
+        self.add_field(tr("Total partitions"), self.total)
 
     def read(self) -> Call:
         if (total := parse_integer(self.total.text())) <= self._count:
@@ -86,7 +86,7 @@ class DeleteRecordsDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext, topic: str, *, everything: bool) -> None:
         title = tr("Empty topic {topic}") if everything else tr("Delete records of {topic}")
-        note = tr("This cannot be undone. Settings and committed offsets stay, and offsets go on counting.")
+        note = tr("This cannot be undone. Settings and committed offsets stay, and new records continue from the current offset.")
         super().__init__(context, title.format(topic=topic), tr("Delete records"), note, confirm=topic)
         self._topic, self._everything = topic, everything
         self._failure = ""

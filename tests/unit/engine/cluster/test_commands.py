@@ -63,5 +63,5 @@ def test_orders_say_all_that_python_says(line: str, python: str) -> None:
 
 @pytest.mark.parametrize("line", ["break-disk 2 kind=on-fire", "alter-topic orders", "reassign orders 0 one", "kill 1 2"])
 def test_orders_that_are_written_wrong_say_how_they_are_written(line: str) -> None:
-    with pytest.raises(ValueError, match="It is written so: "):
+    with pytest.raises(ValueError, match="Usage: "):
         parse_order(line)

@@ -1,0 +1,162 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/settings/cluster_tab.py</name>
+    <message>
+      <source>Feature</source>
+      <translation>기능</translation>
+    </message>
+    <message>
+      <source>Level</source>
+      <translation>레벨</translation>
+    </message>
+    <message>
+      <source>kafka-features.sh changes it</source>
+      <translation>kafka-features.sh로 변경합니다</translation>
+    </message>
+    <message>
+      <source>Supported levels</source>
+      <translation>지원 레벨</translation>
+    </message>
+    <message>
+      <source>Features</source>
+      <translation>기능</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/settings/editor.py</name>
+    <message>
+      <source>this topic</source>
+      <translation>이 토픽</translation>
+    </message>
+    <message>
+      <source>one broker</source>
+      <translation>개별 브로커</translation>
+    </message>
+    <message>
+      <source>all brokers</source>
+      <translation>모든 브로커</translation>
+    </message>
+    <message>
+      <source>broker's file</source>
+      <translation>브로커 파일</translation>
+    </message>
+    <message>
+      <source>Kafka's default</source>
+      <translation>Kafka 기본값</translation>
+    </message>
+    <message>
+      <source>Setting</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>Value</source>
+      <translation>값</translation>
+    </message>
+    <message>
+      <source>Default</source>
+      <translation>기본값</translation>
+    </message>
+    <message>
+      <source>Comes from</source>
+      <translation>출처</translation>
+    </message>
+    <message>
+      <source>What it does</source>
+      <translation>설명</translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
+    </message>
+    <message>
+      <source>Use default</source>
+      <translation>기본값 사용</translation>
+    </message>
+    <message>
+      <source>Settings</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>Select a topic first.</source>
+      <translation>먼저 토픽을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Asking the cluster…</source>
+      <translation>클러스터에 조회 중…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/settings/feature.py</name>
+    <message>
+      <source>Settings</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>Settings of all brokers</source>
+      <translation>모든 브로커의 설정</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/settings/questions.py</name>
+    <message>
+      <source>This may delete records. The current settings are unknown: {reason}</source>
+      <translation>레코드가 삭제될 수 있습니다. 현재 설정을 알 수 없습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>Undo restores the setting, but not the records.</source>
+      <translation>실행 취소는 설정만 복원하며 레코드는 복원하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/settings/topic_tab.py</name>
+    <message>
+      <source>Segment</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Its partition and base offset</source>
+      <translation>파티션과 기준 오프셋</translation>
+    </message>
+    <message>
+      <source>Deleted</source>
+      <translation>삭제 시점</translation>
+    </message>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Size</source>
+      <translation>크기</translation>
+    </message>
+    <message>
+      <source>Newest record</source>
+      <translation>최신 레코드</translation>
+    </message>
+    <message>
+      <source>Without the change</source>
+      <translation>변경하지 않을 때</translation>
+    </message>
+    <message>
+      <source>Segments, the next to be deleted first</source>
+      <translation>세그먼트(삭제될 순서)</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/settings/values.py</name>
+    <message>
+      <source>no limit</source>
+      <translation>제한 없음</translation>
+    </message>
+    <message>
+      <source>Allowed: {values}</source>
+      <translation>허용되는 값: {values}</translation>
+    </message>
+  </context>
+</TS>
