@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import struct
 from collections.abc import Callable, Iterator, Sequence
-from functools import cache
+from functools import cache, partial
 from itertools import groupby
 from types import CodeType
 from typing import Any, Final
@@ -44,6 +44,16 @@ class _Source:
     def bind(self, stem: str, value: Any) -> str:
         name = f"{stem}_{len(self.names)}"
         self.names[name] = value
+        return name
+
+    def bind_later(self, stem: str, make: Callable[[], Callable[..., Any]]) -> str:
+        """Bind a function that is compiled at its first call. Many nested messages are never used."""
+
+        def first_call(*arguments: Any) -> Any:
+            function = self.names[name] = make()
+            return function(*arguments)
+
+        name = self.bind(stem, first_call)
         return name
 
     def compile(self, function: str) -> Any:
@@ -90,7 +100,7 @@ def _read_value(source: _Source, depth: int, one: FieldLayout, target: str, *, f
     kind = one.kafka_type
     if kind == "entity":
         assert one.message is not None
-        reader = source.bind("read", compile_reader(one.message))
+        reader = source.bind_later("read", partial(compile_reader, one.message))
         if one.nullable and not element and not one.is_array:
             # Null is encoded as -1, and as 0 inside a tagged field.
             null = "marker == 255" if one.tag is None else "marker != 1"
@@ -217,7 +227,7 @@ def _write_value(source: _Source, depth: int, one: FieldLayout, value: str, *, f
     kind = one.kafka_type
     if kind == "entity":
         assert one.message is not None
-        writer = source.bind("write", compile_writer(one.message))
+        writer = source.bind_later("write", partial(compile_writer, one.message))
         if one.nullable and not element and not one.is_array:
             null = "NULL_ENTITY" if one.tag is None else "ZERO_LENGTH"
             source.add(
@@ -261,7 +271,7 @@ def _write_field(source: _Source, depth: int, one: FieldLayout, value: str, *, f
         source.add(depth + 1, f"out.append({pack}[n](*{value}) if n < {ARRAY_STRUCTS} else pack(f'>{{n}}{letter}', *{value}))")
         return
     if one.message is not None:
-        writer = source.bind("write", compile_writer(one.message))
+        writer = source.bind_later("write", partial(compile_writer, one.message))
         source.add(depth + 1, f"if type({value}) is ReusedArray: out.append(encode_once({writer}, {value}))", "else:")
         depth += 1
     source.add(depth + 1, f"for item in {value}:")
@@ -326,7 +336,7 @@ def compile_writer(layout: Layout) -> Writer:
             inner.names.update(source.names)
             inner.add(0, "def write(out, value):")
             _write_field(inner, 1, one, "value", flexible=True)
-            writer = source.bind("write", inner.compile("write"))
+            writer = source.bind_later("write", partial(inner.compile, "write"))
             source.add(1, f"value = {_value_of(source, layout, one)}")
             if not one.is_array:
                 given = f"value is not {default} and value != {default}"
