@@ -1,4 +1,4 @@
-"""Keeps the threads of nodes that exchange many small requests, or sync many files, on one processor core. Linux only.
+"""Keeps the threads of nodes that start, exchange many small requests or sync many files on one processor core. Linux only.
 
 Only one of them can run Python at a time. Across cores, each hand-over of the global lock wakes another core, and a replicated
 record takes a dozen hand-overs; on one core it takes half as many, and a fifth less processor time.
@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import os
 import sys
+import threading
 from contextlib import suppress
 from pathlib import Path
 from time import monotonic
@@ -36,7 +37,8 @@ class CoreAffinity:
 
     def join_others(self) -> None:
         """Run on the shared core until its lease ends. The first thread chooses the core on which it is running."""
-        if sys.platform == "linux" and self._timer is None:
+        # The main thread belongs to the caller's program, and its cores are those to which the others return.
+        if sys.platform == "linux" and self._timer is None and threading.current_thread() is not threading.main_thread():
             now_s = monotonic()
             # A sandbox may hide /proc or forbid the call. The node is only slower then.
             with suppress(OSError):

@@ -126,6 +126,8 @@ def _has_long_paths() -> bool:
 def this_machine(spec: NodeSpec, loop: asyncio.AbstractEventLoop) -> Machine:
     """The machine that this process runs on."""
     affinity = CoreAffinity(loop)
+    # Nodes that start together pass the global lock on all the time.
+    affinity.join_others()
     disk_worker = DiskWorker(loop, f"kafkalab-disk-{spec.node_id}", affinity)
     give_free_memory_back()
     descriptors = descriptors_of_process()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from queue import SimpleQueue
@@ -75,6 +76,15 @@ def test_a_refusal_of_the_system_is_no_error(monkeypatch: pytest.MonkeyPatch) ->
     monkeypatch.setattr(os, "sched_setaffinity", MagicMock(side_effect=PermissionError))
     loop = MagicMock()
     core = CoreAffinity(loop)
-    core.join_others()
-    core.apply()
+    with ThreadPoolExecutor(1) as thread:
+        thread.submit(core.join_others).result()
+        thread.submit(core.apply).result()
     assert not loop.call_later.called
+
+
+@on_linux
+def test_the_main_thread_keeps_its_cores(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(os, "sched_setaffinity", setting := MagicMock())
+    monkeypatch.setattr(threading, "main_thread", threading.current_thread)
+    CoreAffinity(MagicMock()).join_others()
+    assert not setting.called
