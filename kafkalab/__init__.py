@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING
 from kafkalab.version import __version__
 
 if TYPE_CHECKING:
-    from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRefused
+    from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRefused, RuleRefused
     from kafkalab.engine.cluster.lab import Lab
+    from kafkalab.engine.cluster.nodes.rule_control import AddedRule
     from kafkalab.engine.cluster.snapshot import (
         ClusterSnapshot,
         GroupMemberSnapshot,
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     )
     from kafkalab.engine.common.config import ConfigError
     from kafkalab.engine.common.errors import Errors
+    from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 
 __all__ = [
     "Lab",
@@ -29,6 +31,7 @@ __all__ = [
     "DataDirInUse",
     "PortInUse",
     "RequestRefused",
+    "RuleRefused",
     "ConfigError",
     "Errors",
     "ClusterSnapshot",
@@ -38,9 +41,20 @@ __all__ = [
     "ReplicaSnapshot",
     "GroupSnapshot",
     "GroupMemberSnapshot",
+    "AddedRule",
+    "RuleState",
+    "HeldRequest",
     "__version__",
 ]
-_MODULES = ("common.errors", "common.config", "cluster.errors", "cluster.snapshot", "cluster.lab")
+_MODULES = (
+    "common.errors",
+    "common.config",
+    "cluster.errors",
+    "cluster.snapshot",
+    "telemetry.rules",
+    "cluster.nodes.rule_control",
+    "cluster.lab",
+)
 
 
 def __getattr__(name: str) -> object:

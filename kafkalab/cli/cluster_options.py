@@ -63,6 +63,9 @@ def _declared(
         bool | None,
         typer.Option("--secure/--no-secure", help="TLS, users and ACLs, with new keys and passwords. A data folder remembers it."),
     ] = None,
+    kafka_version: Annotated[
+        str | None, typer.Option("--kafka-version", metavar="X.Y", help="Offer clients only the API versions of Kafka 2.8, 3.6, 3.x, …")
+    ] = None,
 ) -> None:
     """Declares the options; only the signature is used."""
 

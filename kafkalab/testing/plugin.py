@@ -27,6 +27,7 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
     parser.addini("kafkalab_env", "KafkaLab: environment variables that get the bootstrap servers, as NAME[=TEMPLATE]", type="linelist")
     parser.addini("kafkalab_isolation", "KafkaLab: nodes run in a 'thread' or a 'process' each", default="thread")
     parser.addini("kafkalab_secure", "KafkaLab: clients need TLS and a login", type="bool", default=False)
+    parser.addini("kafkalab_kafka_version", "KafkaLab: clients are offered only the API versions of this release, such as 3.6")
     parser.addini("kafkalab_fresh", "KafkaLab: a new cluster for each test, instead of a reset one", type="bool", default=False)
     # pytest rewrites the asserts in every module of a plugin's distribution, and has no public way to decline. Rewriting the
     # engine takes seconds in each new environment.
@@ -84,16 +85,30 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
-    used = [(name, lab) for name, lab in (getattr(item, "funcargs", None) or {}).items() if name in _FIXTURES]
-    if used and report.when == "call" and report.failed:
-        from kafkalab.engine.cluster.lab import Lab
+    if report.when == "call" and report.failed and (used := _labs_of(item)):
         from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS
         from kafkalab.testing.report import failure_report
 
         # Nodes report offsets and errors in intervals.
         time.sleep(2 * LEVEL_INTERVAL_MS / 1000)
-        # A project may have a fixture of its own with one of the names.
-        report.sections += [(name, failure_report(lab, call.start * 1000)) for name, lab in used if isinstance(lab, Lab)]
+        report.sections += [(name, failure_report(lab, call.start * 1000)) for name, lab in used]
+
+
+def pytest_runtest_teardown(item: pytest.Item) -> None:
+    # Before the test's fixtures end: a client that is closed must not wait for a held request.
+    for _, lab in _labs_of(item):
+        lab.clear_rules()
+
+
+def _labs_of(item: pytest.Item) -> list[tuple[str, Lab]]:
+    """The labs that a test has from the fixtures, with their names."""
+    used = [(name, lab) for name, lab in (getattr(item, "funcargs", None) or {}).items() if name in _FIXTURES]
+    if not used:
+        return []
+    from kafkalab.engine.cluster.lab import Lab
+
+    # A project may have a fixture of its own with one of the names.
+    return [(name, lab) for name, lab in used if isinstance(lab, Lab)]
 
 
 def _ini_options(config: pytest.Config) -> dict[str, Any]:
@@ -106,6 +121,8 @@ def _ini_options(config: pytest.Config) -> dict[str, Any]:
         options[name] = int(options[name])
     if config.getini("kafkalab_secure"):
         options["secure"] = True
+    if kafka_version := config.getini("kafkalab_kafka_version"):
+        options["kafka_version"] = kafka_version
     return {**options, "config": dict(map(parse_key_value, config.getini("kafkalab_config")))}
 
 

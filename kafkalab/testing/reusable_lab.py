@@ -53,6 +53,7 @@ class ReusableLab(Lab):
         """Return to the state after :meth:`prepare`. False if that is not possible, and the caller needs a new cluster."""
         if self._closing.is_set() or self._has_faults():
             return False
+        self.clear_rules()
         try:
             usages = self._visit_all(partial(read_usage, list(self._baseline.topics)))
             # A consumer that was not closed would join again, and take partitions from the next test's consumers.

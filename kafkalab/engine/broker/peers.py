@@ -5,11 +5,19 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
+
 if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
+    from kafkalab.engine.protocol.releases import KafkaRelease
 
 PEER: Final = re.compile(r"broker-(\d+)-(?:fetcher-\d+|transactions|verification)")
 """The client ids of brokers that follow partitions, write markers and verify transactions."""
+
+
+def release_for(release: KafkaRelease | None, client_id: str) -> KafkaRelease | None:
+    """The release to which a client is limited. Brokers and KafkaLab's own clients never are."""
+    return None if client_id.startswith(OWN_CLIENT_PREFIXES) or PEER.fullmatch(client_id) else release
 
 
 def note_peer(ctx: RequestContext) -> None:

@@ -8,10 +8,12 @@ from typing import Any, Final
 
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext, ResponseChannel
 from kafkalab.engine.broker.error_recorder import ErrorRecorder, Explain
+from kafkalab.engine.broker.peers import release_for
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey, ApiSpec
+from kafkalab.engine.protocol.releases import KafkaRelease
 from kafkalab.engine.telemetry.events import RequestFailed
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
@@ -23,11 +25,16 @@ Forward = Callable[[RequestContext, bytes, Any], None]
 """Called with the request's frame and the decoded request."""
 
 
+def _as(release: KafkaRelease | None) -> str:
+    return "" if release is None else f" (the cluster offers the versions of Kafka {release.name})"
+
+
 class Router:
     """Routes the requests of a broker's or a controller's listeners.
 
     :param forward: forwards requests that only the active controller can answer.
     :param explain: finds the numbers behind the errors that clients are given.
+    :param release: limits the APIs and versions of users' clients.
     """
 
     def __init__(
@@ -41,6 +48,7 @@ class Router:
         sink: TelemetrySink,
         forward: Forward | None = None,
         explain: Explain | None = None,
+        release: KafkaRelease | None = None,
     ) -> None:
         self.errors: Final = ErrorRecorder(clock, sink, explain)
         self.meter: Callable[[RequestContext, Callable[[RequestContext], None]], None] | None = None
@@ -49,6 +57,7 @@ class Router:
         """Set while a rule can hit: gets each request before the meter, and may pass it on later or never."""
         self._services = services
         self._specs: Final = {int(spec.key): spec for spec in specs}
+        self._release = release
         self._handlers = handlers
         self._node_id = node_id
         self._clock = clock
@@ -68,19 +77,19 @@ class Router:
         except codec.DecodeError as e:
             channel.close("malformed_header", str(e))
             return None
-        spec = self._specs.get(header.api_key)
+        release = self._release and release_for(self._release, header.client_id)
+        spec = (self._specs if release is None else release.specs).get(header.api_key)
         if spec is None:
             connection.refused_client_id = header.client_id
             known = API_SPECS.get(header.api_key)
             name = known.name if known else str(header.api_key)
-            channel.close("unknown_api", f"API key {name} is not served on listener {connection.listener_name}")
+            channel.close("unknown_api", f"API key {name} is not served on listener {connection.listener_name}{_as(release)}")
             return None
         version = header.version
         if not spec.min_version <= version <= spec.max_version and header.api_key != ApiKey.API_VERSIONS:
             connection.refused_client_id = header.client_id
-            channel.close(
-                "unsupported_version", f"{spec.name} version {version} is not served, versions {spec.min_version} to {spec.max_version} are"
-            )
+            served = f"versions {spec.min_version} to {spec.max_version} are{_as(release)}"
+            channel.close("unsupported_version", f"{spec.name} version {version} is not served, {served}")
             return None
         stats = connection.stats
         stats.requests += 1

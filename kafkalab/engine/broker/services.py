@@ -25,6 +25,7 @@ from kafkalab.engine.coordinator.transaction import TransactionCoordinator
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
+from kafkalab.engine.protocol.releases import KafkaRelease
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.replica.manager import ReplicaManager
 from kafkalab.engine.security.authorizer import Authorizer
@@ -55,6 +56,8 @@ class BrokerServices:
     topic_creation: TopicCreation
     client_metrics: ClientMetricsManager
     authorizer: Authorizer | None = None
+    release: KafkaRelease | None = None
+    """The older release whose versions clients are offered."""
     partition_lists: PartitionLists = field(default_factory=PartitionLists)
 
 

@@ -120,12 +120,13 @@ class Spoken:
     """The arguments of a call for its description: by name, with nodes as users call them."""
 
     def __init__(self, values: Mapping[str, Any], command: Command, name_of: NameOf) -> None:
-        self._values = values
+        self.values = values
+        """As they were given."""
         self._command = command
         self._name_of = name_of
 
     def __getitem__(self, name: str) -> Any:
-        value = self._values[name]
+        value = self.values[name]
         kind = self._command.parameter(name).kind
         if value is None or kind not in (Kind.NODE, Kind.PARTY):
             return value

@@ -12,6 +12,10 @@ class HostError(Exception):
     """A command to the cluster has failed. The message says what was tried and why it failed."""
 
 
+class RuleRefused(HostError, ValueError):
+    """A rule, or a command for a held request, is not valid. The message has the nearest valid choice."""
+
+
 class PortInUse(HostError):
     """Another program uses a port that a broker should listen on."""
 

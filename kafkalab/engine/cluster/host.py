@@ -42,6 +42,7 @@ from kafkalab.engine.cluster.nodes.disk_faults import DiskControl
 from kafkalab.engine.cluster.nodes.link_faults import LinkControl
 from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor, RunState, seconds_left, wall_ms
 from kafkalab.engine.cluster.nodes.process_runner import ProcessRunner
+from kafkalab.engine.cluster.nodes.rule_control import RuleControl
 from kafkalab.engine.cluster.nodes.runner import RunnerFactory
 from kafkalab.engine.cluster.nodes.starvation import watch_for_starvation
 from kafkalab.engine.cluster.options import ClusterOptions
@@ -149,10 +150,11 @@ class LocalCluster(ClusterCommands, CapturedRequests):
         self._old_switch_interval: float | None = None
         self._links = LinkControl(self.hub, lambda: self.node_ids, self._apply_link_faults, BY_YOU)
         self._clocks = ClockControl(self.hub, BY_YOU)
+        self._rules = RuleControl(self.hub, self._apply_rules)
         self._has_sockets = runner_factory is None
         """Runners of tests have none."""
         runners: RunnerFactory = runner_factory or (ProcessRunner if options.isolation == "process" else NodeRunner)
-        self._supervisor = NodeSupervisor(self.hub, runners, self._links, self._clocks, self._closing)
+        self._supervisor = NodeSupervisor(self.hub, runners, self._links, self._clocks, self._rules, self._closing)
         self._disks = DiskControl(self._supervisor)
 
     # --- the cluster as a whole ------------------------------------------------------------------
@@ -458,6 +460,10 @@ class LocalCluster(ClusterCommands, CapturedRequests):
             remove_voter(client, node_id)
         self._forget(node_id)
 
+    def _apply_rules(self) -> None:
+        for runner in self._supervisor.live_runners():
+            runner.set_rules(self._rules.states)
+
     def _apply_link_faults(self, node_id: int) -> None:
         if (runner := self._supervisor.live_runner(self._supervisor.node(node_id))) is not None:
             runner.set_link_faults(self._links.of(node_id))
@@ -572,6 +578,7 @@ class LocalCluster(ClusterCommands, CapturedRequests):
             listeners=node_plan.listeners,
             inter_broker_listener=cluster.inter_broker_listener,
             peers=cluster.peers,
+            kafka_version=self._options.kafka_version,
         )
 
     def _settings_of(self, node_plan: NodePlan) -> Mapping[str, str]:

@@ -40,6 +40,7 @@ class Lab(LocalCluster):
     :param advertised_host: the host that brokers advertise to clients, if it is not the one on which they listen.
     :param log_dirs: how many log directories each node has; the first one holds the metadata log.
     :param secure: TLS, users and the authorizer; :meth:`client_config` has what a client needs. None is as at the folder's last start.
+    :param kafka_version: offer clients only the APIs and versions of this release, such as ``"2.8"`` or ``"3.x"``.
     :param capture_mb: the memory for the requests that :meth:`requests` returns; 0 captures none.
     """
 
@@ -58,6 +59,7 @@ class Lab(LocalCluster):
         racks: Sequence[str] = (),
         log_dirs: int = 1,
         secure: bool | None = None,
+        kafka_version: str | None = None,
         capture_mb: float = CAPTURE_MB,
     ) -> None:
         super().__init__(
@@ -74,6 +76,7 @@ class Lab(LocalCluster):
                 racks=tuple(racks),
                 log_dirs=log_dirs,
                 secure=secure,
+                kafka_version=None if kafka_version is None else str(kafka_version),
             )
         )
         self.capture(capture_mb)

@@ -14,6 +14,8 @@ from kafkalab.engine.cluster.plan.listeners import ListenerPlans, plan_listeners
 from kafkalab.engine.cluster.secure.folder import is_marked_secure
 from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.names import UnknownName
+from kafkalab.engine.protocol.releases import release_named
 
 Isolation = Literal["thread", "process"]
 ISOLATIONS: Final[tuple[str, ...]] = ("thread", "process")
@@ -50,6 +52,8 @@ class ClusterOptions:
     """The id of a new cluster; one in the data folder must have it. None takes that of the folder, or a random one."""
     topics: tuple[NewTopic, ...] = ()
     """Created before the cluster is ready, unless they exist."""
+    kafka_version: str | None = None
+    """Clients are offered only the APIs and versions of this release of Kafka, such as ``2.8`` or ``3.x``."""
 
     def check(self) -> ListenerPlans:
         """Check everything that does not depend on the nodes in the data folder; returns the planned listeners.
@@ -61,6 +65,11 @@ class ClusterOptions:
             raise HostError(
                 translatable("The isolation must be 'thread' or 'process', not {isolation!r}.").format(isolation=self.isolation)
             )
+        if self.kafka_version is not None:
+            try:
+                release_named(self.kafka_version)
+            except UnknownName as e:
+                raise HostError(*e.args) from None
         if self.cluster_id is not None:
             check_cluster_id(self.cluster_id)
         secure = self.data_dir is not None and is_marked_secure(self.data_dir) if self.secure is None else self.secure

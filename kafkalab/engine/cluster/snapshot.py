@@ -16,6 +16,7 @@ from kafkalab.engine.telemetry.levels import (
     GroupLevel,
     GroupOffsetKey,
     GroupOffsetLevel,
+    HeldKey,
     Level,
     LevelKey,
     LogsKey,
@@ -314,5 +315,5 @@ def _groups(levels: Mapping[LevelKey, Level]) -> dict[str, GroupSnapshot]:
 
 def keys_of_node(node_id: int, keys: Iterable[LevelKey]) -> list[LevelKey]:
     """The levels that a node reports of itself, which are removed when it ends."""
-    own = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey
+    own = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey | HeldKey
     return [key for key in keys if isinstance(key, own) and key.node_id == node_id]

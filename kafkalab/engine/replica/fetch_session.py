@@ -212,6 +212,11 @@ class FetchSessions:
     def __len__(self) -> int:
         return len(self._sessions)
 
+    def items_of(self, session_id: int) -> list[FetchItem]:
+        """The partitions of a session; none if there is no such session."""
+        session = self._sessions.get(session_id)
+        return [] if session is None else list(session.items.values())
+
     def open(
         self,
         session_id: int,

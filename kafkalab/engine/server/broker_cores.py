@@ -29,6 +29,7 @@ from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import served
 from kafkalab.engine.protocol.codec import decode_response_in_place
+from kafkalab.engine.protocol.releases import release_named
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.replica.manager import ReplicaManager
 from kafkalab.engine.security.authorizer import authorizer_of
@@ -128,6 +129,7 @@ class BrokerCores:
             topic_creation=TopicCreation(forwarding, config, image, node_id=spec.node_id, clock=clock, sink=sink),
             client_metrics=self._client_metrics,
             authorizer=self._authorizer,
+            release=None if spec.kafka_version is None else release_named(spec.kafka_version),
         )
 
         def forward(ctx: RequestContext, frame: bytes, request: Any) -> None:
@@ -145,8 +147,10 @@ class BrokerCores:
             sink=sink,
             forward=forward,
             explain=partial(explain, services),
+            release=services.release,
         )
         self._throttling = Throttling(router, QuotaAccounts(config, image), clock, on_controller=False)
+        connections.rules.guard(router, services)
         first, *others = spec.broker_endpoints
         connections.add_listener(first, router, 0)
         for number, endpoint in enumerate(others, 2):

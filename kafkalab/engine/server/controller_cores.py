@@ -76,6 +76,7 @@ class ControllerCores:
         )
         services.router = Router(services, handlers_of(services), served(on_controller=True), node_id=spec.node_id, clock=clock, sink=sink)
         loader.add_publisher(Throttling(services.router, QuotaAccounts(config, image), clock, on_controller=True))
+        connections.rules.guard(services.router, services)
         endpoint = spec.controller_endpoint
         assert endpoint is not None
         connections.add_listener(endpoint, services.router, 1)

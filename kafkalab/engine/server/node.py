@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.engine.broker.dynamic_config import DynamicConfig
+from kafkalab.engine.broker.rules.gate import RuleGate
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import ApiError
@@ -234,6 +235,11 @@ class KafkaNode:
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
         """Replace all faults of the node's links by these."""
         self._connections.links.set(faults)
+
+    @property
+    def rules(self) -> RuleGate:
+        """Applies the cluster's rules to its requests."""
+        return self._connections.rules
 
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set how far the node's wall clock is ahead of this machine's."""

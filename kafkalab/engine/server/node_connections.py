@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.broker.router import Router
+from kafkalab.engine.broker.rules.gate import RuleGate
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Endpoint
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.security.protocols import SecurityProtocol, protocol_of
@@ -43,6 +44,7 @@ class NodeConnections:
         """None on a node that speaks only plaintext."""
         self.links = NodeLinks(spec.node_id, context.loop, clock, context.machine.rng, self._all, spec.link_faults)
         self.capture = NodeCapture(context, self._accepted)
+        self.rules = RuleGate(spec.node_id, clock, context.sink, spec.rules)
         self._quotas = ConnectionQuotas(spec.node_id, context.config, clock, context.loop, context.image, spec.inter_broker_listener)
         self._sampler = LevelSampler(spec.node_id, clock, context.sink, record_bytes, self._networks)
 
@@ -154,6 +156,7 @@ class NodeConnections:
             listener.reset()
 
     def _close_outgoing(self) -> None:
+        self.rules.close()
         for channel in self._channels:
             channel.close()
         for network in self._networks:

@@ -13,10 +13,12 @@ from typing import Any, Final
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
+from kafkalab.engine.faults.rule_book import Referee, Release, Verdict
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.ring import CaptureSettings
+from kafkalab.engine.telemetry.rules import RuleState
 
 log = logging.getLogger(__name__)
 
@@ -46,6 +48,7 @@ class NodeRunner:
     def __init__(self, spec: NodeSpec, sink: TelemetrySink) -> None:
         self.spec = spec
         self.on_exit: Callable[[str | None], None] | None = None
+        self.referee: Referee | None = None
         self.failure: str | None = None
         self._sink = sink
         self._loop = new_event_loop()
@@ -118,6 +121,14 @@ class NodeRunner:
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
         """Replace the faults of the node's links, and wait until they are in effect."""
         self._carry_out(lambda node: node.set_link_faults(faults))
+
+    def set_rules(self, states: tuple[RuleState, ...]) -> None:
+        """Replace the node's rules, and wait until they are in effect."""
+        self._carry_out(lambda node: node.rules.set(states))
+
+    def release(self, release: Release) -> None:
+        """End the wait of a held request, and wait until the node has done so."""
+        self._carry_out(lambda node: node.rules.release(release))
 
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set how far the node's wall clock is ahead of this machine's, and wait until that is in effect."""
@@ -230,6 +241,7 @@ class NodeRunner:
     async def _boot(self) -> None:
         try:
             self._node = KafkaNode(self.spec, self._sink, self._loop, self._give_up)
+            self._node.rules.referee = self._ask_referee
             for command in self._early_commands:
                 command(self._node)
             await self._node.start()
@@ -240,6 +252,10 @@ class NodeRunner:
             self._give_up(f"{type(e).__name__}: {e}")
         else:
             self._ready.set_result(None)
+
+    def _ask_referee(self, rule_ids: tuple[int, ...], take: Callable[[Verdict], None]) -> None:
+        assert self.referee is not None, "a node with rules has a host"
+        self.referee(rule_ids, lambda verdict: self._post(lambda: take(verdict)))
 
     def _give_up(self, why: str) -> None:
         """End the node because it cannot continue. Its files stay as after a crash."""

@@ -11,6 +11,7 @@ from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.log.files.meta_properties import log_directories
 from kafkalab.engine.telemetry.ring import CaptureSettings
+from kafkalab.engine.telemetry.rules import RuleState
 
 
 class NodeFailed(Exception):
@@ -39,6 +40,8 @@ class NodeSpec:
     """The faults of its disks."""
     link_faults: tuple[LinkFault, ...] = ()
     """The faults of its links."""
+    rules: tuple[RuleState, ...] = ()
+    """The cluster's rules."""
     clock_offset_ms: int = 0
     """How far its wall clock is ahead of this machine's."""
     listeners: tuple[Endpoint, ...] = ()
@@ -47,6 +50,8 @@ class NodeSpec:
     """The listener that brokers connect to."""
     peers: Mapping[int, Address] = field(default_factory=dict)
     """The addresses of brokers whose inter-broker listener advertises an address for other machines."""
+    kafka_version: str | None = None
+    """The release whose APIs and versions its clients are offered; None is all that it serves."""
     log_paths: tuple[Path, ...] = ()
     """Log directories at any place, instead of ``log_dirs``. ``data_dir`` holds the metadata log then, and need not be one of them."""
     quorum_listener: str = CONTROLLER_LISTENER

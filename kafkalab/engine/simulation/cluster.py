@@ -10,6 +10,7 @@ from typing import Final
 from kafkalab.engine.cluster.commands import setting_text
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
+from kafkalab.engine.faults.rule_book import RuleBook
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.raft.voters import KRAFT_VERSION_MAX, Voter, VoterKey, VoterSet
 from kafkalab.engine.server.formatter import Formatter
@@ -56,6 +57,7 @@ class SimCluster(SimEnvironment):
     ) -> None:
         super().__init__(seed)
         self.is_dynamic = dynamic
+        self._rules = RuleBook()
         self.checks: list[Callable[[SimNode], None]] = []
         """Called with a node after each of its steps."""
         self.watched_image: MetadataImage | None = None
@@ -107,6 +109,7 @@ class SimCluster(SimEnvironment):
             network=self.network,
             rng=self.rng(f"node {spec.node_id}"),
             sink=self.sink,
+            rules=self._rules,
             broken=self._node_broken,
         )
         node.on_step = self._stepped

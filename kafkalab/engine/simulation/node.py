@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.faults.disk import DiskFault
+from kafkalab.engine.faults.rule_book import RuleBook
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.raft.quorum_state_store import ElectionState
 from kafkalab.engine.server.machine import Machine
@@ -41,6 +42,7 @@ class SimNode:
         network: SimNetwork,
         rng: Random,
         sink: TelemetrySink,
+        rules: RuleBook,
         broken: Callable[[SimNode, str, BaseException | None], None],
     ) -> None:
         self.spec = spec
@@ -51,6 +53,7 @@ class SimNode:
         self._network = network
         self._rng = rng
         self._sink = sink
+        self._rules = rules
         self._broken = broken
         self.offset_ms = 0
         self.storage = MemoryStorage(Random(rng.getrandbits(64)), self._wall_ms)
@@ -107,6 +110,8 @@ class SimNode:
 
     def _boot(self, loop: SimLoop, machine: Machine) -> None:
         node = self.node = KafkaNode(self.spec, self._sink, loop.as_asyncio, self._give_up, machine)
+        node.rules.referee = lambda rule_ids, take: take(self._rules.decide(rule_ids))
+        node.rules.set(self._rules.states)
         task = loop.create_task(self._start(node))
         task.set_name(f"start of node {self.node_id}")
 
@@ -207,6 +212,11 @@ class SimNode:
     def set_disk_faults(self, faults: tuple[DiskFault, ...]) -> None:
         """Replace the faults of the disks."""
         self.storage.set_faults(faults)
+
+    def apply_rules(self) -> None:
+        """Give the node the cluster's rules; a paused one gets them when it continues."""
+        if self.loop is not None and (node := self.node) is not None:
+            self.loop.run(lambda: node.rules.set(self._rules.states))
 
     # --- failures --------------------------------------------------------------------------------------
 

@@ -20,6 +20,7 @@ from kafkalab.engine.simulation.member import SimMember
 from kafkalab.engine.simulation.nemesis import TRY_AGAIN, Episode, Nemesis, beginnings
 from kafkalab.engine.simulation.newcomer import NEWCOMER_ID, Newcomer
 from kafkalab.engine.simulation.node import SimNode
+from kafkalab.engine.simulation.random_rules import random_rule
 from kafkalab.engine.simulation.world import SimWorld
 from kafkalab.engine.telemetry.events import Event, VoteAnswered
 
@@ -36,6 +37,8 @@ WIDE_KINDS: Final[Mapping[str, float]] = {
     "throttle": 0.7,
     "newcomer": 1.0,
     "kill_newcomer": 1.0,
+    "rule": 3.0,
+    "rule_for_nodes": 1.5,
 }
 """The kinds of faults, with their relative frequencies."""
 
@@ -101,6 +104,7 @@ class WideNemesis(Nemesis):
 
     def finish(self) -> None:
         """End all faults, including those of members and settings."""
+        self._world.clear_rules()
         super().finish()
         self._newcomer.finish()
         for member in self._members:
@@ -130,6 +134,15 @@ class WideNemesis(Nemesis):
             return None
         index = rng.choice(sorted(topic.partitions))
         return topic.name, index, topic.partitions[index]
+
+    # --- requests --------------------------------------------------------------------------------------
+
+    def _rule(self, episode: Episode) -> Callable[[], None]:
+        rule = random_rule(Random(int(episode.amount)), self._topics, from_nodes=episode.kind == "rule_for_nodes")
+        added = self._world.add_rule(**rule.arguments)
+        return lambda: self._world.remove_rule(added.id)
+
+    _rule_for_nodes = _rule
 
     # --- the quorum ------------------------------------------------------------------------------------
 

@@ -17,12 +17,14 @@ from kafkalab.engine.cluster.command import CLIENTS_NAME, Party
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
+from kafkalab.engine.faults.rule_checks import checked
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.metadata.image import CONFIG_TOPIC
 from kafkalab.engine.simulation.admin import SimAdmin
 from kafkalab.engine.simulation.cluster import SimCluster
 from kafkalab.engine.simulation.machine import SimClock
 from kafkalab.engine.telemetry.events import ClockJumped, LinkCut, LinkHealed, LinkImpaired
+from kafkalab.engine.telemetry.rules import Change, Rule, RuleChanged, RuleState
 
 STOP_TIMEOUT_MS: Final = 20_000.0
 COMMAND_WITHIN_MS: Final = 60_000.0
@@ -138,6 +140,35 @@ class SimWorld(SimCluster):
     def heal_disk(self, node_id: int) -> None:
         """Remove the faults of a node's disks."""
         self.nodes[node_id].set_disk_faults(())
+
+    # --- rules -----------------------------------------------------------------------------------------
+
+    def add_rule(self, api: str | None = None, **arguments: Any) -> RuleState:
+        """Add a rule. Its counts are in :meth:`rules`.
+
+        :raises InvalidRule: when it is not valid.
+        """
+        rule = checked(Rule(api=api, **{"seed": 0, **arguments}))
+        return self._rule_changed(self._rules.add(rule), "added")
+
+    def remove_rule(self, rule_id: int) -> None:
+        """Remove a rule. Requests that it holds or delays go on."""
+        self._rule_changed(self._rules.remove(rule_id), "removed")
+
+    def clear_rules(self) -> None:
+        """Remove all rules."""
+        for state in self.rules():
+            self.remove_rule(state.id)
+
+    def rules(self) -> list[RuleState]:
+        """All rules with their counts."""
+        return list(self._rules.states)
+
+    def _rule_changed(self, state: RuleState, change: Change) -> RuleState:
+        self.sink.emit(RuleChanged(at_ms=SimClock(self._loop, 0).wall_ms(), node_id=-1, rule_id=state.id, rule=state.rule, change=change))
+        for node in self.nodes.values():
+            node.apply_rules()
+        return state
 
     # --- topics ----------------------------------------------------------------------------------------
 

@@ -12,6 +12,7 @@ from typing import Final, Literal, NamedTuple
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
+from kafkalab.engine.telemetry.rules import HeldRequest, RulesLevel
 
 LEVEL_INTERVAL_MS: Final = 50.0
 SEGMENTS_INTERVAL_MS: Final = 500.0
@@ -120,6 +121,16 @@ class LinksKey(NamedTuple):
     kind: str = "links"
 
 
+class RulesKey(NamedTuple):
+    kind: str = "rules"
+
+
+class HeldKey(NamedTuple):
+    node_id: int
+    request_id: int
+    kind: str = "held"
+
+
 class ClockKey(NamedTuple):
     node_id: int
     kind: str = "clock"
@@ -146,6 +157,8 @@ LevelKey = (
     | BrokerKey
     | LogsKey
     | LinksKey
+    | RulesKey
+    | HeldKey
     | ClockKey
     | RefusalsKey
 )
@@ -474,6 +487,8 @@ Level = (
     | BrokerLevel
     | LogsLevel
     | LinksLevel
+    | RulesLevel
+    | HeldRequest
     | ClockLevel
     | RefusalsLevel
 )

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
+from kafkalab.engine.faults.rule_book import Referee
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, QuorumKey, QuorumLevel
@@ -20,6 +21,7 @@ class FakeRunner:
         self.sink = sink
         self.cluster = cluster
         self.on_exit: Callable[[str | None], None] | None = None
+        self.referee: Referee | None = None
         self.failure: str | None = None
         self.is_alive = False
         self.steps: list[str] = []

@@ -10,6 +10,9 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.engine.faults.as_test import as_test
+from kafkalab.engine.telemetry.rules import Rule
+
 ROOT = Path(__file__).parents[3]
 INI = """
 [pytest]
@@ -34,6 +37,12 @@ def test_clean(kafkalab, turn):
 def test_markers_are_merged(kafkalab, kafkalab_session):
     assert {"num.partitions": "5", "message.max.bytes": "1000"}.items() <= kafkalab.options.config.items()
     assert kafkalab_session.options.config["num.partitions"] == "4"
+
+@pytest.mark.parametrize("turn", range(2))
+def test_no_rule_is_left(kafkalab, kafkalab_session, turn):
+    for lab in (kafkalab, kafkalab_session):
+        assert lab.rules() == []
+        lab.add_rule(hold=True)
 
 @pytest.mark.kafkalab(broker=2)
 def test_misspelt(kafkalab): ...
@@ -67,10 +76,27 @@ def test_a_project_with_the_example_of_the_manual(tmp_path: Path, arguments: tup
     manual = (ROOT / "resources" / "manual" / "testing.md").read_text(encoding="utf-8")
     (tmp_path / "test_manual.py").write_text(re.findall(r"```python\n(.*?)```", manual, re.DOTALL)[0])
     printed = run_pytest(tmp_path, TESTS, *arguments)
-    assert "1 failed, 6 passed, 1 error in" in printed, printed
+    assert "1 failed, 8 passed, 1 error in" in printed, printed
     assert "kafkalab: There is no option 'broker'. The options are brokers," in printed
     assert "client shop: Produce audit-0: MESSAGE_TOO_LARGE" in printed
     assert "topic audit: high watermarks [0, 0]" in printed
+
+
+def test_rules_are_copied_as_tests_that_run(tmp_path: Path) -> None:
+    client = "shop\"'''\n{x}\\ \u202e한"
+    rules = {
+        "failed": [Rule(api="Produce", client=client, topic="orders", partition=1, error="NOT_ENOUGH_REPLICAS", times=1)],
+        "held": [Rule(api="Metadata", delay_ms=1.5), Rule(api="Produce", topic="orders", partition=1, hold=True, times=1)],
+    }
+    filled_in = f"""from confluent_kafka import Producer
+    producer = Producer({{"bootstrap.servers": bootstrap_servers, "client.id": {client!r}}})
+    producer.produce("orders", b"order", partition=1)
+    assert producer.flush(60) == 0"""
+    for name, own in rules.items():
+        source = re.sub(r"raise NotImplementedError.*", lambda _: filled_in, as_test(own))
+        (tmp_path / f"test_{name}.py").write_text(source, encoding="utf-8")
+    printed = run_pytest(tmp_path, as_test(rules["failed"]).encode("ascii", "backslashreplace").decode())
+    assert "1 failed, 2 passed in" in printed and "Run your producer or consumer here." in printed, printed
 
 
 def test_the_engine_is_not_loaded_unless_it_is_used(tmp_path: Path) -> None:

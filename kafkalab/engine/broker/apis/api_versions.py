@@ -8,14 +8,16 @@ v5 names the cluster and the node that the client means to reach (KIP-1242).
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import anyone
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.peers import release_for
 from kafkalab.engine.broker.services import ControllerServices, Services
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE, SUPPORTED_FEATURES
-from kafkalab.engine.protocol.apis import served
+from kafkalab.engine.protocol.apis import ApiKey, ApiSpec, served
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import ApiVersionsRequest, ApiVersionsResponse
@@ -24,21 +26,23 @@ _NO_NODE: Final = -1
 _SOFTWARE: Final = re.compile(r"[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?")
 
 
-def _api_keys(*, on_controller: bool) -> list[ApiVersionsResponse.ApiKey.Body]:
-    return [
-        {"api_key": spec.key, "min_version": spec.advertised_min_version, "max_version": spec.max_version}
-        for spec in served(on_controller=on_controller)
-    ]
+def _api_keys(specs: Iterable[ApiSpec]) -> list[ApiVersionsResponse.ApiKey.Body]:
+    return [{"api_key": spec.key, "min_version": spec.advertised_min_version, "max_version": spec.max_version} for spec in specs]
 
 
-_ON_BROKER: Final = _api_keys(on_controller=False)
-_ON_CONTROLLER: Final = _api_keys(on_controller=True)
+_ON_BROKER: Final = _api_keys(served(on_controller=False))
+_ON_CONTROLLER: Final = _api_keys(served(on_controller=True))
 
 authorize = anyone
 
 
 def handle(services: Services, ctx: RequestContext, request: ApiVersionsRequest) -> ApiVersionsResponse.Body:
     """Return the APIs of the listener on which the request arrived."""
+    release = None if isinstance(services, ControllerServices) else release_for(services.release, ctx.client_id)
+    if release is not None and ctx.version > (own := release.specs[ApiKey.API_VERSIONS]).max_version:
+        # As for any version that is too new, the response is in version 0 (KIP-511).
+        ctx.version = 0
+        return {"error_code": Errors.UNSUPPORTED_VERSION, "api_keys": _api_keys([own])}
     if ctx.version >= 3:
         name, version = request.client_software_name, request.client_software_version
         if not _SOFTWARE.fullmatch(name) or not _SOFTWARE.fullmatch(version):
@@ -60,8 +64,13 @@ def handle(services: Services, ctx: RequestContext, request: ApiVersionsRequest)
     finalized: list[ApiVersionsResponse.FinalizedFeature.Body] = [
         {"name": name, "max_version_level": level, "min_version_level": level} for name, level in sorted(levels.items())
     ]
+    api_keys = _ON_CONTROLLER if isinstance(services, ControllerServices) else _ON_BROKER
+    if release is not None:
+        api_keys = _api_keys(release.specs.values())
+        features = [feature for feature in features if release.has_feature(feature["name"])]
+        finalized = [feature for feature in finalized if release.has_feature(feature["name"])]
     return {
-        "api_keys": _ON_CONTROLLER if isinstance(services, ControllerServices) else _ON_BROKER,
+        "api_keys": api_keys,
         "supported_features": features,
         "finalized_features_epoch": services.image.offset,
         "finalized_features": finalized,

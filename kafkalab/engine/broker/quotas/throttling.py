@@ -141,7 +141,7 @@ class RequestQuota:
             self._look(PRODUCE)
         if body is not None:
             self._look(REQUEST)
-            if "throttle_time" in _response_fields(ctx.api_key, ctx.version):
+            if "throttle_time" in response_fields(ctx.api_key, ctx.version):
                 body = {**body, "throttle_time": self._throttle_ms}
         self._mute(ctx)
         self._channel.send_response(ctx, body)
@@ -150,7 +150,7 @@ class RequestQuota:
         """Send a controller's response, with its throttle time or this broker's, whichever is longer."""
         self._look(REQUEST)
         _, at = codec.read_response_header(ctx.api_key, ctx.version, frame)
-        if _response_fields(ctx.api_key, ctx.version)[0] == "throttle_time" and len(frame) >= at + _INT32.size:
+        if response_fields(ctx.api_key, ctx.version)[0] == "throttle_time" and len(frame) >= at + _INT32.size:
             self._raise_to(_INT32.unpack_from(frame, at)[0], MUTATION if MUTATION in self._accounts else REQUEST)
             frame = b"".join((frame[:at], _INT32.pack(self._throttle_ms), frame[at + _INT32.size :]))
         self._mute(ctx)
@@ -168,5 +168,6 @@ class RequestQuota:
 
 
 @cache
-def _response_fields(api_key: ApiKey, version: int) -> tuple[str, ...]:
+def response_fields(api_key: ApiKey, version: int) -> tuple[str, ...]:
+    """The names of a response's own fields."""
     return tuple(one.name for one in fields(response_schema(api_key, version)))

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import itertools
 import signal
 import sys
+from collections.abc import Callable
 from functools import partial
 from typing import Any, Final
 
@@ -11,6 +13,7 @@ from kafkalab.engine.cluster.nodes.batch_relay import BatchRelay
 from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.cluster.processes.frames import RemoteCall
 from kafkalab.engine.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
+from kafkalab.engine.faults.rule_book import Verdict
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -22,6 +25,23 @@ TELEMETRY_INTERVAL_S: Final = 0.005
 SWITCH_INTERVAL_S: Final = 0.0005
 ENDING_CALLS: Final = frozenset({"stop", "power_loss"})
 """These take time, and a power loss does not wait for a stop that is under way. Other calls are carried out in their order."""
+
+
+class _RemoteReferee:
+    """Asks the host which rule hits a request, because the host counts for all nodes."""
+
+    def __init__(self, link: ParentLink) -> None:
+        self._link = link
+        self._numbers = itertools.count()
+        self._open: dict[int, Callable[[Verdict], None]] = {}
+
+    def ask(self, rule_ids: tuple[int, ...], take: Callable[[Verdict], None]) -> None:
+        question = next(self._numbers)
+        self._open[question] = take
+        self._link.send("matched", (question, rule_ids))
+
+    def verdict(self, question: int, verdict: Verdict) -> None:
+        self._open.pop(question)(verdict)
 
 
 def main() -> int:
@@ -47,10 +67,15 @@ def _run(link: ParentLink, start: RemoteCall, spec: NodeSpec) -> int:
         return result
 
     runner.on_exit = lambda _reason: link.end(LinkEnd.WORK_ENDED)
+    referee = _RemoteReferee(link)
+    runner.referee = referee.ask
     runner.start()
     # Faults can be set while the node starts.
     link.carry_out_in_thread(start, partial(runner.wait_ready, START_TIMEOUT_S))
     while isinstance(message := link.take(), RemoteCall):
+        if message.name == "verdict":
+            link.carry_out(message, partial(referee.verdict, *message.args))
+            continue
         carry_out = link.carry_out_in_thread if message.name in ENDING_CALLS else link.carry_out
         carry_out(message, partial(act, message))
     if message is LinkEnd.TERMINATED:

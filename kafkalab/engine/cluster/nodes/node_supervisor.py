@@ -24,6 +24,7 @@ from kafkalab.engine.cluster.errors import ClusterStartError, HostError
 from kafkalab.engine.cluster.nodes.clocks import ClockControl
 from kafkalab.engine.cluster.nodes.link_faults import LinkControl
 from kafkalab.engine.cluster.nodes.process_runner import ProcessRunner
+from kafkalab.engine.cluster.nodes.rule_control import RuleControl
 from kafkalab.engine.cluster.nodes.runner import Runner, RunnerFactory
 from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, NodePlan
 from kafkalab.engine.cluster.plan.ports import hold_ports
@@ -113,7 +114,13 @@ class NodeSupervisor:
     """
 
     def __init__(
-        self, hub: TelemetryHub, runner_factory: RunnerFactory, links: LinkControl, clocks: ClockControl, closing: threading.Event
+        self,
+        hub: TelemetryHub,
+        runner_factory: RunnerFactory,
+        links: LinkControl,
+        clocks: ClockControl,
+        rules: RuleControl,
+        closing: threading.Event,
     ) -> None:
         self.changed: Final = threading.Condition()
         """Guards the nodes, and is notified when the state of one changes."""
@@ -123,6 +130,7 @@ class NodeSupervisor:
         self._runner_factory = runner_factory
         self._links = links
         self._clocks = clocks
+        self._rules = rules
         self._closing = closing
 
     @property
@@ -208,11 +216,13 @@ class NodeSupervisor:
                 node.spec,
                 disk_faults=tuple(node.faults.values()),
                 link_faults=self._links.of(node_id),
+                rules=self._rules.states,
                 clock_offset_ms=self._clocks.offset_ms(node_id),
                 capture=self._hub.requests.settings,
             )
             runner = self._runner_factory(spec, sink)
             runner.on_exit = lambda reason: self._exited(node, runner, reason)
+            runner.referee = self._rules.decide
             node.runner, node.sink, node.failure = runner, sink, None
             self._move(node, RunState.STARTING)
             if not _CAN_LISTEN_WHERE_HELD:

@@ -10,18 +10,21 @@ import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import Future, wait
 from contextlib import suppress
+from functools import partial
 from typing import Any, Final
 
 from kafkalab.engine.cluster.processes.child_process import ChildEnded, ChildProcess
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
+from kafkalab.engine.faults.rule_book import Referee, Release, Verdict
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.server.node_runner import FILES_WAIT_S
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.levels import LogsKey, LogsLevel
 from kafkalab.engine.telemetry.ring import CaptureSettings
+from kafkalab.engine.telemetry.rules import RuleState
 
 _log = logging.getLogger(__name__)
 
@@ -43,6 +46,7 @@ class ProcessRunner:
     def __init__(self, spec: NodeSpec, sink: TelemetrySink) -> None:
         self.spec = spec
         self.on_exit: Callable[[str | None], None] | None = None
+        self.referee: Referee | None = None
         self.exit_signal: int | None = None
         """The signal that ended the process, where it was not sent by this runner."""
         self.failure: str | None = None
@@ -122,6 +126,14 @@ class ProcessRunner:
         """Have these faults on the node's links and no others. A paused process is not waited for."""
         self._set("set_link_faults", faults)
 
+    def set_rules(self, states: tuple[RuleState, ...]) -> None:
+        """Have these rules and no others. A paused process is not waited for."""
+        self._set("set_rules", states)
+
+    def release(self, release: Release) -> None:
+        """End the wait of a held request. A paused process is not waited for."""
+        self._set("release", release)
+
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set how much the node's wall clock is ahead. A paused process is not waited for."""
         self._set("set_clock_offset", offset_ms)
@@ -188,9 +200,18 @@ class ProcessRunner:
             self._pass_on(*value)
         elif kind == "capture":
             self._sink.capture(value)
+        elif kind == "matched":
+            self._decide(*value)
         else:
             assert kind == "exit", kind
             self.failure, self.exit_signal = value
+
+    def _decide(self, question: int, rule_ids: tuple[int, ...]) -> None:
+        assert self.referee is not None, "a node with rules has a host"
+        self.referee(rule_ids, partial(self._tell_verdict, question))
+
+    def _tell_verdict(self, question: int, verdict: Verdict) -> None:
+        self._call("verdict", question, verdict)
 
     def _pass_on(self, events: list[Any], levels: Mapping[Any, Any], dropped: int) -> None:
         logs = levels.get(LogsKey(self.spec.node_id))

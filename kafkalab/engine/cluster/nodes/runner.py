@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
+from kafkalab.engine.faults.rule_book import Referee, Release
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.ring import CaptureSettings
+from kafkalab.engine.telemetry.rules import RuleState
 
 if TYPE_CHECKING:
     from kafkalab.engine.server.node import KafkaNode
@@ -20,6 +22,8 @@ class Runner(Protocol):
 
     on_exit: Callable[[str | None], None] | None
     """Called once, from any thread, when the node has ended: with None after a stop or a kill, else with the reason."""
+    referee: Referee | None
+    """Set before the start. Called from any thread when a request matches rules."""
 
     @property
     def failure(self) -> str | None:
@@ -55,6 +59,12 @@ class Runner(Protocol):
 
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
         """Replace the faults of the node's links. Returns when they are in effect, unless the node is paused."""
+
+    def set_rules(self, states: tuple[RuleState, ...]) -> None:
+        """Replace the node's rules. Returns when they are in effect, unless the node is paused."""
+
+    def release(self, release: Release) -> None:
+        """End the wait of a held request. Returns when that is done, unless the node is paused."""
 
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set how far the node's wall clock is ahead. Returns when that is in effect, unless the node is paused."""

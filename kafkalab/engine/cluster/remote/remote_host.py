@@ -26,7 +26,18 @@ from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import ClockKey, ConnectionKey, LinksKey, LogsKey, NodeKey, QuorumKey, ReplicaKey, SegmentsKey
+from kafkalab.engine.telemetry.levels import (
+    ClockKey,
+    ConnectionKey,
+    HeldKey,
+    LinksKey,
+    LogsKey,
+    NodeKey,
+    QuorumKey,
+    ReplicaKey,
+    RulesKey,
+    SegmentsKey,
+)
 from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RingUpdate
 
 if TYPE_CHECKING:
@@ -35,7 +46,7 @@ if TYPE_CHECKING:
 
 _log = logging.getLogger(__name__)
 
-_OF_ONE_LIFE: Final = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey | LinksKey | ClockKey
+_OF_ONE_LIFE: Final = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey | LinksKey | ClockKey | RulesKey | HeldKey
 KILL_WAIT_S: Final = 5.0
 """A process that has not killed its nodes in this time is killed itself."""
 

@@ -1,0 +1,1 @@
+"""What a node does for the rules of :mod:`kafkalab.engine.faults`."""

@@ -1,0 +1,43 @@
+"""Makes a client lose its place in a group or its transactional id, so that the errors that follow are the coordinator's own."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any, Final
+
+from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.errors import ApiError, Errors
+
+REASON: Final = "a rule has expired its session"
+FENCE_RETRY_MS: Final = 10.0
+FENCE_ATTEMPTS_MAX: Final = 500
+
+
+def expire_member(services: BrokerServices, heartbeat: Mapping[str, Any], then: Callable[[], None]) -> None:
+    """Remove the sender of a heartbeat from its group."""
+    member = (heartbeat["member_id"], heartbeat.get("group_instance_id") or heartbeat.get("instance_id"), REASON)
+    try:
+        services.group_coordinator.leave_group(heartbeat["group_id"], [member], lambda _response: _soon(services, then))
+    except ApiError:
+        then()  # This broker is not the coordinator, which the heartbeat's response will say.
+
+
+def fence_producer(services: BrokerServices, transactional_id: str, then: Callable[[], None], attempt: int = 1) -> None:
+    """Initialise the transactional id as a second producer would. That first aborts the open transaction, and has to be repeated."""
+
+    def answered(error: Errors, _producer: object) -> None:
+        if error is Errors.CONCURRENT_TRANSACTIONS and attempt < FENCE_ATTEMPTS_MAX:
+            services.clock.call_later(FENCE_RETRY_MS, lambda: fence_producer(services, transactional_id, then, attempt + 1))
+        else:
+            _soon(services, then)
+
+    timeout_ms = services.transactions.describe(transactional_id).get("transaction_timeout", 0)
+    try:
+        services.transactions.init_producer(transactional_id, timeout_ms=timeout_ms, expected=None, answer=answered)
+    except ApiError as refusal:
+        answered(refusal.error, None)
+
+
+def _soon(services: BrokerServices, then: Callable[[], None]) -> None:
+    # Not from within the coordinator's answer, during which it takes no other request.
+    services.clock.call_later(0, then)

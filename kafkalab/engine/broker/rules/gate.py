@@ -1,0 +1,279 @@
+"""A node's side of the rules: matches requests, asks the cluster's book which rule hits, and keeps the requests that wait.
+
+While no rule can hit, the routers do not call the gate. A request that matches waits for the verdict, which may come from another
+process; the other connections go on.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Final, cast
+
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.router import Router
+from kafkalab.engine.broker.rules.evictions import expire_member, fence_producer
+from kafkalab.engine.broker.rules.intercepted import Body, Handle, InterceptedRequest, RuledConnection
+from kafkalab.engine.broker.services import BrokerServices, Services
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.time import Clock, Timer
+from kafkalab.engine.faults.held_fields import apply_edits, fields_of, patience_of
+from kafkalab.engine.faults.network import CLIENTS
+from kafkalab.engine.faults.rule_book import Referee, Release, Verdict
+from kafkalab.engine.faults.rule_checks import apis_of
+from kafkalab.engine.faults.subjects import Subject, named
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, HeldKey
+from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldEnded, HeldRequest, Outcome, Rule, RuleHit, RuleState
+from kafkalab.engine.telemetry.wording.rules import detail_of
+
+HITS_TOLD_MAX: Final = 5
+"""After these hits of a rule, only the 10th, the 100th and so on are events."""
+
+
+@dataclass(slots=True)
+class _Waiting:
+    """A request or response that a rule holds or delays."""
+
+    request: InterceptedRequest
+    rule_id: int
+    subjects: Sequence[Subject]
+    since_ms: float
+    go_on: Callable[[], None]
+    timer: Timer | None = None
+    """None if it is held."""
+
+
+class RuleGate:
+    """The rules of one node, for the listeners of both of its roles."""
+
+    def __init__(self, node_id: int, clock: Clock, sink: TelemetrySink, states: Sequence[RuleState]) -> None:
+        self.referee: Referee | None = None
+        """Set by the node's runner. It calls back in the node's thread."""
+        self._node_id = node_id
+        self._clock = clock
+        self._sink = sink
+        self._routers: list[tuple[Router, Services]] = []
+        self._states: dict[int, RuleState] = {}
+        self._live: dict[ApiKey, dict[int, Rule]] = {}
+        self._waiting: dict[int, _Waiting] = {}
+        self._is_closed = False
+        self.set(states)
+
+    def guard(self, router: Router, services: Services) -> None:
+        """Apply the rules to the requests of a router."""
+        self._routers.append((router, services))
+        self._arrange()
+
+    def set(self, states: Sequence[RuleState]) -> None:
+        """Replace all rules. What a removed rule holds or delays goes on."""
+        self._states = {state.id: state for state in states}
+        self._arrange()
+        for number in [number for number, waiting in self._waiting.items() if waiting.rule_id not in self._states]:
+            self.release(Release(number, {}))
+
+    def release(self, release: Release) -> None:
+        """Let a waiting request go on, unless it has ended meanwhile."""
+        waiting = self._waiting.get(release.request_id)
+        if waiting is None:
+            return
+        request = waiting.request
+        if release.error is not None:
+            self._end_wait(release.request_id, "failed", release.error.name)
+            request.fail(waiting.subjects, release.error)
+            return
+        self._end_wait(release.request_id, "released", ", ".join(f"{path}={value}" for path, value in release.edits.items()))
+        if release.edits:
+            apply_edits(request.ctx.api_key, request.ctx.version, request.body, release.edits)
+            request.handle(request.body)
+        else:
+            waiting.go_on()
+
+    def close(self) -> None:
+        """The node is ending: no waiting request is handled any more."""
+        self._is_closed = True
+        for number in list(self._waiting):
+            self._end_wait(number, None, "")
+
+    def _arrange(self) -> None:
+        self._live = {}
+        for state in self._states.values():
+            if state.is_live and state.rule.node in (None, self._node_id):
+                for key in apis_of(state.rule):
+                    self._live.setdefault(key, {})[state.id] = state.rule
+        for router, services in self._routers:
+            router.intercept = partial(self._intercept, services) if self._live else None
+
+    # --- matching --------------------------------------------------------------------------------
+
+    def _intercept(self, services: Services, ctx: RequestContext, handle: Handle) -> None:
+        rules = self._rules_for(ctx)
+        try:
+            request = InterceptedRequest(ctx, services, handle) if rules else None
+        except codec.DecodeError:
+            request = None  # The router closes the connection.
+        if request is None:
+            handle(ctx)
+            return
+        matched = {rule_id: subjects for rule_id, rule in rules.items() if (subjects := request.matched(rule))}
+        # A rule that corrupts needs the response to know whether it hits, so rules after it do not see the request.
+        corrupting = {rule_id: rules[rule_id] for rule_id in matched if rules[rule_id].corrupt}
+        first = tuple(rule_id for rule_id in matched if not corrupting or rule_id < min(corrupting))
+
+        def decided(hit: RuleState | None, number: int) -> None:
+            if hit is not None:
+                self._apply(request, hit, number, matched[hit.id])
+            elif corrupting:
+                request.handle_then(partial(self._corrupt, request, corrupting))
+            else:
+                request.handle()
+
+        self._ask(first, decided)
+
+    def _rules_for(self, ctx: RequestContext) -> dict[int, Rule]:
+        """The live rules for the request's API and sender."""
+        rules = self._live.get(ctx.api_key)
+        # A forwarded request has passed the rules on its broker.
+        if (
+            not rules
+            or ctx.is_forwarded
+            or ctx.client_id.startswith(OWN_CLIENT_PREFIXES)
+            or ctx.version > API_SPECS[ctx.api_key].max_version
+        ):
+            return {}
+        is_node = cast(RuledConnection, ctx.channel).party != CLIENTS
+        return {rule_id: rule for rule_id, rule in rules.items() if rule.from_nodes == is_node and rule.client in (None, ctx.client_id)}
+
+    def _ask(self, rule_ids: tuple[int, ...], decided: Callable[[RuleState | None, int], None]) -> None:
+        def take(verdict: Verdict) -> None:
+            if spent := {state.id: state for state in verdict.spent if state.id in self._states}:
+                self._states |= spent
+                self._arrange()
+            if not self._is_closed:
+                decided(verdict.hit, verdict.number)
+
+        if rule_ids and self.referee is not None:
+            self.referee(rule_ids, take)
+        else:
+            decided(None, 0)
+
+    # --- effects ---------------------------------------------------------------------------------
+
+    def _apply(self, request: InterceptedRequest, hit: RuleState, number: int, subjects: Sequence[Subject]) -> None:
+        rule, services = hit.rule, request.services
+        self._report(request.ctx, hit, subjects)
+        wait = partial(self._wait, request, hit, number, subjects)
+        match rule.effect:
+            case Effect.ERROR:
+                request.fail(subjects, Errors[rule.error or ""], after_work=rule.after_work)
+            case Effect.DELAY if rule.after_work:
+                request.handle_then(lambda response: wait(partial(request.respond, response)))
+            case Effect.DELAY | Effect.HOLD:
+                wait(request.handle)
+            case Effect.THROTTLE:
+                request.handle_then(partial(request.throttle, rule.throttle_ms))
+            case Effect.DROP_REQUEST:
+                request.lose()
+            case Effect.DROP_RESPONSE:
+                request.handle_then(request.lose)
+            case Effect.CLOSE if rule.after_work:
+                request.handle_then(request.close)
+            case Effect.CLOSE:
+                request.close()
+            case Effect.EXPIRE:
+                expire_member(cast(BrokerServices, services), request.body, request.handle)
+            case Effect.FENCE:
+                fence_producer(cast(BrokerServices, services), request.body["transactional_id"], request.handle)
+
+    def _corrupt(self, request: InterceptedRequest, rules: Mapping[int, Rule], response: Body | None) -> None:
+        changed = {rule_id: found for rule_id, rule in rules.items() if (found := request.with_corrupt_batch(response or {}, rule))}
+
+        def decided(hit: RuleState | None, _number: int) -> None:
+            if hit is None:
+                request.respond(response)
+                return
+            corrupt, subject = changed[hit.id]
+            self._report(request.ctx, hit, [subject])
+            request.respond(corrupt)
+
+        self._ask(tuple(changed), decided)
+
+    def _report(self, ctx: RequestContext, hit: RuleState, subjects: Sequence[Subject]) -> None:
+        applied = ctx.rule = AppliedRule(hit.id, hit.rule.effect.value, detail_of(hit.rule))
+        if hit.hits <= HITS_TOLD_MAX or hit.rule.hold or str(hit.hits).rstrip("0") == "1":
+            self._sink.emit(
+                RuleHit(
+                    at_ms=self._clock.wall_ms(),
+                    node_id=self._node_id,
+                    applied=applied,
+                    hits=hit.hits,
+                    api=API_SPECS[ctx.api_key].name,
+                    client_id=ctx.client_id,
+                    subject=named(subjects),
+                )
+            )
+
+    # --- requests that wait ----------------------------------------------------------------------
+
+    def _wait(
+        self, request: InterceptedRequest, hit: RuleState, number: int, subjects: Sequence[Subject], go_on: Callable[[], None]
+    ) -> None:
+        if hit.id not in self._states:
+            go_on()  # The rule was removed since the verdict.
+            return
+        waiting = self._waiting[number] = _Waiting(request, hit.id, subjects, self._clock.now_ms(), go_on)
+        if not hit.rule.hold:
+            # As on a slow network, a delayed request arrives even if its client has given up.
+            waiting.timer = self._clock.call_later(hit.rule.delay_ms, partial(self.release, Release(number, {})))
+            return
+        ctx, now_ms = request.ctx, self._clock.wall_ms()
+        patience_ms, setting = patience_of(ctx.api_key, request.body, ctx.connection.software_name)
+        held = HeldRequest(
+            id=number,
+            rule_id=hit.id,
+            node_id=self._node_id,
+            connection_id=ctx.connection.id,
+            correlation_id=ctx.correlation_id,
+            api=API_SPECS[ctx.api_key].name,
+            version=ctx.version,
+            client_id=ctx.client_id,
+            subject=named(subjects),
+            since_ms=now_ms,
+            gives_up_ms=now_ms + patience_ms,
+            timeout_setting=setting,
+            fields=fields_of(ctx.api_key, ctx.version, request.body),
+        )
+        self._sink.level(HeldKey(self._node_id, number), held)
+        request.connection.watch(partial(self._abandon, number))
+
+    def _abandon(self, number: int) -> None:
+        request = self._waiting[number].request
+        self._end_wait(number, "abandoned", "")
+        request.lose()
+
+    def _end_wait(self, number: int, outcome: Outcome | None, detail: str) -> None:
+        waiting = self._waiting.pop(number)
+        ctx, waited_ms = waiting.request.ctx, self._clock.now_ms() - waiting.since_ms
+        assert ctx.rule is not None, "only rules make a request wait here"
+        ctx.rule = ctx.rule._replace(detail=detail or ctx.rule.detail, waited_ms=waited_ms)
+        if waiting.timer is not None:
+            waiting.timer.cancel()
+            return
+        waiting.request.connection.watch(None)
+        self._sink.level(HeldKey(self._node_id, number), None)
+        if outcome is not None:
+            self._sink.emit(
+                HeldEnded(
+                    at_ms=self._clock.wall_ms(),
+                    node_id=self._node_id,
+                    rule_id=waiting.rule_id,
+                    api=API_SPECS[ctx.api_key].name,
+                    client_id=ctx.client_id,
+                    outcome=outcome,
+                    detail=detail,
+                    held_ms=waited_ms,
+                )
+            )

@@ -1,0 +1,230 @@
+"""One request in the hands of a rule: what it is about, and the ways to break it.
+
+The request is changed in its frame and the response on its way to the connection, so handlers, quotas and the authorizer know
+nothing of rules. Every request still ends with one call of its channel, also if nothing is sent.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property
+from typing import Any, Final, Protocol, cast
+
+from kafkalab.engine.broker.context import RequestContext, ResponseChannel
+from kafkalab.engine.broker.handlers import BROKER_HANDLERS, CONTROLLER_HANDLERS
+from kafkalab.engine.broker.quotas.throttling import response_fields
+from kafkalab.engine.broker.response_errors import find_errors
+from kafkalab.engine.broker.services import BrokerServices, Services
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.faults.api_errors import is_of_request
+from kafkalab.engine.faults.responses import BY_ROWS, corrupted, with_errors
+from kafkalab.engine.faults.subjects import Subject, subjects_of, without
+from kafkalab.engine.log.disk.region import FileRegion
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.bodies import request_body, response_body
+from kafkalab.engine.replica.fetch_item import FetchItem
+from kafkalab.engine.telemetry.rules import Effect, Rule
+
+Body = Mapping[str, Any]
+Handle = Callable[[RequestContext], None]
+
+MESSAGE: Final = "This error was made by a rule of KafkaLab."
+
+
+class RuledConnection(ResponseChannel, Protocol):
+    """What rules need of a connection."""
+
+    @property
+    def party(self) -> int | None: ...
+
+    def silence(self) -> None: ...
+
+    def drop(self) -> None: ...
+
+    def mute(self, duration_ms: float) -> None: ...
+
+    def watch(self, on_gone: Callable[[], None] | None) -> None: ...
+
+
+class InterceptedRequest:
+    """A request before its handler.
+
+    :raises DecodeError: when the request is malformed.
+    """
+
+    def __init__(self, ctx: RequestContext, services: Services, handle: Handle) -> None:
+        self.ctx = ctx
+        self.services = services
+        self.connection = cast(RuledConnection, ctx.channel)
+        self._on_broker = isinstance(services, BrokerServices)
+        self._handle = handle
+        self._decoded = codec.decode_request(ctx.api_key, ctx.version, ctx.frame, ctx.body_at)
+        self.body = request_body(ctx.api_key, ctx.version, self._decoded)
+
+    # --- what it is about ----------------------------------------------------------------------
+
+    @cached_property
+    def subjects(self) -> list[Subject]:
+        """Its partitions, topics, groups and transactional ids, including those that it does not list."""
+        ctx, body, image = self.ctx, self.body, self.services.image
+        if ctx.api_key is ApiKey.METADATA and (body["topics"] is None or (ctx.version == 0 and not body["topics"])):
+            return [Subject(name, topic_id=topic.topic_id) for name, topic in image.topics_by_name.items()] or [Subject()]
+        listed = subjects_of(ctx.api_key, body, image.topic_name)
+        if not self._is_incremental:
+            return listed
+        if not (items := self._session_items):
+            return [Subject()]  # The session is unknown, and so is what the client asks for.
+        forgotten = subjects_of(ctx.api_key, {"topics": body["forgotten_topics_data"]}, image.topic_name)
+        found = dict.fromkeys([*(Subject(item.key[0] or None, item.key[1], topic_id=item.topic_id) for item in items), *listed])
+        return [subject for subject in found if subject.partition is not None and subject not in forgotten] or [Subject()]
+
+    @property
+    def _is_incremental(self) -> bool:
+        return self._on_broker and self.ctx.api_key is ApiKey.FETCH and self.body.get("session_epoch", 0) > 0
+
+    @property
+    def _session_items(self) -> Sequence[FetchItem]:
+        if not self._is_incremental:
+            return ()
+        return cast(BrokerServices, self.services).replica_manager.sessions.items_of(self.body["session_id"])
+
+    def matched(self, rule: Rule) -> list[Subject]:
+        """The subjects that a rule asks for; empty if there is none, or if its effect cannot be had with this request."""
+        subjects = [subject for subject in self.subjects if subject.fits(rule)]
+        effect = rule.effect
+        if subjects and rule.error is not None:
+            api_key, error = self.ctx.api_key, Errors[rule.error]
+            if api_key in BY_ROWS and not is_of_request(api_key, error):
+                return [subject for subject in subjects if subject != Subject()]
+            # Some old versions have no field for an error.
+            return subjects if find_errors(api_key, self.ctx.version, self._error_response(error)) else []
+        if effect is Effect.DROP_RESPONSE and self.body.get("acks") == 0:
+            return []
+        if effect is Effect.EXPIRE and self.body.get("member_epoch", 1) <= 0:
+            return []  # It joins or leaves.
+        return subjects
+
+    # --- what can be done ----------------------------------------------------------------------
+
+    def handle(self, changed: Body | None = None) -> None:
+        """Pass it on, or another request in its place."""
+        ctx = self.ctx
+        if changed is not None:
+            ctx.frame = bytes(ctx.frame[: ctx.body_at]) + codec.encode_request_body(ctx.api_key, ctx.version, changed)
+        self._handle(ctx)
+
+    def handle_then(self, on_response: Callable[[Body | None], None], changed: Body | None = None) -> None:
+        """Pass it on, and take its response, which :meth:`respond` has to send."""
+        self.ctx.channel = _TakingChannel(self.connection, on_response)
+        self.handle(changed)
+
+    def respond(self, response: Body | None) -> None:
+        """End the request."""
+        self.ctx.frame = b""
+        self.ctx.request = self.ctx.request or self._decoded
+        self.connection.send_response(self.ctx, response)
+
+    def lose(self, response: Body | None = None) -> None:
+        """End it without sending the response or anything after it."""
+        self.connection.silence()
+        self.respond(response)
+
+    def close(self, response: Body | None = None) -> None:
+        """Close the connection instead of sending the response."""
+        self.connection.drop()
+        self.respond(response)
+
+    def throttle(self, duration_ms: int, response: Body | None) -> None:
+        """Respond as to a client over its quota (KIP-219)."""
+        self.connection.mute(duration_ms)
+        if response is not None and "throttle_time" in response_fields(self.ctx.api_key, self.ctx.version):
+            response = {**response, "throttle_time": max(duration_ms, response.get("throttle_time", 0))}
+        self.respond(response)
+
+    def fail(self, subjects: Sequence[Subject], error: Errors, *, after_work: bool = False) -> None:
+        """Answer with an error for these subjects, or for all if the response has one error only. The others are handled."""
+        ctx = self.ctx
+        rows = [Subject(group=subject.group) for subject in subjects] if is_of_request(ctx.api_key, error) else subjects
+        only_errors = with_errors(ctx.api_key, ctx.version, {}, rows, error, MESSAGE) if self._on_broker else None
+
+        def answer(response: Body | None) -> None:
+            ctx.connection.stats.last_error = error.name
+            if self.body.get("acks") == 0:
+                # As in Kafka, such a producer learns of an error only from the closed connection.
+                self.close()
+            elif only_errors is None:
+                self.respond(self._error_response(error))
+            elif response is not None and response.get("error_code"):
+                self.respond(response)
+            else:
+                self._forget_sent(subjects)
+                self.respond(with_errors(ctx.api_key, ctx.version, response or {}, rows, error, MESSAGE))
+
+        if after_work:
+            self.handle_then(answer)
+        elif only_errors is None:
+            answer(None)
+        elif ctx.api_key is ApiKey.FETCH:
+            # The session has to advance. As in Kafka, a fetch with an error does not wait for records.
+            self.handle_then(answer, {**self.body, "max_wait": 0})
+        elif (rest := without(self.body, subjects, self.services.image.topic_name)) is not None:
+            self.handle_then(answer, rest)
+        elif ctx.api_key is ApiKey.METADATA:
+            # The response still lists the brokers.
+            self.handle_then(answer, {**self.body, "topics": []})
+        else:
+            answer(None)
+
+    def _error_response(self, error: Errors) -> Body:
+        _, error_response = (BROKER_HANDLERS if self._on_broker else CONTROLLER_HANDLERS)[self.ctx.api_key]
+        return error_response(self._decoded, error, MESSAGE, self.ctx.version)
+
+    def _forget_sent(self, subjects: Sequence[Subject]) -> None:
+        """Let the next response of a fetch session have these partitions, whose rows the client does not get now."""
+        failed = {(subject.topic, subject.partition) for subject in subjects}
+        for item in self._session_items:
+            if item.key in failed:
+                item.sent_high_watermark = -1
+
+    def with_corrupt_batch(self, response: Body, rule: Rule) -> tuple[Body, Subject] | None:
+        """A fetch's response with a corrupted copy of the first batch that the rule asks for, and its partition; None without one."""
+        for topic_at, topic in enumerate(response.get("responses", ())):
+            name = topic.get("topic") or self.services.image.topic_name(topic.get("topic_id"))
+            for at, row in enumerate(topic["partitions"]):
+                subject = Subject(name, row["partition_index"])
+                if subject.fits(rule) and (records := corrupted(_read(row.get("records")))) is not None:
+                    topics, rows = list(response["responses"]), list(topic["partitions"])
+                    rows[at] = {**row, "records": records}
+                    topics[topic_at] = {**topic, "partitions": rows}
+                    return {**response, "responses": topics}, subject
+        return None
+
+
+def _read(records: Any) -> bytes:
+    with suppress(OSError):  # The log was truncated meanwhile.
+        return records.read() if isinstance(records, FileRegion) else bytes(records or b"")
+    return b""
+
+
+class _TakingChannel:
+    """Hands the response to a function instead of the connection."""
+
+    def __init__(self, connection: RuledConnection, on_response: Callable[[Body | None], None]) -> None:
+        self._connection = connection
+        self._on_response = on_response
+
+    def close(self, reason: str, detail: str) -> None:
+        self._connection.close(reason, detail)
+
+    def mute(self, duration_ms: float) -> None:
+        self._connection.mute(duration_ms)
+
+    def send_response(self, ctx: RequestContext, body: Body | None) -> None:
+        self._on_response(body)
+
+    def send_encoded(self, ctx: RequestContext, frame: bytes) -> None:
+        frame = bytes(frame)
+        _, body_at = codec.read_response_header(ctx.api_key, ctx.version, frame)
+        self._on_response(response_body(ctx.api_key, ctx.version, codec.decode_response(ctx.api_key, ctx.version, frame, body_at)))

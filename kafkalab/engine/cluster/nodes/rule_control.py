@@ -1,0 +1,198 @@
+"""The rules of the whole cluster, and the requests that they hold."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import replace
+from random import SystemRandom
+from typing import Any, Final, Self
+
+from kafkalab.engine.cluster.errors import HostError, RuleRefused
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.faults.rule_book import RuleBook, Verdict
+from kafkalab.engine.faults.rule_checks import InvalidRule
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.levels import Level, LevelKey, RulesKey
+from kafkalab.engine.telemetry.rules import Change, HeldRequest, Rule, RuleChanged, RulesLevel, RuleState
+
+WAIT_TIMEOUT_S: Final = 30.0
+SEED_MAX: Final = 9_999
+
+
+@contextmanager
+def refusing() -> Iterator[None]:
+    """Report a refusal of the rule engine as the error of a command."""
+    try:
+        yield
+    except InvalidRule as e:
+        raise RuleRefused(*e.args) from None
+
+
+def held_in(levels: Mapping[LevelKey, Level]) -> list[HeldRequest]:
+    """The held requests among levels, the oldest first."""
+    return sorted((level for level in levels.values() if isinstance(level, HeldRequest)), key=lambda held: held.id)
+
+
+class RuleControl:
+    """Keeps the book, passes its rules to the nodes, gives them its verdicts, and reports to the hub.
+
+    :param apply: called when the rules have changed; returns when the running nodes have them.
+    """
+
+    def __init__(self, hub: TelemetryHub, apply: Callable[[], None]) -> None:
+        self._hub = hub
+        self._apply = apply
+        self._book = RuleBook()
+        self._handles: dict[int, AddedRule] = {}
+        self._counted = threading.Condition()
+        """Guards the book, and is notified when it changes. Nodes take it, so it is never held while they are waited for."""
+        # Held during a whole command, so that nodes end up with the rules of the last one.
+        self._commands = threading.Lock()
+
+    @property
+    def states(self) -> tuple[RuleState, ...]:
+        """All rules in their order."""
+        with self._counted:
+            return self._book.states
+
+    @property
+    def held(self) -> list[HeldRequest]:
+        """The requests that nodes have reported as held."""
+        return held_in(self._hub.levels())
+
+    def add(self, rule: Rule) -> AddedRule:
+        """Append a rule that was checked. One with a probability gets a seed, so that it can be repeated."""
+        if rule.probability < 1 and rule.seed is None:
+            rule = replace(rule, seed=SystemRandom().randint(1, SEED_MAX))
+        with self._changing():
+            state = self._book.add(rule)
+            handle = self._handles[state.id] = AddedRule(self, state)
+            self._announce(state, "added")
+        return handle
+
+    def switch(self, rule_id: int, *, is_on: bool) -> None:
+        """Switch a rule on or off."""
+        with self._changing():
+            if (state := self._state_or_raise(rule_id)).is_on != is_on:
+                self._book.switch(rule_id, is_on=is_on)
+                self._announce(state, "on" if is_on else "off")
+
+    def remove(self, rule_id: int, *, must_exist: bool = True) -> None:
+        """Remove a rule."""
+        with self._changing():
+            if must_exist or rule_id in self._handles:
+                self._remove(self._state_or_raise(rule_id))
+
+    def clear(self) -> None:
+        """Remove all rules."""
+        if self.states:
+            with self._changing():
+                for state in self._book.states:
+                    self._remove(state)
+
+    def decide(self, rule_ids: tuple[int, ...], answer: Callable[[Verdict], None]) -> None:
+        """The referee of all nodes. A hit is counted before its node learns of it."""
+        with self._counted:
+            verdict = self._book.decide(rule_ids)
+            self._publish()
+        answer(verdict)
+
+    def wait_for(self, settled: Callable[[], bool], timeout: float) -> bool:
+        """Wait until the counts meet a condition; False after the timeout."""
+        with self._counted:
+            return self._counted.wait_for(settled, timeout)
+
+    @contextmanager
+    def _changing(self) -> Iterator[None]:
+        with self._commands:
+            with self._counted:
+                yield
+                self._publish()
+            self._apply()
+
+    def _remove(self, state: RuleState) -> None:
+        self._handles.pop(state.id).state = replace(self._book.remove(state.id), is_on=False)
+        self._announce(state, "removed")
+
+    def _state_or_raise(self, rule_id: int) -> RuleState:
+        state = self._book.get(rule_id)
+        if state is None:
+            ids = ", ".join(map(str, self._handles)) or translatable("none")
+            raise RuleRefused(translatable("There is no rule {rule}; there are {ids}.").format(rule=rule_id, ids=ids))
+        return state
+
+    def _publish(self) -> None:
+        states = self._book.states
+        for state in states:
+            self._handles[state.id].state = state
+        self._hub.level(RulesKey(), RulesLevel(rules=states) if states else None)
+        self._counted.notify_all()
+
+    def _announce(self, state: RuleState, change: Change) -> None:
+        self._hub.emit(RuleChanged(at_ms=time.time() * 1000, node_id=-1, rule_id=state.id, rule=state.rule, change=change))
+
+
+class AddedRule:
+    """A rule of a running cluster. As a context manager, it is removed at the end of the block; its counts stay readable."""
+
+    def __init__(self, control: RuleControl, state: RuleState) -> None:
+        self._control = control
+        self.state = state
+        """What it says and its counts, kept up to date."""
+
+    @property
+    def id(self) -> int:
+        """Its number in the cluster."""
+        return self.state.id
+
+    @property
+    def hits(self) -> int:
+        """How many requests it has broken. A hit is counted before the client can see its effect."""
+        return self.state.hits
+
+    @property
+    def seen(self) -> int:
+        """How many requests have matched, including those that ``after`` or ``probability`` let pass."""
+        return self.state.seen
+
+    @property
+    def is_on(self) -> bool:
+        """False if it was switched off or removed."""
+        return self.state.is_on
+
+    def switch(self, on: bool) -> None:
+        """Switch it on or off. It keeps its place, its counts and the requests that it holds."""
+        self._control.switch(self.id, is_on=bool(on))
+
+    def remove(self) -> None:
+        """Remove it, unless that was done. Requests that it holds or delays go on."""
+        self._control.remove(self.id, must_exist=False)
+
+    def wait(self, hits: int = 1, timeout: float = WAIT_TIMEOUT_S) -> None:
+        """Wait until it has hit this often.
+
+        :raises HostError: after the timeout.
+        """
+        if not self._control.wait_for(lambda: self.hits >= hits, timeout):
+            text = translatable("Rule {rule} has {hits} of {wanted} hits after {seconds:g} s; matching requests: {seen}.")
+            raise HostError(text.format(rule=self.id, hits=self.hits, wanted=hits, seconds=timeout, seen=self.seen))
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exc: object) -> None:
+        self.remove()
+
+    def __str__(self) -> str:
+        return f"rule {self.id}"
+
+    def __repr__(self) -> str:
+        return f"<rule {self.id}, {self.hits} hits: {', '.join(f'{name}={value!r}' for name, value in self.state.rule.arguments.items())}>"
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        # Another process, such as the window's, gets its state.
+        state = self.state
+        return RuleState, (state.id, state.rule, state.is_on, state.seen, state.hits)

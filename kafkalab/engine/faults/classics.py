@@ -1,0 +1,98 @@
+"""Rules by name: the faults that every Kafka client meets, and a rule for the next request like a given one."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from types import MappingProxyType
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.faults.rule_checks import CONDITIONS, InvalidRule, checked
+from kafkalab.engine.faults.subjects import conditions_of
+from kafkalab.engine.protocol.names import api_named, nearest
+from kafkalab.engine.telemetry.rules import Rule
+
+
+class Classic(NamedTuple):
+    """A fault with a name."""
+
+    name: str
+    title: str
+    tip: str
+    rule: Rule
+
+
+_CLASSICS: Final = (
+    Classic(
+        "lost-answer",
+        translatable("Lost answer"),
+        translatable("A batch is written, and its response is lost. Without idempotence, the retry writes it twice."),
+        Rule(api="Produce", drop="response"),
+    ),
+    Classic(
+        "failed-commit",
+        translatable("Failed commit"),
+        translatable("An offset commit fails with REBALANCE_IN_PROGRESS."),
+        Rule(api="OffsetCommit", error="REBALANCE_IN_PROGRESS"),
+    ),
+    Classic(
+        "expired-session",
+        translatable("Expired session"),
+        translatable("The coordinator removes the member at its next heartbeat. It loses its partitions and has to join again."),
+        Rule(expire=True),
+    ),
+    Classic(
+        "fenced-producer",
+        translatable("Fenced producer"),
+        translatable("Another producer takes the transactional id just before the transaction ends, which aborts it."),
+        Rule(fence=True),
+    ),
+    Classic(
+        "moved-leader",
+        translatable("Moved leader"),
+        translatable("A request to a partition's leader fails with NOT_LEADER_OR_FOLLOWER. The client has to look the leader up again."),
+        Rule(error="NOT_LEADER_OR_FOLLOWER"),
+    ),
+    Classic(
+        "moved-coordinator",
+        translatable("Moved coordinator"),
+        translatable("A request to a coordinator fails with NOT_COORDINATOR. The client has to look the coordinator up again."),
+        Rule(error="NOT_COORDINATOR"),
+    ),
+)
+CLASSICS: Final[Mapping[str, Classic]] = MappingProxyType({classic.name: classic for classic in _CLASSICS})
+
+
+def classic_named(name: str) -> Classic:
+    """A classic by its name, which may have spaces or underscores for its hyphen.
+
+    :raises InvalidRule: when there is none.
+    """
+    classic = CLASSICS.get("-".join(str(name).lower().replace("_", " ").split()))
+    if classic is None:
+        text = translatable("There is no fault '{name}'. The nearest is {nearest}; all are: {names}.")
+        raise InvalidRule(text.format(name=name, nearest=nearest(name, CLASSICS), names=", ".join(CLASSICS)))
+    return classic
+
+
+def classic_rule(name: str, *, client: str | None = None, times: int | None = 1, after: int = 0) -> Rule:
+    """The rule of a classic, for one client or for any.
+
+    :raises InvalidRule: when there is no such classic, or a count is not valid.
+    """
+    return checked(replace(classic_named(name).rule, client=client, times=times, after=after))
+
+
+def rule_like(
+    api: str, client_id: str, *, topics: Sequence[str] = (), groups: Sequence[str] = (), transactional_id: str | None = None, **effect: Any
+) -> Rule:
+    """A rule for the next request like a captured one: the same API and client, and its topic, group and transactional id if it has one.
+
+    :param effect: further fields of the rule, such as ``hold=True``.
+    :raises InvalidRule: when rules cannot do this to the API.
+    """
+    only = {"topic": topics, "group": groups, "transactional_id": [transactional_id] if transactional_id else []}
+    has = conditions_of(api_named(api))
+    conditions: dict[str, Any] = {name: only[name][0] for name in CONDITIONS if name in has and len(only.get(name, ())) == 1}
+    return checked(Rule(**{"api": api, "client": client_id, "times": 1, **conditions, **effect}))

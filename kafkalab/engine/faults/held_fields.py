@@ -1,0 +1,164 @@
+"""The fields of a held request that can be edited, the checks of edits, and how long its client will wait.
+
+Numbers, flags and texts can be edited, and the keys and values of produced records if they are UTF-8. Other bytes are left out, and
+so are the values of settings, which may be passwords.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+from itertools import islice
+from typing import Any, Final
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.faults.rule_checks import INT32_MAX, InvalidRule, check_number
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.layout import Layout, layout_of_schema
+from kafkalab.engine.protocol.names import nearest
+from kafkalab.engine.protocol.schemas import request_schema
+from kafkalab.engine.record.batch import build_batch, iter_headers, records_of
+from kafkalab.engine.telemetry.rules import FieldValue, HeldField
+
+FIELDS_MAX: Final = 500
+"""Later fields of a large request are not listed."""
+TEXT_BYTES_MAX: Final = 32_767
+"""The longest string of the protocol. Longer keys and values of records are not listed."""
+
+_RANGES: Final[Mapping[str, tuple[float, float]]] = {
+    **{f"int{bits}": (-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) for bits in (8, 16, 32, 64)},
+    "uint16": (0, 2**16 - 1),
+    "timedelta_i32": (-INT32_MAX - 1, INT32_MAX),
+    "timedelta_i64": (-(2**63), 2**63 - 1),
+    "float64": (-1e308, 1e308),
+}
+_FLAGS: Final = {"true": True, "false": False}
+_TOPIC_RESOURCE: Final = 2
+
+_Setter = Callable[[FieldValue], None]
+
+
+def fields_of(api_key: int, version: int, request: Mapping[str, Any]) -> tuple[HeldField, ...]:
+    """The fields of a request, in the order of the wire."""
+    return tuple(field for field, _ in _fields(api_key, version, request))
+
+
+def apply_edits(api_key: int, version: int, request: Mapping[str, Any], edits: Mapping[str, FieldValue]) -> None:
+    """Change a request in place by edits that :func:`checked_edits` has returned."""
+    for field, change in _fields(api_key, version, request):
+        if field.path in edits:
+            change(edits[field.path])
+
+
+def checked_edits(fields: Sequence[HeldField], edits: Mapping[str, object]) -> dict[str, FieldValue]:
+    """Edits by whole paths and with the types of their fields.
+
+    :param edits: a field's name will do for its path if the request has it once. Numbers and flags may be given as text.
+    :raises InvalidRule: for a field that the request does not have, or a value that does not fit.
+    """
+    found = ((_field_named(fields, str(name)), value) for name, value in edits.items())
+    return {field.path: _checked_value(field, value) for field, value in found}
+
+
+def patience_of(api_key: int, request: Mapping[str, Any], software_name: str) -> tuple[int, str]:
+    """How many milliseconds a client waits for a response, and its setting for that. Defaults stand in for what it does not send."""
+    if api_key == ApiKey.JOIN_GROUP:
+        return request.get("rebalance_timeout", request["session_timeout"]), "max.poll.interval.ms"
+    if "rdkafka" in software_name or "confluent-kafka" in software_name:
+        if api_key in (ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT):
+            return 45_000, "session.timeout.ms"
+        return 60_000 + request.get("max_wait", 0), "socket.timeout.ms"
+    default_ms = 40_000 if "aiokafka" in software_name else 30_000
+    return request["timeout"] if api_key == ApiKey.PRODUCE else default_ms, "request.timeout.ms"
+
+
+def _fields(api_key: int, version: int, request: Mapping[str, Any]) -> list[tuple[HeldField, _Setter]]:
+    return list(islice(_walk(layout_of_schema(request_schema(api_key, version)), request, ""), FIELDS_MAX))
+
+
+def _walk(layout: Layout, part: Any, prefix: str) -> Iterator[tuple[HeldField, _Setter]]:
+    for field in layout.fields:
+        path, value = prefix + field.name, part[field.name]
+        if field.name == "configs" and part.get("resource_type", _TOPIC_RESOURCE) != _TOPIC_RESOURCE:
+            continue
+        places = [(f"{path}[{at}]", value, at) for at in range(len(value or ()))] if field.is_array else [(path, part, field.name)]
+        for inner_path, holder, key in places:
+            if field.message is not None and holder[key] is not None:
+                yield from _walk(field.message, holder[key], f"{inner_path}.")
+            elif field.kafka_type == "records":
+                yield from _of_records(part, path)
+            elif field.kafka_type in ("string", "bool", *_RANGES):
+                nullable = field.nullable and not field.is_array
+                yield HeldField(inner_path, field.kafka_type, holder[key], nullable), partial(holder.__setitem__, key)
+
+
+def _of_records(part: dict[str, Any], path: str) -> Iterator[tuple[HeldField, _Setter]]:
+    batch = part["records"] or b""
+    try:
+        ((_, header),) = iter_headers(batch)
+        records = list(records_of(batch, 0, header))
+    except (ApiError, ValueError):
+        return  # The broker refuses it when it is released.
+
+    def change(at: int, name: str, text: FieldValue) -> None:
+        records[at] = records[at]._replace(**{name: None if text is None else str(text).encode()})  # type: ignore[arg-type]
+        part["records"] = build_batch(
+            records,
+            codec=header.codec,
+            producer_id=header.producer_id,
+            producer_epoch=header.producer_epoch,
+            base_sequence=header.base_sequence,
+            transactional=header.is_transactional,
+        )
+
+    for at, record in enumerate(records):
+        for name, content in (("key", record.key), ("value", record.value)):
+            if len(content or b"") <= TEXT_BYTES_MAX:
+                with suppress(UnicodeDecodeError):
+                    text = None if content is None else bytes(content).decode()
+                    yield HeldField(f"{path}[{at}].{name}", "string", text, True), partial(change, at, name)
+
+
+def _field_named(fields: Sequence[HeldField], name: str) -> HeldField:
+    found = [one for one in fields if one.path == name] or [one for one in fields if one.path.endswith(f".{name}")]
+    if len(found) == 1:
+        return found[0]
+    if found:
+        raise InvalidRule(
+            translatable("The request has {name} more than once. Give a path, such as {path}.").format(name=name, path=found[0].path)
+        )
+    if not fields:
+        raise InvalidRule(translatable("The request has no field that can be edited."))
+    paths = {one.path: one.path for one in fields} | {one.path.rpartition(".")[2]: one.path for one in reversed(fields)}
+    text = translatable("The request has no field '{name}' that can be edited. The nearest is {nearest}.")
+    raise InvalidRule(text.format(name=name, nearest=paths[nearest(name, paths)]))
+
+
+def _checked_value(field: HeldField, value: Any) -> FieldValue:
+    if value is None and field.nullable:
+        return None
+    if field.kafka_type == "bool":
+        flag = _FLAGS.get(str(value).lower())
+        if flag is None:
+            raise InvalidRule(translatable("{name} must be true or false, not {value}.").format(name=field.path, value=repr(value)))
+        return flag
+    if field.kafka_type == "string":
+        if not isinstance(value, str) or value.encode(errors="replace").decode() != value:
+            raise InvalidRule(translatable("{name} must be a text, not {value}.").format(name=field.path, value=repr(value)))
+        if len(value.encode()) > TEXT_BYTES_MAX:
+            raise InvalidRule(translatable("{name} can have at most {size} bytes.").format(name=field.path, size=TEXT_BYTES_MAX))
+        return value
+    low, high = (-1, 1) if field.path == "acks" else (0, 1) if field.path == "isolation_level" else _RANGES[field.kafka_type]
+    if isinstance(value, str):
+        with suppress(ValueError):
+            value = type(low)(value)
+    check_number(field.path, value, low, high)
+    if field.path == "acks" and (value == 0) != (field.value == 0):
+        text = translatable(
+            "acks cannot be changed to or from 0, because it decides whether the client expects a response. The nearest is {nearest}."
+        )
+        raise InvalidRule(text.format(nearest=1 if value == 0 else 0))
+    number: float = value
+    return number

@@ -1,0 +1,132 @@
+"""Changes to a response that is still a dict: errors for some of its rows, and a corrupted batch."""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Mapping, Sequence
+from typing import Any, Final
+
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.faults.subjects import PARTITION_FIELDS, TOPIC_FIELDS, Subject
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.layout import Layout, layout_of_schema
+from kafkalab.engine.protocol.schemas import response_schema
+
+Body = Mapping[str, Any]
+
+BY_ROWS: Final = frozenset(
+    {
+        ApiKey.PRODUCE,
+        ApiKey.FETCH,
+        ApiKey.LIST_OFFSETS,
+        ApiKey.METADATA,
+        ApiKey.OFFSET_COMMIT,
+        ApiKey.OFFSET_FETCH,
+        ApiKey.FIND_COORDINATOR,
+        ApiKey.DESCRIBE_GROUPS,
+        ApiKey.CREATE_TOPICS,
+        ApiKey.DELETE_TOPICS,
+        ApiKey.DELETE_RECORDS,
+        ApiKey.OFFSET_FOR_LEADER_EPOCH,
+        ApiKey.ADD_PARTITIONS_TO_TXN,
+        ApiKey.TXN_OFFSET_COMMIT,
+        ApiKey.CREATE_PARTITIONS,
+        ApiKey.DELETE_GROUPS,
+        ApiKey.ELECT_LEADERS,
+        ApiKey.ALTER_PARTITION_REASSIGNMENTS,
+        ApiKey.OFFSET_DELETE,
+        ApiKey.DESCRIBE_PRODUCERS,
+        ApiKey.DESCRIBE_TRANSACTIONS,
+        ApiKey.CONSUMER_GROUP_DESCRIBE,
+        ApiKey.DESCRIBE_TOPIC_PARTITIONS,
+    }
+)
+"""The APIs in which one subject can fail while the others succeed."""
+
+_BATCH: Final = struct.Struct(">8xi9xh")
+"""Length and attributes of a record batch."""
+_BEFORE_LENGTH_BYTES: Final = 12
+_CONTROL: Final = 32
+
+
+def with_errors(api_key: ApiKey, version: int, response: Body, subjects: Sequence[Subject], error: Errors, message: str) -> Body | None:
+    """The response with a failed row for each subject, added or in the place of its row. None if it has no rows for them."""
+    if api_key not in BY_ROWS:
+        return None
+    return _marked(layout_of_schema(response_schema(api_key, version)), response, subjects, error, message)
+
+
+def _marked(layout: Layout, part: Body, subjects: Sequence[Subject], error: Errors, message: str) -> Body | None:
+    for array in layout.fields:
+        inner = array.message
+        if not array.is_array or inner is None or not _has_errors(inner):
+            continue
+        by_key: dict[tuple[str, Any], list[Subject]] = {}
+        for subject in subjects:
+            if key := _key(inner, subject):
+                by_key.setdefault(next(iter(key.items())), []).append(subject)
+        if not by_key:
+            continue
+        rows = list(part.get(array.name) or ())
+        key_fields = {name for name, _ in by_key}
+        places = {(name, row.get(name)): at for at, row in enumerate(rows) for name in key_fields}
+        for identity, own in by_key.items():
+            at, key = places.get(identity), _key(inner, own[0])
+            row = _marked(inner, key if at is None else rows[at], own, error, message) or _failed(inner, key, error, message)
+            if row is None:
+                return None
+            if at is None:
+                rows.append(row)
+            else:
+                rows[at] = row
+        return {**part, array.name: rows}
+    return None
+
+
+def _has_errors(layout: Layout) -> bool:
+    return any(one.kafka_type == "error_code" or (one.message is not None and _has_errors(one.message)) for one in layout.fields)
+
+
+def _key(layout: Layout, subject: Subject) -> dict[str, Any]:
+    """The fields that say what a row is about; the first one identifies the row. Empty if rows of this kind are not about the subject."""
+    known = {
+        **dict.fromkeys(PARTITION_FIELDS, subject.partition),
+        **dict.fromkeys(TOPIC_FIELDS, subject.topic),
+        "topic_id": subject.topic_id,
+        "group_id": subject.group,
+        "transactional_id": subject.transactional_id,
+        "key": subject.transactional_id if subject.group is None else subject.group,
+    }
+    return {one.name: known[one.name] for one in layout.fields if known.get(one.name) is not None}
+
+
+def _failed(layout: Layout, key: Body, error: Errors, message: str) -> Body | None:
+    """A row with an error. As in Kafka, its offsets, ids and times are -1."""
+    codes = {one.name: int(error) for one in layout.fields if one.kafka_type == "error_code"}
+    if not codes:
+        return None
+    row: dict[str, Any] = {}
+    for one in layout.fields:
+        if one.name == "error_message":
+            row[one.name] = message
+        elif one.kafka_type == "records":
+            row[one.name] = b""
+        elif one.kafka_type in ("int32", "int64") and one.default == 0:
+            row[one.name] = -1
+    return {**row, **codes, **key}
+
+
+def corrupted(records: bytes) -> bytes | None:
+    """A copy of fetched batches with one bit flipped, so that the checksum of the first batch of data is wrong; None without one.
+
+    If that batch is uncompressed and its last record has no headers, the bit is in the last byte of that record's value.
+    """
+    at = 0
+    while at + _BATCH.size <= len(records):
+        length, attributes = _BATCH.unpack_from(records, at)
+        at += _BEFORE_LENGTH_BYTES + length
+        if at <= len(records) and not attributes & _CONTROL:
+            changed = bytearray(records)
+            changed[at - 2] ^= 1
+            return bytes(changed)
+    return None

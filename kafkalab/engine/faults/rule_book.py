@@ -1,0 +1,89 @@
+"""The rules of a cluster in their order, with their counts.
+
+A cluster has one book, so that ``times=1`` is once in all nodes. A node finds the rules that a request matches, and asks the book
+which of them hits it. A rule that lets the request pass, because of ``after`` or ``probability``, leaves it to the next one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import replace
+from typing import NamedTuple
+
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.random_source import Random
+from kafkalab.engine.telemetry.rules import FieldValue, Rule, RuleState
+
+
+class Verdict(NamedTuple):
+    """The book's answer to a node."""
+
+    hit: RuleState | None
+    """The rule that hits the request, with this hit counted."""
+    number: int
+    """Counts the hits of all rules. It is the id of a held request."""
+    spent: tuple[RuleState, ...]
+    """The rules about which the node need not ask again."""
+
+
+class Release(NamedTuple):
+    """The end of a held request: it is handled with these edits, or answered with an error."""
+
+    request_id: int
+    edits: Mapping[str, FieldValue]
+    error: Errors | None = None
+
+
+Referee = Callable[[tuple[int, ...], Callable[[Verdict], None]], None]
+"""Takes the ids of the rules that a request matches, and calls back with the verdict, at once or later."""
+
+
+class RuleBook:
+    """Keeps rules that were checked (:func:`~kafkalab.engine.faults.rule_checks.checked`)."""
+
+    def __init__(self) -> None:
+        self._states: dict[int, RuleState] = {}
+        self._chances: dict[int, Random] = {}
+        self._last_id = 0
+        self._hits = 0
+
+    @property
+    def states(self) -> tuple[RuleState, ...]:
+        """All rules, the oldest first."""
+        return tuple(self._states.values())
+
+    def get(self, rule_id: int) -> RuleState | None:
+        """One rule; None if it was removed."""
+        return self._states.get(rule_id)
+
+    def add(self, rule: Rule) -> RuleState:
+        """Append a rule. One with a probability has a seed."""
+        assert rule.probability == 1 or rule.seed is not None, "a run can be repeated"
+        self._last_id += 1
+        state = self._states[self._last_id] = RuleState(self._last_id, rule)
+        self._chances[state.id] = Random(rule.seed or 0)
+        return state
+
+    def switch(self, rule_id: int, *, is_on: bool) -> None:
+        """Switch a rule on or off; it keeps its place and its counts."""
+        self._states[rule_id] = replace(self._states[rule_id], is_on=is_on)
+
+    def remove(self, rule_id: int) -> RuleState:
+        """Remove a rule, and return its last state."""
+        del self._chances[rule_id]
+        return self._states.pop(rule_id)
+
+    def decide(self, matching: Collection[int]) -> Verdict:
+        """Count a request that matches these rules, and find the first that hits it."""
+        hit = None
+        for rule_id in sorted(matching):
+            state = self._states.get(rule_id)
+            if state is None or not state.is_live:
+                continue
+            is_hit = state.seen >= state.rule.after and self._chances[rule_id].random() < state.rule.probability
+            state = self._states[rule_id] = replace(state, seen=state.seen + 1, hits=state.hits + is_hit)
+            if is_hit:
+                hit = state
+                self._hits += 1
+                break
+        return Verdict(hit, self._hits, tuple(state for one in matching if (state := self._states.get(one)) and state.is_spent))

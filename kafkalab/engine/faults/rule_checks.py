@@ -1,0 +1,147 @@
+"""Which rules are valid, and which APIs a rule is for. A rule that could never hit is refused."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import lru_cache
+from typing import Any, Final
+
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.faults.api_errors import errors_of
+from kafkalab.engine.faults.subjects import conditions_of
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.names import UnknownName, api_named, error_named, nearest
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
+from kafkalab.engine.telemetry.rules import Effect, Rule
+
+INT32_MAX: Final = 2**31 - 1
+CONDITIONS: Final = ("topic", "partition", "group", "transactional_id")
+DROPS: Final = ("request", "response")
+
+_LOGIN: Final = frozenset({ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE})
+APIS: Final = tuple(spec.key for spec in API_SPECS.values() if (spec.on_broker or spec.on_controller) and spec.key not in _LOGIN)
+"""The APIs that rules can break."""
+_APIS_OF_EFFECT: Final = {
+    Effect.CORRUPT: (ApiKey.FETCH,),
+    Effect.EXPIRE: (ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT),
+    Effect.FENCE: (ApiKey.END_TXN,),
+}
+_BEFORE_OR_AFTER: Final = frozenset({Effect.ERROR, Effect.DELAY, Effect.CLOSE})
+_RANGES: Final = {
+    "partition": (0, INT32_MAX),
+    "node": (0, INT32_MAX),
+    "times": (1, INT32_MAX),
+    "after": (0, INT32_MAX),
+    "seed": (0, 2**64 - 1),
+    "throttle_ms": (0, INT32_MAX),
+    "delay_ms": (0.0, float(INT32_MAX)),
+    "probability": (0.0, 1.0),
+}
+
+
+class InvalidRule(ValueError):
+    """A rule, or an order for a held request, is refused; the message says what is possible."""
+
+
+def checked(rule: Rule) -> Rule:
+    """The rule with Kafka's spelling of its API and error.
+
+    :raises InvalidRule: when it is not valid.
+    """
+    _check_values(rule)
+    if len(rule.effects) != 1:
+        text = translatable("A rule needs exactly one of error, delay_ms, throttle_ms, drop, close, corrupt, hold, expire and fence.")
+        raise InvalidRule(text)
+    if rule.after_work and rule.effect not in _BEFORE_OR_AFTER:
+        raise InvalidRule(translatable("Only error, delay_ms and close can be combined with after_work."))
+    if rule.client is not None and rule.client.startswith(OWN_CLIENT_PREFIXES):
+        raise InvalidRule(translatable("Rules never hit KafkaLab's own client {client}.").format(client=rule.client))
+    try:
+        key = None if rule.api is None else api_named(rule.api)
+        if key is not None:
+            _check_api(key, rule)
+            rule = replace(rule, api=API_SPECS[key].name)
+        if rule.error is not None:
+            rule = replace(rule, error=checked_error(key, rule.error).name)
+    except UnknownName as e:
+        raise InvalidRule(*e.args) from None
+    if not apis_of(rule):
+        raise InvalidRule(translatable("No API has both this effect and these conditions."))
+    return rule
+
+
+def checked_error(api_key: ApiKey | None, name: str | int) -> Errors:
+    """An error that this API can give; without an API, that any can.
+
+    :raises InvalidRule: when it is unknown, or not one of those.
+    """
+    possible = errors_of(api_key) if api_key is not None else tuple(dict.fromkeys(error for key in APIS for error in errors_of(key)))
+    try:
+        error = error_named(name, possible)
+    except UnknownName as e:
+        raise InvalidRule(*e.args) from None
+    if error in possible:
+        return error
+    near = nearest(error.name, (one.name for one in possible))
+    if api_key is None:
+        raise InvalidRule(translatable("A rule cannot give {error}. The nearest is {nearest}.").format(error=error.name, nearest=near))
+    text = translatable("{api} cannot give {error}. The nearest is {nearest}; all are: {errors}.")
+    raise InvalidRule(text.format(api=API_SPECS[api_key].name, error=error.name, nearest=near, errors=", ".join(e.name for e in possible)))
+
+
+@lru_cache(maxsize=256)
+def apis_of(rule: Rule) -> frozenset[ApiKey]:
+    """The APIs whose requests a rule can hit. One without an API is for all that have its effect and its conditions."""
+    keys = _APIS_OF_EFFECT.get(rule.effect, APIS) if rule.api is None else (api_named(rule.api),)
+    asked = {name for name in CONDITIONS if getattr(rule, name) is not None}
+    return frozenset(
+        key for key in keys if (rule.error is None or Errors[rule.error] in errors_of(key)) and (not asked or asked <= conditions_of(key))
+    )
+
+
+def check_number(name: str, value: Any, low: float, high: float) -> None:
+    """Check type and range of a value; bounds that are integers ask for an integer.
+
+    :raises InvalidRule: with the nearest value that is allowed.
+    """
+    is_whole = isinstance(low, int)
+    if isinstance(value, bool) or not isinstance(value, int if is_whole else int | float) or value != value:
+        whole, other = translatable("{name} must be a whole number, not {value}."), translatable("{name} must be a number, not {value}.")
+        raise InvalidRule((whole if is_whole else other).format(name=name, value=repr(value)))
+    if not low <= value <= high:
+        shown = {"low": low, "high": high, "value": value, "nearest": low if value < low else high}
+        text = translatable("{name} must be from {low} to {high}, not {value}. The nearest is {nearest}.")
+        raise InvalidRule(text.format(name=name, **{key: str(number).removesuffix(".0") for key, number in shown.items()}))
+
+
+def _check_values(rule: Rule) -> None:
+    for name, value in rule.arguments.items():
+        if name in _RANGES:
+            check_number(name, value, *_RANGES[name])
+        elif isinstance(getattr(Rule(), name), bool):
+            if value is not True:
+                raise InvalidRule(translatable("{name} must be true or false, not {value}.").format(name=name, value=repr(value)))
+        elif not isinstance(value, str | int if name in ("api", "error") else str):
+            raise InvalidRule(translatable("{name} must be a text, not {value}.").format(name=name, value=repr(value)))
+    if rule.drop not in (None, *DROPS):
+        text = translatable("drop must be 'request' or 'response', not '{value}'. The nearest is {nearest}.")
+        raise InvalidRule(text.format(value=rule.drop, nearest=nearest(rule.drop, DROPS)))
+
+
+def _check_api(key: ApiKey, rule: Rule) -> None:
+    spec = API_SPECS[key]
+    if key not in APIS:
+        text = translatable("Rules do not apply to logins.") if key in _LOGIN else translatable("KafkaLab does not serve {api}.")
+        raise InvalidRule(text.format(api=spec.name))
+    if not spec.on_broker and not rule.from_nodes:
+        raise InvalidRule(translatable("Only nodes send {api}. Add from_nodes to break their requests.").format(api=spec.name))
+    if key not in (fitting := _APIS_OF_EFFECT.get(rule.effect, APIS)):
+        text = translatable("{effect} is only for {apis}, not for {api}.")
+        raise InvalidRule(text.format(effect=rule.effect, apis=", ".join(API_SPECS[one].name for one in fitting), api=spec.name))
+    has = conditions_of(key)
+    for name in CONDITIONS:
+        if getattr(rule, name) is not None and name not in has:
+            text = translatable("{api} requests have no {name}. They can be chosen by: {choices}.")
+            choices = ", ".join(("client", "node", *(one for one in CONDITIONS if one in has)))
+            raise InvalidRule(text.format(api=spec.name, name=name, choices=choices))

@@ -1,0 +1,136 @@
+"""What a request is about: its partitions, topics, groups and transactional ids, in any API and version.
+
+Requests are dicts here, as they are encoded. Kafka's message definitions use a few names for these fields, so one walk serves all
+APIs. The same walk takes subjects out of a request, so that a broker handles only the rest.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Callable, Mapping, Sequence
+from functools import cache
+from typing import Any, Final, NamedTuple, Protocol
+
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.layout import Layout, layout_of_schema
+from kafkalab.engine.protocol.schemas import request_schema
+from kafkalab.engine.telemetry.rules import Rule
+
+TOPIC_FIELDS: Final = ("name", "topic", "topic_name")
+PARTITION_FIELDS: Final = ("partition_index", "index", "partition", "partition_id")
+SUBJECTS_NAMED_MAX: Final = 3
+
+_LISTS: Final = {
+    **dict.fromkeys(("topics", "topic_data", "topic_names", "topic_partitions", "v3_and_below_topics"), "topic"),
+    **dict.fromkeys(("partitions", "partition_data", "partition_indexes"), "partition"),
+    **dict.fromkeys(("groups", "group_ids", "groups_names"), "group"),
+    **dict.fromkeys(("transactions", "transactional_ids"), "transactional_id"),
+    **dict.fromkeys(("coordinator_keys", "resources", "markers", "dirs"), ""),
+}
+"""Arrays, and what their elements are."""
+_IDS: Final = {"group_id": "group", "transactional_id": "transactional_id", "v3_and_below_transactional_id": "transactional_id"}
+_KEY_TYPES: Final = {0: "group", 1: "transactional_id"}
+_RESOURCE_TYPES: Final = {2: "topic", 32: "group"}
+_ONLY_OF_GROUP: Final = ApiKey.CONSUMER_GROUP_HEARTBEAT
+"""It lists topics only when they change."""
+
+
+class Subject(NamedTuple):
+    """One partition, topic, group or transactional id of a request, with the others that enclose it."""
+
+    topic: str | None = None
+    partition: int | None = None
+    group: str | None = None
+    transactional_id: str | None = None
+    topic_id: uuid.UUID | None = None
+
+    def fits(self, rule: Rule) -> bool:
+        """Whether it is what a rule asks for."""
+        return (
+            rule.topic in (None, self.topic)
+            and rule.partition in (None, self.partition)
+            and rule.group in (None, self.group)
+            and rule.transactional_id in (None, self.transactional_id)
+        )
+
+    def __str__(self) -> str:
+        if self.topic is None:
+            return self.group or self.transactional_id or ""
+        return self.topic if self.partition is None else f"{self.topic}-{self.partition}"
+
+
+class TopicNames(Protocol):
+    """Gives the name of a topic id; None for an unknown one."""
+
+    def __call__(self, topic_id: uuid.UUID | None, /) -> str | None: ...
+
+
+def subjects_of(api_key: int, request: Mapping[str, Any], name_of: TopicNames) -> list[Subject]:
+    """All subjects of a request; one empty subject if it has none."""
+    found: list[Subject] = []
+    if api_key == _ONLY_OF_GROUP:
+        return [Subject(group=request["group_id"])]
+    _sift(request, "", Subject(), name_of, lambda subject: bool(found.append(subject)))  # type: ignore[func-returns-value]
+    return found
+
+
+def without(request: Mapping[str, Any], subjects: Sequence[Subject], name_of: TopicNames) -> dict[str, Any] | None:
+    """The request without some of its subjects; None if none is left."""
+    taken = set(subjects)
+    rest: dict[str, Any] | None = _sift(request, "", Subject(), name_of, lambda subject: subject not in taken)
+    return rest
+
+
+def named(subjects: Sequence[Subject]) -> str:
+    """The first subjects as text: ``orders-0, orders-1``."""
+    names = list(dict.fromkeys(filter(None, map(str, subjects))))
+    return ", ".join(names[:SUBJECTS_NAMED_MAX] + ["…"] * (len(names) > SUBJECTS_NAMED_MAX))
+
+
+def _sift(part: Any, kind: str, outer: Subject, name_of: TopicNames, keeps: Callable[[Subject], bool]) -> Any:
+    """A request or an element of one of its arrays, with the subjects that are kept; None if there are none."""
+    if not isinstance(part, Mapping):
+        return part if keeps(outer._replace(**{kind: part}) if kind else outer) else None
+    subject = outer._replace(**_own_names(part, kind, name_of))
+    array = next((name for name in part if name in _LISTS and part[name]), None)
+    if array is None:
+        return part if keeps(subject) else None
+    inner = _KEY_TYPES.get(part["key_type"], "") if "key_type" in part else _LISTS[array]
+    kept = [rest for element in part[array] if (rest := _sift(element, inner, subject, name_of, keeps)) is not None]
+    return {**part, array: kept} if kept else None
+
+
+def _own_names(part: Mapping[str, Any], kind: str, name_of: TopicNames) -> dict[str, Any]:
+    names = {meant: part[field] for field, meant in _IDS.items() if field in part}
+    if kind == "topic":
+        topic_id = names["topic_id"] = part.get("topic_id")
+        names["topic"] = next((part[field] for field in TOPIC_FIELDS if part.get(field)), None) or name_of(topic_id)
+    elif kind == "partition":
+        names["partition"] = next(part[field] for field in PARTITION_FIELDS if field in part)
+    elif "key" in part and (meant := _KEY_TYPES.get(part.get("key_type", 0))):
+        names[meant] = part["key"]
+    elif "resource_name" in part and (meant := _RESOURCE_TYPES.get(part["resource_type"])):
+        names[meant] = part["resource_name"]
+    return names
+
+
+@cache
+def conditions_of(api_key: ApiKey) -> frozenset[str]:
+    """Which of ``topic``, ``partition``, ``group`` and ``transactional_id`` the requests of an API have."""
+    if api_key == _ONLY_OF_GROUP:
+        return frozenset({"group"})
+    return frozenset(_conditions(layout_of_schema(request_schema(api_key, API_SPECS[api_key].max_version))) - {""})
+
+
+def _conditions(layout: Layout) -> set[str]:
+    found: set[str] = set()
+    for field in layout.fields:
+        if field.name == "coordinator_keys":
+            found.update(_KEY_TYPES.values())
+        elif field.name == "resources":
+            found.update(_RESOURCE_TYPES.values())
+        elif field.name in _LISTS and field.is_array:
+            found |= {_LISTS[field.name]} | (set() if field.message is None else _conditions(field.message))
+        elif field.name in _IDS:
+            found.add(_IDS[field.name])
+    return found

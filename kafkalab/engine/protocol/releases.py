@@ -1,0 +1,62 @@
+"""The APIs, versions and features of older Kafka releases, to which a cluster can limit its clients."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from functools import cache
+from typing import Final
+
+from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE, METADATA_VERSION_FEATURE
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import ApiKey, ApiSpec, served
+from kafkalab.engine.protocol.names import UnknownName
+from kafkalab.engine.protocol.release_table import CHANGES, RELEASES
+
+_VERSION: Final = re.compile(r"(\d{1,3})(?:\.x|\.(\d{1,3})(?:\.\d+|\.x)?)?")
+_FEATURES_SINCE: Final = {METADATA_VERSION_FEATURE: (3, 3), KRAFT_VERSION_FEATURE: (3, 9)}
+_OTHER_FEATURES_SINCE: Final = (4, 0)
+
+
+@dataclass(frozen=True, slots=True)
+class KafkaRelease:
+    """What the brokers of one release offer, as far as KafkaLab serves it."""
+
+    name: str
+    specs: Mapping[int, ApiSpec]
+
+    def has_feature(self, feature: str) -> bool:
+        """Whether clients are told of a feature. With ``transaction.version``, producers would rely on newer versions of Produce."""
+        return _numbers(self.name) >= _FEATURES_SINCE.get(feature, _OTHER_FEATURES_SINCE)
+
+
+@cache
+def release_named(text: str) -> KafkaRelease:
+    """The release ``3.6``, which ``3.6.2`` also means; ``3.x`` is the last one of its series.
+
+    :raises UnknownName: when it is not known.
+    """
+    match = _VERSION.fullmatch(text.strip())
+    near = RELEASES[-1]
+    if match is not None:
+        asked = (int(match[1]), 999 if match[2] is None else int(match[2]))
+        near = max((name for name in RELEASES if _numbers(name) <= asked), key=_numbers, default=RELEASES[0])
+        if _numbers(near) == asked or (match[2] is None and _numbers(near)[0] == asked[0]):
+            return KafkaRelease(near, _specs(near))
+    message = translatable("There is no Kafka version '{text}' to offer. The nearest is {nearest}; all are: {names}, 3.x and 4.x.")
+    raise UnknownName(message.format(text=text, nearest=near, names=", ".join(RELEASES)))
+
+
+def _numbers(name: str) -> tuple[int, ...]:
+    return tuple(map(int, name.split(".")))
+
+
+def _specs(release: str) -> dict[int, ApiSpec]:
+    specs: dict[int, ApiSpec] = {}
+    for spec in served(on_controller=False):
+        low, high = [(0, -1), *(versions for since, versions in CHANGES[spec.name].items() if _numbers(since) <= _numbers(release))][-1]
+        if low <= high:
+            advertised = spec.advertised_min_version if spec.key is ApiKey.PRODUCE else low
+            specs[int(spec.key)] = replace(spec, min_version=low, max_version=high, advertised_min_version=advertised)
+    return specs

@@ -1,0 +1,146 @@
+"""Rules and edits that are refused, and the words of those that are not."""
+
+from __future__ import annotations
+
+import inspect
+import pickle
+from dataclasses import fields
+from typing import Any
+
+import pytest
+
+from kafkalab.engine.cluster.commands import parse_order
+from kafkalab.engine.cluster.rule_commands import RuleCommands
+from kafkalab.engine.faults.classics import CLASSICS, classic_rule, rule_like
+from kafkalab.engine.faults.held_fields import checked_edits, fields_of
+from kafkalab.engine.faults.rule_book import RuleBook
+from kafkalab.engine.faults.rule_checks import InvalidRule, apis_of, checked
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.rules import HeldField, Rule
+from kafkalab.engine.telemetry.wording.rules import rule_words
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ({"api": "Prodcue", "hold": True}, "There is no API 'Prodcue'. The nearest is Produce."),
+        ({"api": "OffsetCommit", "error": "REBALANCING"}, "There is no error 'REBALANCING'. The nearest is REBALANCE_IN_PROGRESS."),
+        (
+            {"api": "Heartbeat", "error": "UNKNOWN_PRODUCER_ID"},
+            "Heartbeat cannot give UNKNOWN_PRODUCER_ID. The nearest is UNKNOWN_MEMBER_ID",
+        ),
+        ({"api": "Produce", "error": "NONE"}, "Produce cannot give NONE."),
+        ({"error": "SHARE_SESSION_NOT_FOUND"}, "A rule cannot give SHARE_SESSION_NOT_FOUND."),
+        ({"api": "Produce"}, "exactly one of"),
+        ({"hold": True, "close": True}, "exactly one of"),
+        ({"drop": "respons"}, "The nearest is response."),
+        ({"drop": True}, "drop must be a text, not True."),
+        ({"hold": "no"}, "hold must be true or false, not 'no'."),
+        ({"hold": True, "after_work": True}, "Only error, delay_ms and close"),
+        ({"hold": True, "times": 0}, "times must be from 1 to 2147483647, not 0. The nearest is 1."),
+        ({"hold": True, "times": 1.5}, "times must be a whole number, not 1.5."),
+        ({"hold": True, "after": None}, "after must be a whole number, not None."),
+        ({"hold": True, "probability": 20}, "probability must be from 0 to 1, not 20. The nearest is 1."),
+        ({"delay_ms": float("nan")}, "delay_ms must be a number, not nan."),
+        ({"hold": True, "topic": ["a"]}, "topic must be a text, not ['a']."),
+        ({"api": "Fetch", "group": "billing", "hold": True}, "Fetch requests have no group. They can be chosen by: client, node, topic"),
+        ({"api": "Produce", "corrupt": True}, "corrupt is only for Fetch, not for Produce."),
+        ({"corrupt": True, "group": "billing"}, "No API has both"),
+        ({"api": "Vote", "hold": True}, "Add from_nodes"),
+        ({"api": "SaslAuthenticate", "hold": True}, "logins"),
+        ({"api": "ShareGroupDescribe", "hold": True}, "does not serve"),
+        ({"client": "kafkalab-window-admin", "hold": True}, "own client"),
+    ],
+)
+def test_a_rule_is_refused_with_the_way_out(arguments: dict[str, Any], message: str) -> None:
+    with pytest.raises(InvalidRule) as refusal:
+        checked(Rule(**arguments))
+    assert message in str(refusal.value)
+
+
+def test_a_rule_has_the_arguments_of_the_command() -> None:
+    _, *parameters = inspect.signature(RuleCommands.add_rule).parameters.values()
+    assert [(one.name, one.default) for one in parameters] == [(one.name, one.default) for one in fields(Rule)]
+
+
+def test_an_order_is_a_rule_in_words() -> None:
+    call = parse_order("add-rule offset-commit group=billing error=rebalance_in_progress after=10 times=3")
+    assert call.text() == "Fail OffsetCommit with REBALANCE_IN_PROGRESS: group billing, after the first 10, 3 times"
+    assert parse_order("add-rule nothing").text() == "Add a rule"
+    assert parse_order("break-client lost-answer shop").text() == "Break shop: Lost answer"
+    assert (
+        pickle.loads(pickle.dumps(rule_words(classic_rule("lost answer", client="{a}"))))
+        == "Drop the response to Produce: client {a}, once"
+    )
+
+
+def test_a_rule_without_an_api_is_for_those_that_fit() -> None:
+    assert {ApiKey.PRODUCE, ApiKey.FETCH} <= apis_of(CLASSICS["moved-leader"].rule) and ApiKey.METADATA not in apis_of(
+        CLASSICS["moved-leader"].rule
+    )
+    assert apis_of(Rule(hold=True, group="g", transactional_id="t")) >= {ApiKey.TXN_OFFSET_COMMIT, ApiKey.ADD_OFFSETS_TO_TXN}
+    with pytest.raises(InvalidRule, match="The nearest is moved-leader"):
+        classic_rule("leader moved")
+
+
+def test_a_rule_like_a_request_has_its_only_topic_and_group() -> None:
+    like = rule_like("OffsetCommit", "shop", topics=["a", "b"], groups=["billing"], transactional_id="t", hold=True)
+    assert like == Rule(api="OffsetCommit", client="shop", group="billing", hold=True, times=1)
+
+
+def test_a_seed_repeats_the_hits() -> None:
+    def hits(seed: int) -> list[bool]:
+        book = RuleBook()
+        state = book.add(Rule(close=True, probability=0.3, seed=seed))
+        return [book.decide([state.id]).hit is not None for _ in range(1_000)]
+
+    assert hits(1) == hits(1) != hits(2)
+    assert 250 < sum(hits(1)) < 350
+
+
+FIELDS = (
+    HeldField("acks", "int16", -1),
+    HeldField("group_id", "string", "g"),
+    HeldField("committed", "bool", True),
+    HeldField("topics[0].partitions[0].committed_offset", "int64", 1),
+    HeldField("topics[0].partitions[0].index", "int32", 0),
+    HeldField("topics[0].partitions[1].index", "int32", 1),
+    HeldField("topics[0].partitions[1].committed_metadata", "string", "", True),
+)
+
+
+def test_edits_get_their_paths_and_types() -> None:
+    edits = {"committed_offset": "9007199254740993", "committed": "False", "committed_metadata": None, "partitions[1].index": 5}
+    assert list(checked_edits(FIELDS, edits).items()) == [
+        (FIELDS[3].path, 9007199254740993),
+        ("committed", False),
+        (FIELDS[6].path, None),
+        (FIELDS[5].path, 5),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "message"),
+    [
+        ("commited_offset", 1, "The nearest is topics[0].partitions[0].committed_offset."),
+        ("index", 1, "more than once"),
+        ("committed_offset", 2**63, "The nearest is 9223372036854775807."),
+        ("committed_offset", "ten", "must be a whole number, not 'ten'."),
+        ("acks", 0, "The nearest is 1."),
+        ("committed", 2, "true or false"),
+        ("group_id", None, "must be a text"),
+        ("group_id", "\ud800", "must be a text"),
+        ("group_id", "é" * 20_000, "at most 32767 bytes"),
+    ],
+    ids=range(9),
+)
+def test_an_edit_is_refused_with_the_way_out(name: str, value: object, message: str) -> None:
+    with pytest.raises(InvalidRule) as refusal:
+        checked_edits(FIELDS, {name: value})
+    assert message in str(refusal.value)
+
+
+def test_the_settings_of_a_broker_are_not_among_the_fields() -> None:
+    configs = [{"name": "ssl.key.password", "value": "secret"}]
+    request = {"resources": [{"resource_type": 4, "resource_name": "1", "configs": configs}], "validate_only": False}
+    assert [field.value for field in fields_of(ApiKey.ALTER_CONFIGS, 2, request)] == [4, "1", False]
