@@ -11,7 +11,7 @@ from dataclasses import KW_ONLY, dataclass
 from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt, QTimer, Signal
-from PySide6.QtGui import QPaintEvent, QShowEvent
+from PySide6.QtGui import QPaintEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QTabBar, QWidget
 
 from kafkalab.ui.language import tr
@@ -136,6 +136,8 @@ class Stage(QWidget):
         self.current = CLUSTER
         self._chosen: dict[str, str] = {}
         self._shown: Tab | None = None
+        self._diagnosed = ""
+        """The page for which the diagnosis was placed last."""
         self.head = PageHead()
         self.diagnosis = DiagnosisBox()
         self.banner = Banner()
@@ -224,9 +226,7 @@ class Stage(QWidget):
                     self.bar.setTabData(self.bar.addTab(caption(one.title)), one.key)
             self.bar.setCurrentIndex(list(tabs).index(shown.key))
         self.bar.setVisible(len(tabs) > 1)
-        for page in self.pages.values():
-            if page.corner is not None:
-                page.corner.setVisible(page.key == key)
+        self._show_corner()
         if before is not None:
             # Qt would hand the focus to the next widget, in which a row might become selected.
             if (focus := self.window().focusWidget()) is not None and before.isAncestorOf(focus):
@@ -248,7 +248,8 @@ class Stage(QWidget):
         """
         box, room = self.diagnosis, self._above.height()
         box.show_diagnosis(found)
-        is_pointed_at = self.underMouse() and not self.head.underMouse()
+        is_new_page, self._diagnosed = self._diagnosed != self.current, self.current
+        is_pointed_at = self.underMouse() and not self.head.underMouse() and not is_new_page
         needed = 0 if found is None else max(box.heightForWidth(self.width()), box.minimumSizeHint().height())
         self._above.setFixedHeight(room if is_pointed_at else needed)
         fits = needed <= room or not is_pointed_at
@@ -256,6 +257,17 @@ class Stage(QWidget):
             self._above_column.addWidget(box, 0, Qt.AlignmentFlag.AlignTop)
         elif not fits and box.parent() is not self:
             self._column.insertWidget(self._column.indexOf(self.banner), box)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._show_corner()
+
+    def _show_corner(self) -> None:
+        """The corner gives way to the tabs."""
+        room = self.width() - 2 * DOCK_PADDING - self.bar.sizeHint().width()
+        for page in self.pages.values():
+            if page.corner is not None:
+                page.corner.setVisible(page.key == self.current and page.corner.sizeHint().width() < room)
 
     def _clicked(self, index: int) -> None:
         if (tab := self.tabs[self.current].get(self.bar.tabData(index))) is not None and tab.takes_focus:

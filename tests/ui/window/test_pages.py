@@ -79,15 +79,24 @@ def test_a_diagnosis_stands_above_the_tabs_and_moves_nothing_under_the_pointer(w
         QApplication.processEvents()
         return stage.diagnosis.mapTo(stage, QPoint()).y(), stage.body.mapTo(stage, QPoint()).y()
 
-    well, ill = Link.group("billing"), Link.topic("orders")
+    well, ill = Link.node(1), Link.node(2)
     _, usual = tops(well, is_pointed_at=False)
     window.tell("Saved")
     box, body = tops(ill, is_pointed_at=True)
     assert stage.diagnosis.isVisible() and usual == body < box
     box, lower = tops(ill, is_pointed_at=False)
-    assert stage.diagnosis.isVisible() and box < stage.bar.y() and lower == usual + stage.diagnosis.height()
+    assert stage.diagnosis.isVisible() and box < usual and lower == usual + stage.diagnosis.height()
     assert tops(well, is_pointed_at=True)[1] == lower and stage.diagnosis.isHidden()
     assert tops(well, is_pointed_at=False)[1] == usual
+
+
+def test_the_rates_give_way_to_the_tabs(window: MainWindow) -> None:
+    rates = window.stage.page.corner
+    QApplication.processEvents()
+    assert rates is not None and rates.isVisible()
+    window.resize(1100, 768)
+    QApplication.processEvents()
+    assert rates.isHidden() and window.stage.bar.width() >= window.stage.bar.sizeHint().width()
 
 
 def test_the_offers_of_the_first_start_go_when_used_or_dismissed(
