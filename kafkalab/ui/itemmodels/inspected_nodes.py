@@ -17,6 +17,7 @@ from kafkalab.ui.theme.formats import (
     format_byte_rate,
     format_bytes,
     format_clock,
+    format_clock_second,
     format_count,
     format_ms,
     format_offset,
@@ -207,7 +208,7 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
     shown.more_title = tr("Latest votes") if votes else ""
     shown.more = [
         Fact(
-            f"{format_clock(vote.at_ms)}  {vote.voter_id} → {vote.candidate_id}",
+            f"{format_clock_second(vote.at_ms)}  {vote.voter_id} → {vote.candidate_id}",
             f"{_epoch(vote.epoch)} {tr('pre-vote') + ' ' if vote.pre_vote else ''}{tr('✓ granted') if vote.granted else tr('✕ refused')}",
             Tone.OK if vote.granted else Tone.WARN,
             prose=True,

@@ -84,9 +84,7 @@ def group_line(group: Group, now_ms: float) -> str:
         group.sign.word,
         trn("{n} member", "{n} members", len(group.members)) + (f" ({idle} {group.unassigned_word})" if idle else ""),
         group.epoch_words,
-        tr("consumer protocol, {assignor}").format(assignor=group.protocol)
-        if group.is_consumer_type
-        else " ".join(filter(None, (group.protocol_type, group.protocol))),
+        _protocol_words(group),
         coordinator.format(id=group.coordinator_id) if group.coordinator_id >= 0 else "",
     ]
     if group.is_rebalancing and not group.is_orphaned:
@@ -94,3 +92,11 @@ def group_line(group: Group, now_ms: float) -> str:
     elif group.last_rebalance_ms >= 0:
         parts.append(tr("last rebalance took {span}").format(span=format_ms(group.last_rebalance_ms)))
     return " · ".join(filter(None, parts))
+
+
+def _protocol_words(group: Group) -> str:
+    if group.is_consumer_type:
+        return tr("consumer protocol, {assignor}").format(assignor=group.protocol)
+    if group.protocol_type == "consumer":
+        return group.protocol and tr("{name} assignor").format(name=group.protocol)
+    return " ".join(filter(None, (group.protocol_type, group.protocol)))
