@@ -1,7 +1,7 @@
 """Orders for the cluster of ``kafkalab serve --orders``: every command of :class:`kafkalab.Lab`, one per line.
 
 Examples are ``isolate 1 2``, ``cut 1 clients``, ``delay 1 2 100 20``, ``kill 3`` and ``heal``. The response is one line:
-``OK`` and the order, or ``ERROR``, the order and the reason.
+``OK`` and the order, or ``ERROR``, the order and the reason. A new rule's number follows its order.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 
 from kafkalab.engine.cluster.commands import ClusterCommands, parse_order
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.nodes.rule_control import AddedRule
 
 
 def obey(cluster: ClusterCommands, lines: Iterable[str], answer: Callable[[str], None]) -> None:
@@ -19,8 +20,8 @@ def obey(cluster: ClusterCommands, lines: Iterable[str], answer: Callable[[str],
         if not text or text.startswith("#"):
             continue
         try:
-            parse_order(text).carry_out(cluster)
+            result = parse_order(text).carry_out(cluster)
         except (ValueError, HostError) as e:
             answer(f"ERROR {text}: {e}")
         else:
-            answer(f"OK {text}")
+            answer(f"OK {text}: {result}" if isinstance(result, AddedRule) else f"OK {text}")

@@ -4,18 +4,21 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Mapping
-from typing import Any
+from typing import Any, Final
 
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.response_errors import FoundError, find_errors
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.telemetry.hub import TelemetrySink
-from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, TEXT_KEPT_MAX, GivenError, Number
+from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, RULE_NUMBER, TEXT_KEPT_MAX, GivenError, Number
 
 log = logging.getLogger(__name__)
+
+_BY_RULE: Final = translatable("made by rule {rule}")
 
 Explain = Callable[[RequestContext, FoundError], tuple[str, Mapping[str, Number]]]
 """Returns what an error is about, and the numbers behind it."""
@@ -57,6 +60,9 @@ class ErrorRecorder:
 
     def _record(self, ctx: RequestContext, found: FoundError) -> None:
         subject, numbers = (found.name, {}) if self._explain is None else self._explain(ctx, found)
+        if ctx.rule is not None and ctx.rule.detail == Errors.name_of(found.code):
+            # The broker's state does not explain an error that a rule has made.
+            found, numbers = found._replace(message=_BY_RULE.format(rule=ctx.rule.rule_id)), {RULE_NUMBER: ctx.rule.rule_id}
         now_ms = self._clock.wall_ms()
         ctx.connection.stats.trail.add_error(
             GivenError(

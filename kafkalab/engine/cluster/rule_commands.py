@@ -10,7 +10,6 @@ from kafkalab.engine.cluster.errors import HostError, RuleRefused
 from kafkalab.engine.cluster.nodes.rule_control import WAIT_TIMEOUT_S, AddedRule, RuleControl, held_in, refusing
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.classics import CLASSICS, classic_named, classic_rule
-from kafkalab.engine.faults.held_fields import checked_edits
 from kafkalab.engine.faults.rule_book import Release
 from kafkalab.engine.faults.rule_checks import DROPS, InvalidRule, checked, checked_error
 from kafkalab.engine.protocol.names import api_named
@@ -142,6 +141,9 @@ class RuleCommands:
 
         :param edits: new values by the paths in its ``fields``, or by a field's name if the request has it once.
         """
+        # Imported here, so that the window's process starts without the schemas.
+        from kafkalab.engine.faults.held_fields import checked_edits
+
         held = self._held_or_raise(request_id)
         with refusing():
             self._end_held(held, Release(held.id, checked_edits(held.fields, edits or {})))

@@ -13,7 +13,6 @@ from typing import Any, Final, NamedTuple, Protocol
 
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.layout import Layout, layout_of_schema
-from kafkalab.engine.protocol.schemas import request_schema
 from kafkalab.engine.telemetry.rules import Rule
 
 TOPIC_FIELDS: Final = ("name", "topic", "topic_name")
@@ -117,6 +116,9 @@ def _own_names(part: Mapping[str, Any], kind: str, name_of: TopicNames) -> dict[
 @cache
 def conditions_of(api_key: ApiKey) -> frozenset[str]:
     """Which of ``topic``, ``partition``, ``group`` and ``transactional_id`` the requests of an API have."""
+    # Imported here, so that the window's process starts without the schemas.
+    from kafkalab.engine.protocol.schemas import request_schema
+
     if api_key == _ONLY_OF_GROUP:
         return frozenset({"group"})
     return frozenset(_conditions(layout_of_schema(request_schema(api_key, API_SPECS[api_key].max_version))) - {""})

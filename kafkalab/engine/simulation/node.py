@@ -214,9 +214,9 @@ class SimNode:
         self.storage.set_faults(faults)
 
     def apply_rules(self) -> None:
-        """Give the node the cluster's rules; a paused one gets them when it continues."""
+        """Give the node the cluster's rules, in a step of its own, after which it is checked. A paused one gets them when it continues."""
         if self.loop is not None and (node := self.node) is not None:
-            self.loop.run(lambda: node.rules.set(self._rules.states))
+            self.loop.call_soon(lambda: node.rules.set(self._rules.states))
 
     # --- failures --------------------------------------------------------------------------------------
 

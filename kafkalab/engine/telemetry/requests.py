@@ -10,6 +10,8 @@ REQUESTS_KEPT_MAX: Final = 32
 ERRORS_KEPT_MAX: Final = 16
 TEXT_KEPT_MAX: Final = 400
 """The most characters that are kept of a name or message, whose length a client may choose."""
+RULE_NUMBER: Final = "rule"
+"""The only number of an error that a rule has made: the rule's id."""
 CONNECTION_CLOSED: Final = "CONNECTION_CLOSED"
 """In place of an error's name: the broker closed the connection instead of responding."""
 _ROUTINE: Final = frozenset({"MEMBER_ID_REQUIRED", "REBALANCE_IN_PROGRESS", "COORDINATOR_LOAD_IN_PROGRESS", "CONCURRENT_TRANSACTIONS"})

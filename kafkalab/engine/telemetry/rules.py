@@ -178,6 +178,7 @@ class RuleHit(Event):
     api: str
     client_id: str
     subject: str
+    held_id: int  # 0 unless the request is held
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

@@ -9,7 +9,7 @@ from contextlib import suppress
 from typing import Final
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, GivenError, Number
+from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, RULE_NUMBER, GivenError, Number
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.theme.formats import format_count
 
@@ -180,6 +180,8 @@ def advice_of(given: GivenError) -> str:
 
 
 def _rule_of(given: GivenError) -> ErrorRule:
+    if RULE_NUMBER in dict(given.numbers):
+        return _NO_RULE
     if given.error == "NOT_ENOUGH_REPLICAS":
         # Kafka also returns this code when a transaction cannot be verified, and then only the message is right.
         numbers = {name: value for name, value in given.numbers if isinstance(value, int)}

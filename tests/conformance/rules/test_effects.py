@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pickle
 import uuid
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -10,6 +11,7 @@ from typing import Any
 import pytest
 
 from kafkalab import Errors, HostError, Lab, RuleRefused
+from kafkalab.cli.orders import obey
 from kafkalab.engine.broker.response_errors import find_errors
 from kafkalab.engine.cluster.plan.ports import accepts_connections
 from kafkalab.engine.common.errors import ApiError
@@ -20,7 +22,10 @@ from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.layout import Layout, layout_of_schema
 from kafkalab.engine.protocol.schemas import request_schema
 from kafkalab.engine.record.batch import Record, build_batch, iter_records, read_header, validate
+from kafkalab.engine.telemetry.levels import ConnectionLevel
+from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldEnded, RuleChanged, RuleHit
+from kafkalab.ui.model.error_rules import error_words
 from tests.support.clients.raw_client import RawClient, exchange
 from tests.support.waiting import wait_for
 
@@ -118,6 +123,43 @@ def test_a_topic_is_matched_by_its_id_and_in_a_fetch_session(lab: Lab, client: R
 
     assert rows(1, 600_000) == [(1, Errors.NOT_LEADER_OR_FOLLOWER, -1)]
     assert rows(2, 0) == [(1, 0, 0)]
+
+
+def test_batches_behind_a_refused_first_one_are_refused_until_its_retry(lab: Lab, client: RawClient, topic: str) -> None:
+    def request(sequence: int) -> tuple[ApiKey, int, dict[str, Any]]:
+        batch = build_batch(
+            [Record(0, 1_700_000_000_000, None, b"%d" % sequence, ())], producer_id=7, producer_epoch=0, base_sequence=sequence
+        )
+        return ApiKey.PRODUCE, 9, {"acks": -1, "topic_data": [{"name": topic, "partition_data": [{"index": 0, "records": batch}]}]}
+
+    rule = lab.break_client("moved-leader")
+    codes = [one.responses[0].partition_responses[0].error_code for one in client.ask_at_once(*map(request, (0, 1, 0, 1)))]
+    assert codes == [Errors.NOT_LEADER_OR_FOLLOWER, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, 0, 0]
+    assert (rule.hits, values(client, topic)) == (1, [b"0", b"1"])
+
+
+def test_the_window_explains_an_error_by_its_rule(lab: Lab, client: RawClient, topic: str) -> None:
+    rule = lab.add_rule("Heartbeat", error="UNKNOWN_MEMBER_ID")
+    client.ask(ApiKey.HEARTBEAT, 4, {"group_id": topic})
+
+    def given() -> GivenError | None:
+        levels = [level for level in lab.hub.levels().values() if isinstance(level, ConnectionLevel)]
+        return next((error for level in levels for error in level.errors if error.subject == topic), None)
+
+    assert error_words(wait_for(given, "the error")) == f"UNKNOWN_MEMBER_ID: made by rule {rule.id}"
+
+
+def test_orders_tell_the_number_of_a_rule(lab: Lab) -> None:
+    answers: list[str] = []
+    obey(lab, ["add-rule Produce hold times=1", "add-rule Prodce hold"], answers.append)
+    assert answers == [
+        f"OK add-rule Produce hold times=1: rule {lab.rules()[0].id}",
+        "ERROR add-rule Prodce hold: There is no API 'Prodce'. The nearest is Produce.",
+    ]
+
+
+def test_another_process_gets_the_state_of_a_rule(lab: Lab) -> None:
+    assert [pickle.loads(pickle.dumps(lab.add_rule(hold=True)))] == lab.rules()
 
 
 def test_a_forwarded_request_fails_for_one_topic(lab: Lab, client: RawClient, topic: str) -> None:

@@ -15,6 +15,7 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.rules.evictions import expire_member, fence_producer
 from kafkalab.engine.broker.rules.intercepted import Body, Handle, InterceptedRequest, RuledConnection
+from kafkalab.engine.broker.rules.sequence_gaps import SequenceGaps
 from kafkalab.engine.broker.services import BrokerServices, Services
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock, Timer
@@ -60,6 +61,7 @@ class RuleGate:
         self._states: dict[int, RuleState] = {}
         self._live: dict[ApiKey, dict[int, Rule]] = {}
         self._waiting: dict[int, _Waiting] = {}
+        self._gaps = SequenceGaps(clock, self._arrange)
         self._is_closed = False
         self.set(states)
 
@@ -83,6 +85,7 @@ class RuleGate:
         request = waiting.request
         if release.error is not None:
             self._end_wait(release.request_id, "failed", release.error.name)
+            self._gaps.refused(request, waiting.subjects)
             request.fail(waiting.subjects, release.error)
             return
         self._end_wait(release.request_id, "released", ", ".join(f"{path}={value}" for path, value in release.edits.items()))
@@ -105,18 +108,21 @@ class RuleGate:
                 for key in apis_of(state.rule):
                     self._live.setdefault(key, {})[state.id] = state.rule
         for router, services in self._routers:
-            router.intercept = partial(self._intercept, services) if self._live else None
+            router.intercept = partial(self._intercept, services) if self._live or self._gaps else None
 
     # --- matching --------------------------------------------------------------------------------
 
     def _intercept(self, services: Services, ctx: RequestContext, handle: Handle) -> None:
         rules = self._rules_for(ctx)
         try:
-            request = InterceptedRequest(ctx, services, handle) if rules else None
+            request = InterceptedRequest(ctx, services, handle) if rules or (self._gaps and ctx.api_key is ApiKey.PRODUCE) else None
         except codec.DecodeError:
             request = None  # The router closes the connection.
         if request is None:
             handle(ctx)
+            return
+        if behind := self._gaps.behind_gaps(request):
+            request.fail(behind, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)
             return
         matched = {rule_id: subjects for rule_id, rule in rules.items() if (subjects := request.matched(rule))}
         # A rule that corrupts needs the response to know whether it hits, so rules after it do not see the request.
@@ -164,10 +170,12 @@ class RuleGate:
 
     def _apply(self, request: InterceptedRequest, hit: RuleState, number: int, subjects: Sequence[Subject]) -> None:
         rule, services = hit.rule, request.services
-        self._report(request.ctx, hit, subjects)
+        self._report(request.ctx, hit, number, subjects)
         wait = partial(self._wait, request, hit, number, subjects)
         match rule.effect:
             case Effect.ERROR:
+                if not rule.after_work:
+                    self._gaps.refused(request, subjects)
                 request.fail(subjects, Errors[rule.error or ""], after_work=rule.after_work)
             case Effect.DELAY if rule.after_work:
                 request.handle_then(lambda response: wait(partial(request.respond, response)))
@@ -191,17 +199,17 @@ class RuleGate:
     def _corrupt(self, request: InterceptedRequest, rules: Mapping[int, Rule], response: Body | None) -> None:
         changed = {rule_id: found for rule_id, rule in rules.items() if (found := request.with_corrupt_batch(response or {}, rule))}
 
-        def decided(hit: RuleState | None, _number: int) -> None:
+        def decided(hit: RuleState | None, number: int) -> None:
             if hit is None:
                 request.respond(response)
                 return
             corrupt, subject = changed[hit.id]
-            self._report(request.ctx, hit, [subject])
+            self._report(request.ctx, hit, number, [subject])
             request.respond(corrupt)
 
         self._ask(tuple(changed), decided)
 
-    def _report(self, ctx: RequestContext, hit: RuleState, subjects: Sequence[Subject]) -> None:
+    def _report(self, ctx: RequestContext, hit: RuleState, number: int, subjects: Sequence[Subject]) -> None:
         applied = ctx.rule = AppliedRule(hit.id, hit.rule.effect.value, detail_of(hit.rule))
         if hit.hits <= HITS_TOLD_MAX or hit.rule.hold or str(hit.hits).rstrip("0") == "1":
             self._sink.emit(
@@ -213,6 +221,7 @@ class RuleGate:
                     api=API_SPECS[ctx.api_key].name,
                     client_id=ctx.client_id,
                     subject=named(subjects),
+                    held_id=number if hit.rule.hold else 0,
                 )
             )
 

@@ -88,7 +88,8 @@ def _changed(event: RuleChanged, say: Voice) -> Words:
 
 def _hit(event: RuleHit, say: Voice) -> Words:
     headline = say.tr("{api} of {client}: {effect}").format(api=event.api, client=event.client_id, effect=applied_words(event.applied, say))
-    return Words(headline, event.subject, say.tr("hit {number}").format(number=say.number(event.hits)) if event.hits > 1 else "")
+    held = say.tr("request {id}").format(id=event.held_id) if event.held_id else ""
+    return Words(headline, event.subject, held, say.tr("hit {number}").format(number=say.number(event.hits)) if event.hits > 1 else "")
 
 
 def _held_ended(event: HeldEnded, say: Voice) -> Words:
