@@ -114,6 +114,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/broker/error_recorder.py</name>
+    <message>
+      <source>made by rule {rule}</source>
+      <translation>규칙 {rule}이(가) 만든 오류</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/broker/topic_creation.py</name>
     <message>
       <source>{setting} is {factor}, and the cluster has 1 broker</source>
@@ -122,6 +129,384 @@
     <message>
       <source>{setting} is {factor}, and the cluster has {count} brokers</source>
       <translation>{setting}은(는) {factor}인데 클러스터의 브로커는 {count}개</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/capture/export.py</name>
+    <message>
+      <source>The name of the file must end with .jsonl or .pcapng: {name}</source>
+      <translation>파일 이름은 .jsonl 또는 .pcapng로 끝나야 합니다: {name}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/capture/query.py</name>
+    <message>
+      <source>The filter is too long: at most {count} characters are allowed.</source>
+      <translation>필터가 너무 깁니다. {count}자까지 쓸 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>A closing quotation mark is missing.</source>
+      <translation>닫는 따옴표가 없습니다.</translation>
+    </message>
+    <message>
+      <source>A value is missing after “{term}”.</source>
+      <translation>“{term}” 뒤에 값이 없습니다.</translation>
+    </message>
+    <message>
+      <source>“{key}” is not a number. Write {key}:{value}.</source>
+      <translation>“{key}”은(는) 숫자가 아닙니다. {key}:{value} 형식으로 쓰세요.</translation>
+    </message>
+    <message>
+      <source>There is no state “{name}”. The nearest is {nearest}.</source>
+      <translation>“{name}” 상태는 없습니다. 가장 비슷한 것은 {nearest}입니다.</translation>
+    </message>
+    <message>
+      <source>“{key}” is compared with a number, and “{value}” is none.</source>
+      <translation>“{key}”은(는) 숫자와 비교하는데 “{value}”은(는) 숫자가 아닙니다.</translation>
+    </message>
+    <message>
+      <source>No message has a field “{name}”. The nearest is {nearest}.</source>
+      <translation>“{name}” 필드가 있는 메시지는 없습니다. 가장 비슷한 것은 {nearest}입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/capture/tree.py</name>
+    <message>
+      <source>all in-sync replicas</source>
+      <translation>모든 동기화된 복제본</translation>
+    </message>
+    <message>
+      <source>no answer</source>
+      <translation>응답 없음</translation>
+    </message>
+    <message>
+      <source>the leader only</source>
+      <translation>리더만</translation>
+    </message>
+    <message>
+      <source>not idempotent</source>
+      <translation>멱등성 없음</translation>
+    </message>
+    <message>
+      <source>a consumer</source>
+      <translation>컨슈머</translation>
+    </message>
+    <message>
+      <source>no fetch session</source>
+      <translation>페치 세션 없음</translation>
+    </message>
+    <message>
+      <source>a new fetch session</source>
+      <translation>새 페치 세션</translation>
+    </message>
+    <message>
+      <source>joins</source>
+      <translation>참여</translation>
+    </message>
+    <message>
+      <source>leaves</source>
+      <translation>탈퇴</translation>
+    </message>
+    <message>
+      <source>leaves, and will return</source>
+      <translation>탈퇴 후 복귀 예정</translation>
+    </message>
+    <message>
+      <source>no offset</source>
+      <translation>오프셋 없음</translation>
+    </message>
+    <message>
+      <source>not kept</source>
+      <translation>보관 안 함</translation>
+    </message>
+    <message>
+      <source>not a whole batch</source>
+      <translation>온전한 배치가 아님</translation>
+    </message>
+    <message>
+      <source>does not match</source>
+      <translation>일치하지 않음</translation>
+    </message>
+    <message>
+      <source>not readable</source>
+      <translation>읽을 수 없음</translation>
+    </message>
+    <message>
+      <source>not shown</source>
+      <translation>표시 안 됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records</source>
+      <translation>
+        <numerusform>레코드 {n}개</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/capture/wording.py</name>
+    <message>
+      <source>latest</source>
+      <translation>가장 최근</translation>
+    </message>
+    <message>
+      <source>earliest</source>
+      <translation>가장 처음</translation>
+    </message>
+    <message>
+      <source>highest timestamp</source>
+      <translation>가장 큰 타임스탬프</translation>
+    </message>
+    <message>
+      <source>earliest local</source>
+      <translation>로컬의 가장 처음</translation>
+    </message>
+    <message>
+      <source>latest tiered</source>
+      <translation>계층 스토리지의 가장 최근</translation>
+    </message>
+    <message>
+      <source>closed by the client</source>
+      <translation>클라이언트가 닫음</translation>
+    </message>
+    <message>
+      <source>closed by a rule</source>
+      <translation>규칙이 닫음</translation>
+    </message>
+    <message>
+      <source>closed after connections.max.idle.ms</source>
+      <translation>connections.max.idle.ms가 지나 닫힘</translation>
+    </message>
+    <message>
+      <source>refused by the broker</source>
+      <translation>브로커가 거부함</translation>
+    </message>
+    <message>
+      <source>closed by the broker</source>
+      <translation>브로커가 닫음</translation>
+    </message>
+    <message>
+      <source>the node was killed</source>
+      <translation>노드가 강제 종료됨</translation>
+    </message>
+    <message>
+      <source>the node was stopped</source>
+      <translation>노드가 중지됨</translation>
+    </message>
+    <message>
+      <source>the node crashed</source>
+      <translation>노드가 비정상 종료됨</translation>
+    </message>
+    <message>
+      <source>opened from {address}</source>
+      <translation>{address}에서 열림</translation>
+    </message>
+    <message>
+      <source>a step of the login (not kept)</source>
+      <translation>로그인 단계(보관 안 함)</translation>
+    </message>
+    <message>
+      <source>not readable; only its header is kept</source>
+      <translation>읽을 수 없어 헤더만 보관함</translation>
+    </message>
+    <message>
+      <source>{duration} after its last request</source>
+      <translation>마지막 요청 {duration} 후</translation>
+    </message>
+    <message>
+      <source>ok</source>
+      <translation>정상</translation>
+    </message>
+    <message>
+      <source>throttled for {duration}</source>
+      <translation>{duration} 동안 속도 제한됨</translation>
+    </message>
+    <message>
+      <source>transaction check and replication</source>
+      <translation>트랜잭션 확인과 복제</translation>
+    </message>
+    <message>
+      <source>replication</source>
+      <translation>복제</translation>
+    </message>
+    <message>
+      <source>waiting for records</source>
+      <translation>레코드 대기</translation>
+    </message>
+    <message>
+      <source>waiting for the group</source>
+      <translation>그룹 대기</translation>
+    </message>
+    <message>
+      <source>waiting for the controller</source>
+      <translation>컨트롤러 대기</translation>
+    </message>
+    <message>
+      <source>waiting for other nodes</source>
+      <translation>다른 노드 대기</translation>
+    </message>
+    <message>
+      <source>behind earlier requests</source>
+      <translation>앞선 요청 대기</translation>
+    </message>
+    <message>
+      <source>throttled</source>
+      <translation>속도 제한됨</translation>
+    </message>
+    <message>
+      <source>held by a rule</source>
+      <translation>규칙이 보류함</translation>
+    </message>
+    <message>
+      <source>append</source>
+      <translation>로그에 추가</translation>
+    </message>
+    <message>
+      <source>handling</source>
+      <translation>처리</translation>
+    </message>
+    <message>
+      <source>closed by rule {id}</source>
+      <translation>규칙 {id}이(가) 닫음</translation>
+    </message>
+    <message>
+      <source>waits behind an earlier request</source>
+      <translation>앞선 요청 뒤에서 대기 중</translation>
+    </message>
+    <message>
+      <source>no answer yet</source>
+      <translation>아직 응답 없음</translation>
+    </message>
+    <message>
+      <source>not delivered yet</source>
+      <translation>아직 전달되지 않음</translation>
+    </message>
+    <message>
+      <source>no answer is sent with acks=0</source>
+      <translation>acks=0이면 응답을 보내지 않음</translation>
+    </message>
+    <message>
+      <source>not delivered: {cause}</source>
+      <translation>전달되지 않음: {cause}</translation>
+    </message>
+    <message>
+      <source>never handled: a rule had cut off the connection</source>
+      <translation>처리되지 않음: 규칙이 연결을 차단했음</translation>
+    </message>
+    <message>
+      <source>never answered: {cause}</source>
+      <translation>응답하지 못함: {cause}</translation>
+    </message>
+    <message>
+      <source>{names} and {count} more</source>
+      <translation>{names} 외 {count}개</translation>
+    </message>
+    <message>
+      <source>more than {count} records</source>
+      <translation>레코드 {count}개 초과</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records</source>
+      <translation>
+        <numerusform>레코드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>generation {generation}</source>
+      <translation>세대 {generation}</translation>
+    </message>
+    <message>
+      <source>assigned {partitions}</source>
+      <translation>{partitions} 할당됨</translation>
+    </message>
+    <message>
+      <source>assigned no partitions</source>
+      <translation>할당된 파티션 없음</translation>
+    </message>
+    <message>
+      <source>{partition} from {offset}</source>
+      <translation>{partition}, {offset}부터</translation>
+    </message>
+    <message>
+      <source>ends its fetch session</source>
+      <translation>페치 세션 종료</translation>
+    </message>
+    <message>
+      <source>the partitions of its fetch session</source>
+      <translation>페치 세션의 파티션</translation>
+    </message>
+    <message>
+      <source>timestamp {time}</source>
+      <translation>타임스탬프 {time}</translation>
+    </message>
+    <message>
+      <source>all topics</source>
+      <translation>모든 토픽</translation>
+    </message>
+    <message>
+      <source>brokers only</source>
+      <translation>브로커만</translation>
+    </message>
+    <message>
+      <source>joins for {topics}</source>
+      <translation>{topics} 구독으로 참여</translation>
+    </message>
+    <message>
+      <source>leaves</source>
+      <translation>탈퇴</translation>
+    </message>
+    <message>
+      <source>epoch {epoch}</source>
+      <translation>에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>a producer id</source>
+      <translation>프로듀서 ID</translation>
+    </message>
+    <message>
+      <source>a new epoch</source>
+      <translation>새 에포크</translation>
+    </message>
+    <message>
+      <source>offset {offset}</source>
+      <translation>오프셋 {offset}</translation>
+    </message>
+    <message>
+      <source>no offset</source>
+      <translation>오프셋 없음</translation>
+    </message>
+    <message>
+      <source>records (not kept)</source>
+      <translation>레코드(보관 안 함)</translation>
+    </message>
+    <message>
+      <source>no records: a transaction is open</source>
+      <translation>레코드 없음: 열린 트랜잭션이 있음</translation>
+    </message>
+    <message>
+      <source>no records</source>
+      <translation>레코드 없음</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} brokers</source>
+      <translation>
+        <numerusform>브로커 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>leader of {n} members</source>
+      <translation>
+        <numerusform>멤버 {n}개의 리더</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>producer id {id}, epoch {epoch}</source>
+      <translation>프로듀서 ID {id}, 에포크 {epoch}</translation>
     </message>
   </context>
   <context>
@@ -483,6 +868,21 @@
     <message>
       <source>Unregistering broker {broker_id}</source>
       <translation>브로커 {broker_id} 등록 해제</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/captured_requests.py</name>
+    <message>
+      <source>The size of the capture was {size}; it can be 0 to {most} MB.</source>
+      <translation>캡처 크기가 {size}입니다. 0에서 {most} MB까지 가능합니다.</translation>
+    </message>
+    <message>
+      <source>Requests are not captured. Call capture() first.</source>
+      <translation>요청을 캡처하고 있지 않습니다. 먼저 capture()를 호출하세요.</translation>
+    </message>
+    <message>
+      <source>{path} cannot be written: {reason}.</source>
+      <translation>{path}에 쓸 수 없습니다: {reason}.</translation>
     </message>
   </context>
   <context>
@@ -1353,7 +1753,7 @@
       <translation>시그널 {number}</translation>
     </message>
     <message>
-      <source>it ended by itself</source>
+      <source>it exited unexpectedly</source>
       <translation>스스로 종료됨</translation>
     </message>
     <message>
@@ -1378,6 +1778,21 @@
     <message>
       <source>its process ended with exit status {status}</source>
       <translation>프로세스가 종료 코드 {status}(으)로 끝남</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/nodes/rule_control.py</name>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>There is no rule {rule}; there are {ids}.</source>
+      <translation>규칙 {rule}이(가) 없습니다. 있는 규칙: {ids}.</translation>
+    </message>
+    <message>
+      <source>Rule {rule} has {hits} of {wanted} hits after {seconds:g} s; matching requests: {seen}.</source>
+      <translation>{seconds:g}초 동안 규칙 {rule}이(가) {wanted}번 중 {hits}번 적용되었습니다. 조건에 맞은 요청: {seen}.</translation>
     </message>
   </context>
   <context>
@@ -1560,6 +1975,109 @@
     <message>
       <source>The cluster was not started.</source>
       <translation>클러스터가 시작되지 않았습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/rule_commands.py</name>
+    <message>
+      <source>Rules</source>
+      <translation>규칙</translation>
+    </message>
+    <message>
+      <source>Add a rule</source>
+      <translation>규칙 추가</translation>
+    </message>
+    <message>
+      <source>Break {client}: {fault}</source>
+      <translation>{client}에 장애 주입: {fault}</translation>
+    </message>
+    <message>
+      <source>Break any client: {fault}</source>
+      <translation>아무 클라이언트에 장애 주입: {fault}</translation>
+    </message>
+    <message>
+      <source>Switch rule {rule} on</source>
+      <translation>규칙 {rule} 켜기</translation>
+    </message>
+    <message>
+      <source>Switch rule {rule} off</source>
+      <translation>규칙 {rule} 끄기</translation>
+    </message>
+    <message>
+      <source>Fails, drops, delays or holds the requests that match.</source>
+      <translation>조건에 맞는 요청을 실패시키거나 버리거나 지연하거나 보류합니다.</translation>
+    </message>
+    <message>
+      <source>Break a client</source>
+      <translation>클라이언트에 장애 주입</translation>
+    </message>
+    <message>
+      <source>Adds the rule for one of the faults that every client meets.</source>
+      <translation>모든 클라이언트가 겪는 장애 중 하나를 규칙으로 추가합니다.</translation>
+    </message>
+    <message>
+      <source>Switch a rule</source>
+      <translation>규칙 켜기/끄기</translation>
+    </message>
+    <message>
+      <source>It keeps its place, its counts and the requests that it holds.</source>
+      <translation>순서, 횟수, 보류 중인 요청은 그대로 유지됩니다.</translation>
+    </message>
+    <message>
+      <source>Remove rule {rule_id}</source>
+      <translation>규칙 {rule_id} 제거</translation>
+    </message>
+    <message>
+      <source>Remove a rule</source>
+      <translation>규칙 제거</translation>
+    </message>
+    <message>
+      <source>Requests that it holds or delays go on.</source>
+      <translation>이 규칙이 보류하거나 지연한 요청은 계속 처리됩니다.</translation>
+    </message>
+    <message>
+      <source>Remove all rules</source>
+      <translation>모든 규칙 제거</translation>
+    </message>
+    <message>
+      <source>Requests that they hold or delay go on.</source>
+      <translation>규칙이 보류하거나 지연한 요청은 계속 처리됩니다.</translation>
+    </message>
+    <message>
+      <source>Release held request {request_id}</source>
+      <translation>보류된 요청 {request_id} 해제</translation>
+    </message>
+    <message>
+      <source>Release a held request</source>
+      <translation>보류된 요청 해제</translation>
+    </message>
+    <message>
+      <source>The broker handles it now.</source>
+      <translation>브로커가 이제 요청을 처리합니다.</translation>
+    </message>
+    <message>
+      <source>Answer held request {request_id} with {error}</source>
+      <translation>보류된 요청 {request_id}에 {error}(으)로 응답</translation>
+    </message>
+    <message>
+      <source>Fail a held request</source>
+      <translation>보류된 요청 실패 처리</translation>
+    </message>
+    <message>
+      <source>The broker does not handle it.</source>
+      <translation>브로커가 요청을 처리하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>No request was held within {seconds:g} s.</source>
+      <translation>{seconds:g}초 안에 보류된 요청이 없습니다.</translation>
+    </message>
+    <message>
+      <source>No request with the id {id} is held; its client may have disconnected. Held are: {ids}.</source>
+      <translation>ID가 {id}인 보류된 요청이 없습니다. 클라이언트가 연결을 끊었을 수 있습니다. 보류된 요청: {ids}.</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
     </message>
   </context>
   <context>
@@ -2113,6 +2631,163 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/faults/classics.py</name>
+    <message>
+      <source>Lost answer</source>
+      <translation>응답 유실</translation>
+    </message>
+    <message>
+      <source>A batch is written, and its response is lost. Without idempotence, the retry writes it twice.</source>
+      <translation>배치는 기록되고 응답은 유실됩니다. 멱등성이 없으면 재시도로 두 번 기록됩니다.</translation>
+    </message>
+    <message>
+      <source>Failed commit</source>
+      <translation>커밋 실패</translation>
+    </message>
+    <message>
+      <source>An offset commit fails with REBALANCE_IN_PROGRESS.</source>
+      <translation>오프셋 커밋이 REBALANCE_IN_PROGRESS로 실패합니다.</translation>
+    </message>
+    <message>
+      <source>Expired session</source>
+      <translation>세션 만료</translation>
+    </message>
+    <message>
+      <source>The coordinator removes the member at its next heartbeat. It loses its partitions and has to join again.</source>
+      <translation>코디네이터가 다음 하트비트에서 멤버를 제거합니다. 멤버는 파티션을 잃고 다시 참여해야 합니다.</translation>
+    </message>
+    <message>
+      <source>Fenced producer</source>
+      <translation>프로듀서 펜싱</translation>
+    </message>
+    <message>
+      <source>Another producer takes the transactional id just before the transaction ends, which aborts it.</source>
+      <translation>트랜잭션이 끝나기 직전에 다른 프로듀서가 트랜잭션 ID를 가져가 트랜잭션이 중단됩니다.</translation>
+    </message>
+    <message>
+      <source>Moved leader</source>
+      <translation>리더 이동</translation>
+    </message>
+    <message>
+      <source>A request to a partition's leader fails with NOT_LEADER_OR_FOLLOWER. The client has to look the leader up again.</source>
+      <translation>파티션 리더로 보낸 요청이 NOT_LEADER_OR_FOLLOWER로 실패합니다. 클라이언트는 리더를 다시 찾아야 합니다.</translation>
+    </message>
+    <message>
+      <source>Moved coordinator</source>
+      <translation>코디네이터 이동</translation>
+    </message>
+    <message>
+      <source>A request to a coordinator fails with NOT_COORDINATOR. The client has to look the coordinator up again.</source>
+      <translation>코디네이터로 보낸 요청이 NOT_COORDINATOR로 실패합니다. 클라이언트는 코디네이터를 다시 찾아야 합니다.</translation>
+    </message>
+    <message>
+      <source>There is no fault '{name}'. The nearest is {nearest}; all are: {names}.</source>
+      <translation>'{name}' 장애는 없습니다. 가장 가까운 것은 {nearest}입니다. 전체: {names}.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/faults/held_fields.py</name>
+    <message>
+      <source>The request has {name} more than once. Give a path, such as {path}.</source>
+      <translation>요청에 {name}이(가) 여러 번 있습니다. {path} 같은 경로를 지정하세요.</translation>
+    </message>
+    <message>
+      <source>The request has no field that can be edited.</source>
+      <translation>요청에 편집할 수 있는 필드가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The request has no field '{name}' that can be edited. The nearest is {nearest}.</source>
+      <translation>요청에 편집할 수 있는 '{name}' 필드가 없습니다. 가장 가까운 것은 {nearest}입니다.</translation>
+    </message>
+    <message>
+      <source>{name} must be true or false, not {value}.</source>
+      <translation>{name}은(는) true 또는 false여야 합니다. 입력한 값: {value}.</translation>
+    </message>
+    <message>
+      <source>{name} must be a text, not {value}.</source>
+      <translation>{name}은(는) 텍스트여야 합니다. 입력한 값: {value}.</translation>
+    </message>
+    <message>
+      <source>{name} can have at most {size} bytes.</source>
+      <translation>{name}은(는) 최대 {size}바이트입니다.</translation>
+    </message>
+    <message>
+      <source>acks cannot be changed to or from 0, because it decides whether the client expects a response. The nearest is {nearest}.</source>
+      <translation>acks는 클라이언트가 응답을 기다릴지를 정하므로 0으로 바꾸거나 0에서 바꿀 수 없습니다. 가장 가까운 값은 {nearest}입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/faults/rule_checks.py</name>
+    <message>
+      <source>A rule needs exactly one of error, delay_ms, throttle_ms, drop, close, corrupt, hold, expire and fence.</source>
+      <translation>규칙에는 error, delay_ms, throttle_ms, drop, close, corrupt, hold, expire, fence 중 정확히 하나가 필요합니다.</translation>
+    </message>
+    <message>
+      <source>Only error, delay_ms and close can be combined with after_work.</source>
+      <translation>after_work는 error, delay_ms, close하고만 함께 쓸 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Rules never hit KafkaLab's own client {client}.</source>
+      <translation>규칙은 KafkaLab 자체 클라이언트 {client}에 적용되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>No API has both this effect and these conditions.</source>
+      <translation>이 효과와 조건을 모두 갖춘 API가 없습니다.</translation>
+    </message>
+    <message>
+      <source>A rule cannot give {error}. The nearest is {nearest}.</source>
+      <translation>규칙으로 {error}을(를) 반환할 수 없습니다. 가장 가까운 것은 {nearest}입니다.</translation>
+    </message>
+    <message>
+      <source>{api} cannot give {error}. The nearest is {nearest}; all are: {errors}.</source>
+      <translation>{api}은(는) {error}을(를) 반환할 수 없습니다. 가장 가까운 것은 {nearest}입니다. 전체: {errors}.</translation>
+    </message>
+    <message>
+      <source>{name} must be a whole number, not {value}.</source>
+      <translation>{name}은(는) 정수여야 합니다. 입력한 값: {value}.</translation>
+    </message>
+    <message>
+      <source>{name} must be a number, not {value}.</source>
+      <translation>{name}은(는) 숫자여야 합니다. 입력한 값: {value}.</translation>
+    </message>
+    <message>
+      <source>{name} must be from {low} to {high}, not {value}. The nearest is {nearest}.</source>
+      <translation>{name}은(는) {low}부터 {high}까지여야 합니다. 입력한 값: {value}. 가장 가까운 값은 {nearest}입니다.</translation>
+    </message>
+    <message>
+      <source>{name} must be true or false, not {value}.</source>
+      <translation>{name}은(는) true 또는 false여야 합니다. 입력한 값: {value}.</translation>
+    </message>
+    <message>
+      <source>{name} must be a text, not {value}.</source>
+      <translation>{name}은(는) 텍스트여야 합니다. 입력한 값: {value}.</translation>
+    </message>
+    <message>
+      <source>drop must be 'request' or 'response', not '{value}'. The nearest is {nearest}.</source>
+      <translation>drop은 'request' 또는 'response'여야 합니다. 입력한 값: '{value}'. 가장 가까운 것은 {nearest}입니다.</translation>
+    </message>
+    <message>
+      <source>Rules do not apply to logins.</source>
+      <translation>규칙은 로그인에 적용되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>KafkaLab does not serve {api}.</source>
+      <translation>KafkaLab은 {api}을(를) 제공하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Only nodes send {api}. Add from_nodes to break their requests.</source>
+      <translation>{api}은(는) 노드만 보냅니다. 노드의 요청에 적용하려면 from_nodes를 추가하세요.</translation>
+    </message>
+    <message>
+      <source>{effect} is only for {apis}, not for {api}.</source>
+      <translation>{effect}은(는) {apis}에만 쓸 수 있고 {api}에는 쓸 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>{api} requests have no {name}. They can be chosen by: {choices}.</source>
+      <translation>{api} 요청에는 {name}이(가) 없습니다. 쓸 수 있는 조건: {choices}.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/log/partition/retention.py</name>
     <message>
       <source>log start offset</source>
@@ -2128,6 +2803,13 @@
     <message>
       <source>There is no error '{name}'. The nearest is {nearest}.</source>
       <translation>'{name}' 오류는 없습니다. 가장 가까운 것은 {nearest}입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/protocol/releases.py</name>
+    <message>
+      <source>There is no Kafka version '{text}' to offer. The nearest is {nearest}; all are: {names}, 3.x and 4.x.</source>
+      <translation>제공할 수 있는 Kafka 버전 '{text}'이(가) 없습니다. 가장 가까운 것은 {nearest}입니다. 전체: {names}, 3.x, 4.x.</translation>
     </message>
   </context>
   <context>
@@ -3011,6 +3693,10 @@
     <message>
       <source>{api} of {client}: {effect}</source>
       <translation>{client}의 {api}: {effect}</translation>
+    </message>
+    <message>
+      <source>request {id}</source>
+      <translation>요청 {id}</translation>
     </message>
     <message>
       <source>hit {number}</source>

@@ -239,16 +239,20 @@
       </translation>
     </message>
     <message>
-      <source>consumer protocol, {assignor}</source>
-      <translation>consumer 프로토콜, {assignor}</translation>
-    </message>
-    <message>
       <source>rebalancing for {span}</source>
       <translation>{span} 동안 리밸런스 중</translation>
     </message>
     <message>
       <source>last rebalance took {span}</source>
       <translation>마지막 리밸런스 {span} 소요</translation>
+    </message>
+    <message>
+      <source>consumer protocol, {assignor}</source>
+      <translation>consumer 프로토콜, {assignor}</translation>
+    </message>
+    <message>
+      <source>{name} assignor</source>
+      <translation>{name} 할당 전략</translation>
     </message>
   </context>
   <context>

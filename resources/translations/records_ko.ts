@@ -861,7 +861,7 @@
       <translation>연결 닫힘</translation>
     </message>
     <message>
-      <source>The registry at {url} does not answer ({reason}). Check its address, and that it runs.</source>
+      <source>The registry at {url} does not answer ({reason}). Check its address, and that it is running.</source>
       <translation>{url} 레지스트리가 응답하지 않습니다({reason}). 주소와 실행 여부를 확인하세요.</translation>
     </message>
     <message>

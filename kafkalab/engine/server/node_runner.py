@@ -222,7 +222,7 @@ class NodeRunner:
             finally:
                 self._loop.close()
                 if not self._ready.done():
-                    self._ready.set_exception(NodeFailed(self.failure or "the node was ended while it started"))
+                    self._ready.set_exception(NodeFailed(self.failure or "the node was stopped while it was starting"))
                 self._ended.set()
         if self.on_exit is not None:
             self.on_exit(self.failure)

@@ -195,7 +195,7 @@ class SchemaRegistry:
             raise RegistryUnavailable(translatable("Write the registry's address like http://host:8081.")) from None
         except OSError as error:
             reason = translatable("timed out") if isinstance(error, TimeoutError) else error.strerror or translatable("connection closed")
-            message = translatable("The registry at {url} does not answer ({reason}). Check its address, and that it runs.")
+            message = translatable("The registry at {url} does not answer ({reason}). Check its address, and that it is running.")
             raise RegistryUnavailable(message.format(url=url, reason=brief(reason))) from None
         except http.client.HTTPException:
             raise self._no_registry() from None

@@ -329,7 +329,7 @@ class NodeSupervisor:
                 event = NodeKilled(at_ms=wall_ms(), node_id=node_id, cause=translatable("signal {number}").format(number=sent))
                 state = RunState.KILLED
             else:
-                node.failure = reason or translatable("it ended by itself")
+                node.failure = reason or translatable("it exited unexpectedly")
                 event = NodeCrashed(at_ms=wall_ms(), node_id=node_id, cause=node.failure)
                 state = RunState.CRASHED
             self._move(node, state)
