@@ -53,7 +53,7 @@ class DetailsTab(StageView):
         self.facts = InspectorPanel(context.cluster, self._shown, context.registry, is_on_page=True)
         self.facts.action_requested.connect(context.take_notice_action)
         self.happened: TableModel[TimelineRow] = TableModel(COLUMNS, lambda row: row.number, lambda row: row.link, self)
-        table = RowTable(self.happened, tr("Events"), role="panel", widths=(90, 310), edge=DOCK_PADDING)
+        table = RowTable(self.happened, tr("Events"), role="panel", widths=(90, 380), edge=DOCK_PADDING)
         table.horizontalHeader().setStretchLastSection(True)
         self._table, self._nothing = context.adopt(table), EmptyState(tr("No events since the window opened."), role="panel")
         row = QHBoxLayout(self)

@@ -104,7 +104,7 @@ class GroupsView(StageView):
         self._lag_place.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
 
         self._changes: TableModel[TimelineRow] = TableModel(CHANGES, lambda row: row.number, lambda row: row.link, self)
-        self._history = RowTable(self._changes, tr("Rebalances of this group"), widths=(106, 300))
+        self._history = RowTable(self._changes, tr("Rebalances of this group"), widths=(106, 230))
         self._history.horizontalHeader().setStretchLastSection(True)
         self._history.setMinimumHeight(4 * ROW_HEIGHT)
 
