@@ -5,6 +5,7 @@ import re
 import pytest
 
 from kafkalab import Lab
+from kafkalab.engine.common.config.broker_definitions import BROKER_DEFINITIONS
 from kafkalab.engine.common.config.topic_definitions import TOPIC_DEFINITIONS
 from kafkalab.ui.model.links import Link
 from tests.support.window.live_window import open_window
@@ -38,6 +39,6 @@ def test_no_view_or_dialog_shows_an_english_phrase(korean, tmp_path):
 
     assert {"토픽 생성", "취소"} <= places.keys(), "our own texts and Qt's were read"
     assert "브로커 1" in painted
-    documentation = "\n".join(one.doc for one in TOPIC_DEFINITIONS)
+    documentation = "\n".join(one.doc for one in (*TOPIC_DEFINITIONS, *BROKER_DEFINITIONS))
     english = {text: place for text, place in places.items() if ENGLISH_PHRASE.search(STAYS_ENGLISH.sub("", text))}
     assert {text: place for text, place in english.items() if text.partition("…")[0].strip() not in documentation} == {}
