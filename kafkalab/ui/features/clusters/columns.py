@@ -18,7 +18,9 @@ def _kind(row: Listed) -> str:
     if row.is_of_kafka:
         return tr("folder of Apache Kafka")
     preset = PRESETS.get(row.entry.preset)
-    return tr("local") if preset is None else tr(preset.title)
+    kind = tr("local") if preset is None else tr(preset.title)
+    version = row.entry.options and row.entry.options.kafka_version
+    return f"{kind} · Kafka {version}" if version else kind
 
 
 def _state(row: Listed) -> tuple[str, Tone]:

@@ -8,6 +8,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QSpinBox, QWidget
 
+from kafkalab.engine.protocol.release_table import RELEASES
 from kafkalab.ui.bridge.calls import HostError
 from kafkalab.ui.bridge.jobs import Job, Jobs
 from kafkalab.ui.bridge.saved_clusters import (
@@ -73,6 +74,12 @@ class NewClusterForm(_LibraryForm):
         self.port.setSpecialValueText(tr("any free port"))
         self.port.setToolTip(tr("The other brokers take the next ports. 0 takes any free ports."))
         self.port.setValue(DEFAULT_PORT)
+        self.kafka_version = Chooser(tr("Kafka version"))
+        self.kafka_version.addItem(tr("not limited"), None)
+        for release in reversed(RELEASES):
+            self.kafka_version.addItem(release, release)
+        self.kafka_version.setToolTip(tr("Clients are offered only the APIs and versions of this release."))
+        self.form.addRow(tr("Kafka version"), self.kafka_version)
         self.secure = QCheckBox(tr("Secure: TLS, users and ACLs"))
         self.form.addRow("", self.secure)
         self.preset.currentIndexChanged.connect(self._take_preset)
@@ -105,6 +112,7 @@ class NewClusterForm(_LibraryForm):
             controllers=self.controllers.value(),
             port=self.port.value(),
             secure=self.secure.isChecked() or None,
+            kafka_version=self.kafka_version.currentData(),
         )
         return lambda _: self._library.create(name, options, preset)
 

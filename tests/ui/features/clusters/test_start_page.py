@@ -60,6 +60,7 @@ def test_clusters_are_changed_copied_made_renamed_and_deleted(home: Path) -> Non
         form = user.dialog(NewClusterForm)
         form.preset.setCurrentText("One node")
         form.port.setValue(0)
+        form.kafka_version.setCurrentText("3.6")
         form.name.setText("default")
         form.submit_button.click()
         assert "Another cluster is called default" in form.status.text()
@@ -67,6 +68,7 @@ def test_clusters_are_changed_copied_made_renamed_and_deleted(home: Path) -> Non
         form.submit_button.click()
         yield user.sees("../주문: <b>")
         assert set(user.session.cluster.nodes) == {1} and "orders" not in user.session.cluster.topics
+        assert user.session.host.options.kafka_version == "3.6"
 
         page = yield from user.start_page("../주문: <b>")
         page.edit_button.click()
