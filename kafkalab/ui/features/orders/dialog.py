@@ -102,6 +102,8 @@ class AnyCommandDialog(ChangeDialog):
             return nodes
         if one.choices:
             kinds = chooser(name)
+            if one.default is None:
+                kinds.addItem("–", None)
             for choice in one.choices:
                 kinds.addItem(choice.replace("_", " "), choice)
             return kinds
@@ -118,7 +120,19 @@ class AnyCommandDialog(ChangeDialog):
 
 
 def _name_of(one: Parameter) -> str:
-    known = {"node_id": tr("node id"), "rack": tr("rack"), "name": tr("name"), "config": tr("config")}
+    known = {
+        "node_id": tr("node id"),
+        "rack": tr("rack"),
+        "name": tr("name"),
+        "config": tr("config"),
+        "rule_id": tr("rule id"),
+        "request_id": tr("request id"),
+        "transactional_id": tr("transactional id"),
+        "from_nodes": tr("from nodes"),
+        "delay_ms": tr("delay in ms"),
+        "throttle_ms": tr("throttle time in ms"),
+        "after_work": tr("after it was handled"),
+    }
     return known.get(one.name, one.name.replace("_", " "))
 
 
