@@ -34,15 +34,23 @@ WRITERS: Final[dict[str, Callable[[Sequence[Row], IO[bytes]], None]]] = {
 }
 
 
+def writer_for(path: Path) -> Callable[[Sequence[Row], IO[bytes]], None]:
+    """The writer of the format that a file's name ends with.
+
+    :raises ValueError: for another ending.
+    """
+    if path.suffix.lower() not in WRITERS:
+        raise ValueError(translatable("The name of the file must end with .jsonl or .pcapng: {name}").format(name=path.name))
+    return WRITERS[path.suffix.lower()]
+
+
 def export_rows(rows: Sequence[Row], path: Path) -> None:
     """Write a file in the format that its name ends with. An existing file is replaced only by a complete one.
 
     :raises ValueError: for another ending.
     :raises OSError: when the file cannot be written.
     """
-    write = WRITERS.get(path.suffix.lower())
-    if write is None:
-        raise ValueError(translatable("The name of the file must end with .jsonl or .pcapng: {name}").format(name=path.name))
+    write = writer_for(path)
     with whole_file(path) as file:
         write(rows, file)
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from kafkalab.engine.capture.cutting import WHOLE_BYTES_MAX, Cutter
 from kafkalab.engine.capture.frames import SIZE_BYTES, Frame
-from kafkalab.engine.capture.secrets import WITH_SECRETS, hiding, without_secrets
+from kafkalab.engine.capture.secrets import WITH_SECRETS, without_secrets
 from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
@@ -17,8 +17,8 @@ FRAME_BYTES_MAX: Final = 1 << 20
 
 
 def decode(api_key: int, version: int, frame: bytes, body_at: int) -> Any:
-    """The body of a request; None if it is malformed, or a step of a login without a header."""
-    if not body_at or version > API_SPECS[api_key].max_version:
+    """The body of a request; None if it is malformed."""
+    if version > API_SPECS[api_key].max_version:
         return None
     try:
         return codec.decode_request(api_key, version, frame, body_at)
@@ -26,21 +26,26 @@ def decode(api_key: int, version: int, frame: bytes, body_at: int) -> Any:
         return None
 
 
-def keep_request(api_key: int, version: int, frame: bytes, body_at: int, request: Any, cutter: Cutter, now_ms: float) -> Frame:
-    """What is kept of a request. The frame and the result lack the size in front; the gaps count it.
+def keep_request(api_key: int, version: int, data: bytes, at: int, body_at: int, request: Any, cutter: Cutter, now_ms: float) -> Frame:
+    """What is kept of the request in ``data[at:]``. The result lacks the size in front, but its gaps count it.
 
     :param request: the decoded body. Without one the body is not kept, since anything may be in it.
     """
-    if request is None or api_key in WITH_SECRETS:
-        sized, sized_at = bytes(SIZE_BYTES) + frame, SIZE_BYTES + body_at
-        kept = hiding(sized, [(sized_at, len(sized))]) if request is None else without_secrets(api_key, version, sized, sized_at, request)
-        kept = Frame(kept.kept[SIZE_BYTES:], kept.gaps)
-    elif api_key == ApiKey.PRODUCE and len(frame) > WHOLE_BYTES_MAX:
+    if request is None:
+        return _only_header(data, at, body_at, is_secret=True)
+    if api_key in WITH_SECRETS:
+        sized = without_secrets(api_key, version, bytes(SIZE_BYTES) + data[at:], SIZE_BYTES + body_at - at, request)
+        kept = Frame(sized.kept[SIZE_BYTES:], sized.gaps)
+    elif api_key == ApiKey.PRODUCE and len(data) - at > WHOLE_BYTES_MAX:
         record_sets = [part.records for topic in request.topic_data for part in topic.partition_data if part.records]
-        kept = cutter.cut((frame,), record_sets, now_ms, SIZE_BYTES)
+        kept = Frame(*cutter.cut((data,), record_sets, now_ms, at, SIZE_BYTES))
     else:
-        kept = Frame(frame)
-    return kept if len(kept.kept) <= FRAME_BYTES_MAX else Frame(frame[:body_at], ((SIZE_BYTES + body_at, len(frame) - body_at, False),))
+        kept = Frame(data[at:])
+    return kept if len(kept.kept) <= FRAME_BYTES_MAX else _only_header(data, at, body_at, is_secret=False)
+
+
+def _only_header(data: bytes, at: int, body_at: int, *, is_secret: bool) -> Frame:
+    return Frame(data[at:body_at], ((SIZE_BYTES + body_at - at, len(data) - body_at, is_secret),) if len(data) > body_at else ())
 
 
 def keep_response(
@@ -57,7 +62,7 @@ def keep_response(
         body_at = codec.read_response_header(api_key, version, frame, SIZE_BYTES)[1]
         kept = without_secrets(api_key, version, frame, body_at, codec.decode_response(api_key, version, frame, body_at), answers=request)
     elif api_key == ApiKey.FETCH and size > WHOLE_BYTES_MAX:
-        kept = cutter.cut(chunks, record_sets_of(body), now_ms)
+        kept = Frame(*cutter.cut(chunks, record_sets_of(body), now_ms))
     else:
         kept = Frame(b"".join(chunks))
     header_bytes = 2 * SIZE_BYTES

@@ -46,10 +46,10 @@ def without_secrets(api_key: int, version: int, frame: bytes, body_at: int, mess
     elif answers.gaps and api_key in _SETS_CONFIGS | {ApiKey.ENVELOPE}:
         # A refusal may quote the value.
         secret += [span for span in all_spans(spans) if span.field.name in ("error_message", "response_data")]
-    return hiding(frame, [*sorted((span.content, span.end) for span in secret), (end, len(frame))])
+    return _hiding(frame, [*sorted((span.content, span.end) for span in secret), (end, len(frame))])
 
 
-def hiding(frame: bytes, ranges: Sequence[tuple[int, int]]) -> Frame:
+def _hiding(frame: bytes, ranges: Sequence[tuple[int, int]]) -> Frame:
     """A frame without these ranges, which are in order."""
     gaps: list[Gap] = [(start, end - start, True) for start, end in ranges if end > start]
     starts, ends = [0, *(end for _, end in ranges)], [*(start for start, _ in ranges), len(frame)]

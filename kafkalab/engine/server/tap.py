@@ -7,6 +7,7 @@ have left the process, and by whether the client's system has refused them.
 from __future__ import annotations
 
 import asyncio
+import logging
 import socket
 import time
 import uuid
@@ -19,7 +20,7 @@ from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.response_errors import find_errors
 from kafkalab.engine.capture.cutting import WHOLE_BYTES_MAX, Cutter
 from kafkalab.engine.capture.frames import SIZE_BYTES, Frame
-from kafkalab.engine.capture.keeping import decode, keep_request, keep_response
+from kafkalab.engine.capture.keeping import FRAME_BYTES_MAX, decode, keep_request, keep_response
 from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection, PackedRow, Rare, pack
 from kafkalab.engine.capture.subjects import Subjects, subjects_of
 from kafkalab.engine.faults.network import CLIENTS
@@ -30,6 +31,8 @@ from kafkalab.engine.telemetry.requests import TEXT_KEPT_MAX
 from kafkalab.engine.telemetry.ring import CONNECTION_KIND, IDLE_KIND, TROUBLE_KIND, CaptureSettings, Cause, Chunk, Delivery
 from kafkalab.engine.telemetry.rules import Effect
 
+log = logging.getLogger(__name__)
+
 ARRIVALS_MAX: Final = 256
 """How many reads are told apart while their bytes wait; further ones count as the last."""
 QUEUED_SHOWN_MAX: Final = 32
@@ -38,6 +41,7 @@ DISCARDED_FRAME_BYTES_MAX: Final = 4 << 20
 SESSION_KEPT_MAX: Final = 64
 _PRODUCE: Final = int(ApiKey.PRODUCE)
 _HEARTBEATS: Final = frozenset({ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.BROKER_HEARTBEAT})
+_NO_REQUEST: Final = (0, b"", 0, 0, 0.0, 0.0)
 _monotonic = time.monotonic
 
 
@@ -89,7 +93,8 @@ class _Asked(NamedTuple):
     number: int
     api_key: int
     version: int
-    frame: bytes
+    data: bytes
+    frame_at: int
     body_at: int
     arrived_ms: float
     began_ms: float
@@ -114,8 +119,10 @@ class Tap:
         self._arrivals: deque[tuple[int, float]] = deque([(stats.bytes_in, _monotonic() * 1000)])
         """For the reads whose requests have not all begun: the bytes received up to their end, and their time."""
         self._ctx: RequestContext | None = None
-        self._asked: tuple[int, int, int, bytes, int, float, float] = (0, 0, 0, b"", 0, connection.accepted_ms, 0.0)
-        """The request in progress or the last one, as an :class:`_Asked`; a plain tuple is made in a fifth of the time."""
+        self._current = _NO_REQUEST
+        """Of the request in progress: version, received bytes, where frame and body begin in them, when it arrived and began."""
+        self._current_number = 0
+        self._last_arrived_ms = connection.accepted_ms
         self._handled_ms = 0.0
         self._muted_ms = (0.0, 0.0)
         self._last_rule: tuple[Any, ...] = ()
@@ -155,11 +162,10 @@ class Tap:
         self._begun_bytes = until = self._begun_bytes + size
         while arrivals[0][0] < until and len(arrivals) > 1:
             arrivals.popleft()
-        self._number = number = self._number + 1
+        self._number = self._current_number = self._number + 1
         self._ctx = ctx
         self._handled_ms = 0.0
-        at = ctx.frame_at
-        self._asked = (number, int(ctx.api_key), ctx.version, ctx.frame[at:], ctx.body_at - at, arrivals[0][1], _monotonic() * 1000)
+        self._current = (ctx.version, ctx.frame, ctx.frame_at, ctx.body_at, arrivals[0][1], _monotonic() * 1000)
 
     def waits(self) -> None:
         """The handler has returned without an answer."""
@@ -178,25 +184,49 @@ class Tap:
         self._ctx = None
         if not self.is_changed:
             self._owner.changed(self)
-        number, api_key, version, frame, _, arrived_ms, began_ms = self._asked
-        now_ms = _monotonic() * 1000
-        if api_key == _PRODUCE and is_written and not error_code and ctx.rule is None and arrived_ms >= self._muted_ms[1]:
+        current, self._current = self._current, _NO_REQUEST
+        version, frame, at, _, arrived_ms, began_ms = current
+        self._last_arrived_ms = arrived_ms
+        if ctx.api_key == _PRODUCE and is_written and not error_code and ctx.rule is None and arrived_ms >= self._muted_ms[1]:
             # The most frequent row, without the calls that the others can afford.
             request = ctx.request
             topics = request.topic_data
             if len(topics) == 1 == len(chunks) and request.transactional_id is None:
-                topic = topics[0]
+                topic, now_ms = topics[0], _monotonic() * 1000
                 name = topic.name if topic.topic_id is None else self._owner.name_of(topic.topic_id)
                 rare: tuple[Any, ...] = ()
-                if len(frame) > WHOLE_BYTES_MAX:
-                    frame, gaps = self._cutter.cut((frame,), [part.records for part in topic.partition_data], now_ms, SIZE_BYTES)
+                if len(frame) - at <= WHOLE_BYTES_MAX:
+                    frame = frame[at:]
+                else:
+                    frame, gaps = self._cutter.cut(
+                        (frame,), [part.records for part in topic.partition_data if part.records], now_ms, at, SIZE_BYTES
+                    )
                     rare = ((), "", gaps)
-                sent, handled_ms = self._stats.bytes_out, self._handled_ms or now_ms
-                self._written[_PRODUCE].append(
-                    (sent, number, api_key, version, arrived_ms, began_ms, handled_ms, now_ms, frame, chunks[0], 0, (name or "",), rare)
-                )
-                return
-        self._end_request(ctx, chunks, body, error_code, is_written)
+                sent, number, handled_ms = self._stats.bytes_out, self._current_number, self._handled_ms or now_ms
+                if len(frame) <= FRAME_BYTES_MAX:
+                    self._written[_PRODUCE].append(
+                        (
+                            sent,
+                            number,
+                            _PRODUCE,
+                            version,
+                            arrived_ms,
+                            began_ms,
+                            handled_ms,
+                            now_ms,
+                            frame,
+                            chunks[0],
+                            0,
+                            (name or "",),
+                            rare,
+                        )
+                    )
+                    return
+        try:
+            self._end_request(self._asked(ctx, current), ctx, chunks, body, error_code, is_written)
+        except Exception:
+            # The client must be served, whatever goes wrong in observing it.
+            log.exception("a request of %s could not be captured", ctx.client_id)
 
     def abandoned(self) -> None:
         """The connection is closed in place of an answer to the request in progress."""
@@ -282,8 +312,11 @@ class Tap:
 
     # --- rows ------------------------------------------------------------------------------------
 
-    def _end_request(self, ctx: RequestContext, chunks: Sequence[Any], body: Any, error_code: int, is_written: bool) -> None:
-        asked = _Asked._make(self._asked)
+    def _asked(self, ctx: RequestContext, current: tuple[int, bytes, int, int, float, float]) -> _Asked:
+        version, frame, at, body_at, arrived_ms, began_ms = current
+        return _Asked(self._current_number, int(ctx.api_key), version, frame, at, body_at, arrived_ms, began_ms)
+
+    def _end_request(self, asked: _Asked, ctx: RequestContext, chunks: Sequence[Any], body: Any, error_code: int, is_written: bool) -> None:
         if chunks and (not is_written or ctx.rule is not None):
             error_code = _first_error(ctx, body)
         row = self._row(asked, ctx, chunks, body, error_code)
@@ -296,7 +329,7 @@ class Tap:
             self._written[kind].append(row)
         elif chunks:
             self._ended[kind, Delivery.LOST, self._cause or (Cause.RULE if ctx.rule else Cause.CLIENT)].append(row)
-        elif not asked.body_at or getattr(ctx.request, "acks", None) == 0:
+        elif asked.body_at == asked.frame_at or getattr(ctx.request, "acks", None) == 0:
             self._ended[kind, Delivery.NOT_EXPECTED, Cause.NONE].append(row)
         else:
             self._ended[kind, Delivery.UNANSWERED, self._cause or Cause.RULE].append(row)
@@ -304,12 +337,14 @@ class Tap:
     def _row(
         self, asked: _Asked, ctx: RequestContext | None, chunks: Sequence[Any] = (), body: Any = None, error_code: int = 0
     ) -> PackedRow:
-        number, api_key, version, frame, body_at, arrived_ms, began_ms = asked
+        number, api_key, version, data, frame_at, body_at, arrived_ms, began_ms = asked
         now_ms = _monotonic() * 1000
         # Rules edit the decoded request, and the authorizer takes refused topics out of it.
         is_original = ctx is not None and ctx.request is not None and ctx.rule is None and (ctx.access is None or api_key == ApiKey.FETCH)
-        request = ctx.request if ctx is not None and is_original else decode(api_key, version, frame, body_at)
-        kept = keep_request(api_key, version, frame, body_at, request, self._cutter, now_ms)
+        request = (
+            ctx.request if ctx is not None and is_original else decode(api_key, version, data, body_at) if body_at > frame_at else None
+        )
+        kept = keep_request(api_key, version, data, frame_at, body_at, request, self._cutter, now_ms)
         response = Frame(b"")
         if ctx is not None and chunks:
             on_controller = self._connection.is_on_controller
@@ -335,7 +370,7 @@ class Tap:
         now_ms = _monotonic() * 1000
         rule = self._last_rule if self._ctx is None else tuple(self._ctx.rule or ())
         rare = tuple(Rare(rule=rule, detail=self._detail))
-        return 0, -1, CLOSED, 0, now_ms, self._asked[5], now_ms, now_ms, b"", b"", 0, (), rare
+        return 0, -1, CLOSED, 0, now_ms, self._current[4] or self._last_arrived_ms, now_ms, now_ms, b"", b"", 0, (), rare
 
     def _read_requests(self, data: bytes | bytearray) -> Iterator[tuple[_Asked, int]]:
         """The complete requests in bytes that follow the last request, with their sizes."""
@@ -352,7 +387,7 @@ class Tap:
                 return
             number += 1
             arrived_ms = next((at_ms for until, at_ms in self._arrivals if until >= self._begun_bytes + end), now_ms)
-            yield _Asked(number, header.api_key, header.version, frame, header.body_at, arrived_ms, now_ms), end - at
+            yield _Asked(number, header.api_key, header.version, frame, 0, header.body_at, arrived_ms, now_ms), end - at
             at = end
 
     def _settle_written(self) -> None:
@@ -375,7 +410,7 @@ class Tap:
         for kind, rows in self._written.items():
             yield kind, Delivery.SENDING, rows
         if self._ctx is not None:
-            asked = _Asked._make(self._asked)
+            asked = self._asked(self._ctx, self._current)
             yield asked.api_key, Delivery.WAITING, [self._row(asked, self._ctx)]
         if self._ctx is not None or not self._is_closed:
             queued = islice(self._read_requests(self._connection.waiting_bytes()), QUEUED_SHOWN_MAX)

@@ -183,6 +183,33 @@ def test_a_paused_broker_does_not_deliver_to_a_client_that_has_gone(lab: Lab, wi
     until(lab, Delivery.DELIVERED, Delivery.LOST)
 
 
+def test_requests_behind_an_answer_that_a_rule_has_dropped_are_never_handled(lab: Lab, wire: Wire, topic: str) -> None:
+    with lab.add_rule(api="Produce", drop="response") as rule:
+        wire.send(produce(topic, b"a"), produce(topic, b"b"))
+        until(lab, Delivery.LOST, Delivery.UNANSWERED)
+        wire.send(METADATA)
+        dropped, *behind = until(lab, Delivery.LOST, Delivery.UNANSWERED, Delivery.UNANSWERED)
+    assert (answered(dropped, SAY), dropped.cause) == (f"offset 0; response dropped by rule {rule.id}", Cause.RULE)
+    assert [answered(row, SAY) for row in behind] == ["never handled: a rule had cut off the connection"] * 2
+
+
+def test_a_held_request_keeps_the_clients_bytes_when_it_is_edited(lab: Lab, wire: Wire, topic: str) -> None:
+    with lab.add_rule(api="Produce", hold=True):
+        wire.send(produce(topic, b"a"))
+        held = lab.wait_until_held()
+        assert "held by rule" in answered(until(lab, Delivery.WAITING)[0], SAY)
+        lab.release(held.id, {"acks": 1})
+        (row,) = until(lab, Delivery.DELIVERED)
+    assert (row.decoded_request.acks, "acks" in answered(row, SAY), row.timing.rule_ms > 0) == (-1, True, True)
+
+
+def test_a_connection_that_a_rule_closes_names_the_rule(lab: Lab, wire: Wire, topic: str) -> None:
+    with lab.add_rule(api="Produce", close=True, after_work=True) as rule:
+        wire.send(produce(topic, b"a"))
+        assert asked(closing(lab), SAY) == f"closed by rule {rule.id}"
+    assert until(lab, Delivery.LOST)[0].response is not None
+
+
 def test_a_large_answer_that_the_client_does_not_read_is_lost(lab: Lab, wire: Wire, topic: str) -> None:
     wire.ask(*[produce(topic, bytes(1_000_000))] * 16)
     lab.clear_requests()

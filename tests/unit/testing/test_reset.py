@@ -24,6 +24,7 @@ from kafkalab.engine.client.errors import check
 from kafkalab.engine.client.offsets import log_ranges, partitions_of
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.testing.pool import IDLE_MAX, LabPool
+from tests.support.clients.wire import METADATA, Wire
 from tests.support.waiting import WAIT_S, wait_for
 
 SMALL = {"brokers": 1, "controllers": 1, "topics": ["orders:2"]}
@@ -147,3 +148,14 @@ def test_a_consumer_that_was_not_closed_loses_its_cluster(pool: LabPool) -> None
 def test_only_the_last_clusters_are_kept(pool: LabPool) -> None:
     labs = [lend(pool, {**SMALL, "topics": {"orders": count + 1}}) for count in range(IDLE_MAX + 1)]
     assert [lab.is_closing for lab in labs] == [True] + [False] * IDLE_MAX
+
+
+def test_the_next_user_sees_only_its_own_requests(pool: LabPool) -> None:
+    labs = []
+    for client_id in ("first", "second"):
+        labs.append(lab := lend(pool, SMALL))
+        with Wire(lab.bootstrap_servers, client_id) as wire:
+            wire.ask(METADATA)
+        assert [row.client_id for row in lab.requests()] == [client_id]
+        lab.capture(1, nodes=True)
+    assert labs[0] is labs[1]

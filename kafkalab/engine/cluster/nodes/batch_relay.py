@@ -23,7 +23,9 @@ class BatchRelay:
         self._has_news = threading.Condition()
         self._sending = threading.Lock()
         self._empty()
-        threading.Thread(target=self._run, name="kafkalab-capture", daemon=True).start()
+        self._is_closed = False
+        self._thread = threading.Thread(target=self._run, name="kafkalab-capture", daemon=True)
+        self._thread.start()
 
     def _empty(self) -> None:
         self._finished: deque[Chunk] = deque()
@@ -56,8 +58,16 @@ class BatchRelay:
                 self._empty()
             self._send(batch)
 
+    def close(self) -> None:
+        """Send the rest, and end the thread."""
+        with self._has_news:
+            self._is_closed = True
+            self._has_news.notify()
+        self._thread.join()
+        self.send_now()
+
     def _run(self) -> None:
-        while True:
+        while not self._is_closed:
             with self._has_news:
-                self._has_news.wait_for(lambda: not self._is_empty)
+                self._has_news.wait_for(lambda: self._is_closed or not self._is_empty)
             self.send_now()

@@ -83,7 +83,7 @@ def _run(link: ParentLink, start: RemoteCall, spec: NodeSpec) -> int:
     elif message is LinkEnd.PARENT_GONE:
         # All nodes of the host end now: none is left to take leaderships over.
         runner.stop(ORPHAN_STOP_TIMEOUT_S, hands_over=False)
-    relay.send_now()
+    relay.close()
     link.send("exit", (runner.failure, int(signal.SIGTERM) if message is LinkEnd.TERMINATED else None))
     return 1 if message is LinkEnd.WORK_ENDED and runner.failure is not None else 0
 

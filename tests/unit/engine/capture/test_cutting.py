@@ -1,0 +1,41 @@
+"""Cutting keeps true bytes, at their true places."""
+
+from __future__ import annotations
+
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from kafkalab.engine.capture.cutting import ALLOWANCE_BYTES_MAX, RECORD_BYTES_MAX, Cutter
+from kafkalab.engine.capture.frames import Frame
+from kafkalab.engine.capture.partitions import batches_in
+from kafkalab.engine.protocol import codec
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
+
+SIZES = st.lists(st.lists(st.sampled_from([1, 900, 9_000, 32_690, 70_000]), min_size=1, max_size=4), min_size=1, max_size=4)
+
+
+def batch_of(size: int) -> bytes:
+    return build_batch([Record(0, 1, None, b"x" * size)])
+
+
+@settings(deadline=None)
+@given(SIZES, st.sampled_from([4, 12]), st.booleans())
+def test_the_kept_bytes_are_those_of_the_frame_and_include_the_headers(sizes: list[list[int]], version: int, is_bulk: bool) -> None:
+    sets = [b"".join(map(batch_of, some)) for some in sizes]
+    parts = [{"partition_index": index, "records": records} for index, records in enumerate(sets)]
+    chunks = codec.encode_response(ApiKey.FETCH, version, 1, {"responses": [{"topic": "t", "partitions": parts}]})
+    cutter, large = Cutter(), batch_of(RECORD_BYTES_MAX)
+    for _ in range(ALLOWANCE_BYTES_MAX // RECORD_BYTES_MAX if is_bulk else 0):
+        cutter.cut((large,), [large], 0)
+    frame = Frame(*cutter.cut(chunks, sets, 0))
+    expected = bytearray(b"".join(chunks))
+    for position, length, _ in frame.gaps:
+        expected[position : position + length] = bytes(length)
+    assert frame.whole() == expected
+    assert len(frame.kept) < (0 if is_bulk else RECORD_BYTES_MAX) + 16 * HEADER_BYTES
+    decoded = codec.decode_response(ApiKey.FETCH, version, frame.whole(), 8 + (version >= 12))
+    found = [batches_in(part.records) for part in decoded.responses[0].partitions]
+    assert [(len(batches), is_cut) for batches, is_cut in found] == [
+        (1, len(some) > 1) if is_bulk else (len(some), False) for some in sizes
+    ]
