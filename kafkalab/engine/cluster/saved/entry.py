@@ -21,8 +21,8 @@ _ENTRY_TYPES: Final = {
     "opened_ms": int,
     "noted_digest": str,
 }
-_FOR_ONE_START: Final = ("cluster_id", "topics", "kafka_version")
-"""Saved, they would give a copy the original's id, bring deleted topics back, and limit clients without a sign of it."""
+_FOR_ONE_START: Final = ("cluster_id", "topics")
+"""Saved, they would give a copy the original's id, and bring deleted topics back."""
 _OPTION_TYPES: Final = {
     **{one.name: type(one.default) for one in fields(ClusterOptions) if one.name not in _FOR_ONE_START},
     "port": (int, NoneType),
@@ -32,6 +32,7 @@ _OPTION_TYPES: Final = {
     "config": dict,
     "racks": list,
     "secure": (bool, NoneType),
+    "kafka_version": (str, NoneType),
 }
 
 

@@ -197,9 +197,14 @@ class Library:
     def note_opened(self, entry: SavedCluster) -> None:
         """Remember that a cluster was opened, and with which options.
 
-        A command line replaces neither the options of a preset nor those that the user has edited in the file.
+        A command line replaces neither the options of a preset nor those that the user has edited in the file. Its Kafka
+        version is for one start: saved, it would go on limiting clients.
         """
-        stored = next((one for one in self.entries() if one.key == entry.key), entry)
+        stored = next((one for one in self.entries() if one.key == entry.key), None)
+        if entry.options is not None:
+            version = None if stored is None or stored.options is None else stored.options.kafka_version
+            entry = replace(entry, options=replace(entry.options, kafka_version=version))
+        stored = stored or entry
         if not stored.preset and stored.noted_digest in ("", digest_of(stored)):
             stored = replace(stored, options=entry.options, noted_digest=digest_of(entry))
         self.save(replace(stored, properties_file=entry.properties_file, opened_ms=int(time.time() * 1000)))

@@ -141,6 +141,14 @@ def test_a_command_line_does_not_replace_a_preset(library: Library) -> None:
     assert replace(library.entries()[1], opened_ms=0) == made
 
 
+def test_a_kafka_version_is_saved_with_a_new_cluster_but_not_from_a_command_line(library: Library, tmp_path: Path) -> None:
+    library.note_opened(library.create("Old", ClusterOptions(kafka_version="2.8"), "learn"))
+    for folder in (None, tmp_path / "other"):
+        library.note_opened(library.of_options(ClusterOptions(data_dir=folder, kafka_version="3.6")))
+    versions = {entry.name: entry.options.kafka_version for entry in library.entries() if entry.options}
+    assert versions == {"Default": None, "Old": "2.8", "other": None}
+
+
 def test_a_command_line_replaces_the_options_of_an_earlier_one_but_no_edited_ones(library: Library, tmp_path: Path) -> None:
     for port in (19092, 29092):
         library.note_opened(library.of_options(ClusterOptions(port=port, racks=("a",), config={"num.partitions": "3"})))
