@@ -31,6 +31,8 @@ Settings = Annotated[Mapping[str, object], "settings"]
 
 BY_YOU: Final = translatable("you")
 """The cause in events of commands."""
+FAULTS: Final = "Faults"
+"""The menu of faults."""
 STOP_TIMEOUT_S: Final = 30.0
 
 CLIENTS_NAME: Final = "clients"

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any, Final
 from kafkalab.engine.cluster.acl_commands import AclCommands
 from kafkalab.engine.cluster.command import (
     BY_YOU,
+    FAULTS,
     STOP_TIMEOUT_S,
     Brokers,
     Call,
@@ -50,8 +51,6 @@ QUORUM_TIMEOUT_S: Final = 30.0
 REMOVAL_TIMEOUT_S: Final = 600.0
 """The removal of a broker copies all of its logs."""
 POWER_LOSS: Final = translatable("a power cut")
-FAULTS: Final = "Faults"
-"""The menu of faults."""
 
 
 def _says_isolate(call: Spoken) -> str:

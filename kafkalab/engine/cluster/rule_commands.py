@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Annotated, Final
+from typing import TYPE_CHECKING, Annotated
 
-from kafkalab.engine.cluster.command import NodeId, Settings, Spoken, command
+from kafkalab.engine.cluster.command import FAULTS, NodeId, Settings, Spoken, command
 from kafkalab.engine.cluster.errors import HostError, RuleRefused
 from kafkalab.engine.cluster.nodes.rule_control import WAIT_TIMEOUT_S, AddedRule, RuleControl, held_in, refusing
 from kafkalab.engine.common.texts import translatable
@@ -19,9 +19,6 @@ from kafkalab.engine.telemetry.wording.rules import rule_words
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor
-
-RULES: Final = translatable("Rules")
-"""The menu of rules."""
 
 Dropped = Annotated[str, DROPS]
 ClassicName = Annotated[str, tuple(CLASSICS)]
@@ -57,7 +54,7 @@ class RuleCommands:
         """Wait until the hub's levels meet a condition; False after the timeout."""
         raise NotImplementedError
 
-    @command(_says_add_rule, title="Add a rule", tip="Fails, drops, delays or holds the requests that match.", menu=RULES)
+    @command(_says_add_rule, title="Add a rule", tip="Fails, drops, delays or holds the requests that match.", menu=FAULTS)
     def add_rule(
         self,
         api: str | None = None,
@@ -110,7 +107,7 @@ class RuleCommands:
             self._supervisor.node(rule.node)
         return self._rules.add(rule)
 
-    @command(_says_break_client, title="Break a client", tip="Adds the rule for one of the faults that every client meets.", menu=RULES)
+    @command(_says_break_client, title="Break a client", tip="Adds the rule for one of the faults that every client meets.", menu=FAULTS)
     def break_client(self, fault: ClassicName, client: str | None = None, *, times: int | None = 1, after: int = 0) -> AddedRule:
         """Add the rule for a fault by its name, for one client id or for any.
 
@@ -120,22 +117,22 @@ class RuleCommands:
         with refusing():
             return self._rules.add(classic_rule(fault, client=client, times=times, after=after))
 
-    @command(_says_switch_rule, title="Switch a rule", tip="It keeps its place, its counts and the requests that it holds.", menu=RULES)
+    @command(_says_switch_rule, title="Switch a rule", tip="It keeps its place, its counts and the requests that it holds.", menu=FAULTS)
     def switch_rule(self, rule_id: int, *, on: bool = False) -> None:
         """Switch a rule off, or on again."""
         self._rules.switch(rule_id, is_on=bool(on))
 
-    @command("Remove rule {rule_id}", title="Remove a rule", tip="Requests that it holds or delays go on.", menu=RULES)
+    @command("Remove rule {rule_id}", title="Remove a rule", tip="Requests that it holds or delays go on.", menu=FAULTS)
     def remove_rule(self, rule_id: int) -> None:
         """Remove a rule. Requests that it holds or delays go on."""
         self._rules.remove(rule_id)
 
-    @command("Remove all rules", tip="Requests that they hold or delay go on.", menu=RULES)
+    @command("Remove all rules", tip="Requests that they hold or delay go on.", menu=FAULTS)
     def clear_rules(self) -> None:
         """Remove all rules. Requests that they hold or delay go on."""
         self._rules.clear()
 
-    @command("Release held request {request_id}", title="Release a held request", tip="The broker handles it now.", menu=RULES)
+    @command("Release held request {request_id}", title="Release a held request", tip="The broker handles it now.", menu=FAULTS)
     def release(self, request_id: int, edits: Settings | None = None) -> None:
         """Let a held request be handled.
 
@@ -148,7 +145,9 @@ class RuleCommands:
         with refusing():
             self._end_held(held, Release(held.id, checked_edits(held.fields, edits or {})))
 
-    @command("Answer held request {request_id} with {error}", title="Fail a held request", tip="The broker does not handle it.", menu=RULES)
+    @command(
+        "Answer held request {request_id} with {error}", title="Fail a held request", tip="The broker does not handle it.", menu=FAULTS
+    )
     def fail_held(self, request_id: int, error: str) -> None:
         """Answer a held request with an error, for the partitions that its rule has matched."""
         held = self._held_or_raise(request_id)
