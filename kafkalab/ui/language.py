@@ -62,7 +62,7 @@ def trn(singular: str, plural: str, n: int, /, **values: object) -> str:
         template = singular if n == 1 else plural
     else:
         template = forms[min(LANGUAGES[_language].plural_form(n), len(forms) - 1)]
-    return template.format(n=f"{n:,}".replace(",", "\u2009"), **values)
+    return template.format(n=f"{n:,}", **values)
 
 
 def tr_message(message: str) -> str:

@@ -13,10 +13,10 @@ from typing import Final
 from PySide6.QtCore import QAbstractItemModel, Qt
 
 from kafkalab.ui.bridge.files import replace_file
+from kafkalab.ui.itemmodels.roles import Index, SortRole
+from kafkalab.ui.theme.formats import ungrouped
 
 TABLE_FILTERS: Final = "CSV (*.csv);;JSON (*.json);;JSON Lines (*.jsonl);;Markdown (*.md)"
-# Thousands are separated by a thin space, units by a narrow no-break space. Elsewhere they are part of a name.
-_TYPOGRAPHIC_SPACES: Final = re.compile(r"(?<=\d)(?:\u2009(?=\d{3})|\u202f)")
 _FORMULA: Final = re.compile(r"(?![-+]\d+(\.\d+)?\Z)(\s*[-+=@]|[\t\r])")
 
 Rows = list[list[str]]
@@ -24,11 +24,11 @@ Format = Callable[[list[str], Rows], str]
 
 
 def table_of(model: QAbstractItemModel, rows: Iterable[int] | None = None, columns: Sequence[int] | None = None) -> tuple[list[str], Rows]:
-    """Headers and rows of a flat model as text, by default all. Numbers are written without typographic spaces."""
+    """Headers and rows of a flat model as text, by default all. Figures are written without separators."""
     columns = range(model.columnCount()) if columns is None else columns
     rows = range(model.rowCount()) if rows is None else rows
     headers = [str(model.headerData(column, Qt.Orientation.Horizontal) or "").strip() for column in columns]
-    return headers, [[plain(model.data(model.index(row, column))) for column in columns] for row in rows]
+    return headers, [[plain(model.index(row, column)) for column in columns] for row in rows]
 
 
 def as_csv(headers: list[str], rows: Rows) -> str:
@@ -69,9 +69,10 @@ def write_table(model: QAbstractItemModel, path: Path, rows: Iterable[int] | Non
     replace_file(path, data)
 
 
-def plain(value: object) -> str:
-    """The text of a cell as other programs can read it."""
-    return "" if value is None else _TYPOGRAPHIC_SPACES.sub("", str(value))
+def plain(cell: Index) -> str:
+    """The text of a cell as other programs can read it. Only a cell that sorts by a number loses its commas: a name may have some."""
+    text = "" if (value := cell.data()) is None else str(value)
+    return ungrouped(text) if "," in text and isinstance(cell.data(SortRole), int | float) else text
 
 
 def _delimited(rows: Rows, delimiter: str, line_end: str) -> str:

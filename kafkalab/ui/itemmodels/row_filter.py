@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from kafkalab.ui.language import tr
-from kafkalab.ui.theme.formats import THIN_SPACE
+from kafkalab.ui.theme.formats import ungrouped
 
 _TERM: Final = re.compile(r'(?P<not>!?)(?:(?P<column>\w[\w.-]*)(?P<sign>!=|>=|<=|[:=<>]))?(?:"(?P<quoted>(?:[^"]|"")*)"?|(?P<word>\S*))')
 _NUMBER: Final = re.compile(r"(-?\d+(?:\.\d*)?)(?:([kmgt])b?|b)?")
@@ -53,7 +53,6 @@ def column_name(header: str) -> str:
 
 def term_for(header: str, text: str, *, negated: bool = False) -> str:
     """The term that matches the rows with this text in a column."""
-    text = text.replace(THIN_SPACE, "")
     value = text if re.fullmatch(r'[^\s"]+', text) else '"{}"'.format(text.replace('"', '""'))
     name = column_name(header)
     return f"{name}{'!' * negated}={value}" if name else f"{'!' * negated}{value}"
@@ -90,4 +89,4 @@ def _number(text: str) -> float:
 
 
 def _folded(text: str) -> str:
-    return text.replace(THIN_SPACE, "").casefold()
+    return ungrouped(text).casefold()

@@ -14,7 +14,7 @@ from kafkalab.ui.theme.formats import format_count
 
 
 def logs_words(logs: LogsLevel) -> str:
-    """ "1 204 of 3 000 logs recovered"."""
+    """ "1,204 of 3,000 logs recovered"."""
     done = format_count(logs.done)
     if logs.work == "opening":
         return trn("{done} of {n} log opened", "{done} of {n} logs opened", logs.total, done=done)

@@ -1,27 +1,31 @@
 """Formats numbers, sizes, rates, durations and times for the window. Plain text, no Qt.
 
-A thin space separates thousands. Sizes and rates have three significant digits, so that their width hardly changes.
+A comma separates thousands, in English and Korean alike. Sizes and rates have three significant digits, so that their width hardly changes.
 """
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Iterable
 from typing import Final
 
 from kafkalab.ui.language import tr
 
-THIN_SPACE: Final = "\u2009"
 UNKNOWN: Final = "–"
+_GROUPING: Final = re.compile(r"(?<=\d),(?=\d{3}(?!\d))")
 _SIZE_UNITS: Final = ("B", "kB", "MB", "GB", "TB", "PB")
 _COUNT_UNITS: Final = ("", "k", "M", "G", "T")
 
 
 def format_count(value: int) -> str:
-    """1284530 → ``1 284 530``."""
-    if -1000 < value < 1000:
-        return str(value)
-    return f"{value:,}".replace(",", THIN_SPACE)
+    """1284530 → ``1,284,530``."""
+    return f"{value:,}"
+
+
+def ungrouped(text: str) -> str:
+    """``1,284 ms`` → ``1284 ms``."""
+    return _GROUPING.sub("", text)
 
 
 def format_offset(value: int) -> str:
@@ -56,7 +60,7 @@ def format_byte_rate(per_second: float) -> str:
 
 
 def format_rate(per_second: float, what: str = "") -> str:
-    """A count per second: ``1 204/s``, ``45.1 k records/s``."""
+    """A count per second: ``1,204/s``, ``45.1 k records/s``."""
     if per_second < 10_000:
         number, unit = format_count(round(per_second)), ""
     else:
@@ -65,7 +69,7 @@ def format_rate(per_second: float, what: str = "") -> str:
 
 
 def format_ms(value_ms: float) -> str:
-    """A measured duration in milliseconds: ``1 539 ms``."""
+    """A measured duration in milliseconds: ``1,539 ms``."""
     return f"{format_count(round(value_ms))} ms"
 
 

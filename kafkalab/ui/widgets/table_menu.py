@@ -39,7 +39,7 @@ def add_copy_entries(menu: QMenu, table: QTableView, index: QModelIndex) -> None
     """Add the entries that copy a cell, its row or the table, and the export."""
     scopes = [(tr("Copy table as"), True)]
     if index.isValid():
-        menu.addAction(tr("Copy cell"), partial(QGuiApplication.clipboard().setText, plain(index.data())))
+        menu.addAction(tr("Copy cell"), partial(QGuiApplication.clipboard().setText, plain(index)))
         scopes.insert(0, (tr("Copy row as"), False))
     for title, whole in scopes:
         formats = menu.addMenu(title)

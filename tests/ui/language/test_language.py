@@ -52,7 +52,7 @@ def test_qt_follows_the_language_of_the_environment(qapp, monkeypatch, code, can
 
 
 def test_counts_and_meanings():
-    assert [trn("{n} broker", "{n} brokers", n) for n in (1, 1200)] == ["브로커 1개", "브로커 1\u2009200개"]
+    assert [trn("{n} broker", "{n} brokers", n) for n in (1, 1200)] == ["브로커 1개", "브로커 1,200개"]
     assert [trn("{n} goose", "{n} geese", n) for n in (0, 1, 2)] == ["0 geese", "1 goose", "2 geese"]
     assert tr("From", "sender") == "보내는 쪽" != tr("From")
 

@@ -169,7 +169,7 @@ def test_a_starting_broker_reports_its_progress_with_logs() -> None:
     at_work = {lv.LogsKey(2): lv.LogsLevel(work="recovering", done=1_204, total=3_000)}
     assert Part.NODES in model.apply([], at_work, 0, model.now_ms)
     assert model.nodes[2].state is NodeState.STARTING
-    assert model.nodes[2].logs is not None and logs_words(model.nodes[2].logs) == "1\u2009204 of 3\u2009000 logs recovered"
+    assert model.nodes[2].logs is not None and logs_words(model.nodes[2].logs) == "1,204 of 3,000 logs recovered"
     model.apply([], {lv.LogsKey(3): lv.LogsLevel(work="opening", done=1, total=10)}, 0, model.now_ms)
     assert logs_under_way(model.brokers) == lv.LogsLevel(work="opening", done=1, total=10), (
         "the slowest: a sum would fall when one is through"

@@ -22,7 +22,7 @@ def test_a_failover_in_words() -> None:
     assert said[1] == ("broker 2 fenced", "by controller 102 · no heartbeat for 1 527 ms (broker.session.timeout.ms)")
     assert (
         "orders-1 leader 2 → 3, epoch 4 → 5, in sync 2, 3, 1 → 3, 1",
-        "broker 2 was fenced · leaderless for 1\u2009540 ms · elected from the ISR",
+        "broker 2 was fenced · leaderless for 1,540 ms · elected from the ISR",
     ) in said
     assert ("payments-0, payments-2, clicks-2: new leaders 3, 1, 3", "same cause · 3 elections") in said
     assert model.timeline[-1].tone is Tone.OK
@@ -105,7 +105,7 @@ def test_a_rebalance_has_one_row_for_its_course_and_one_for_its_end() -> None:
         ("billing rebalancing, generation 0 → 2", "member a joined, member b joined · 2 members"),
         (
             "billing is stable, generation 2",
-            "leader a assigned it · 2 members · rebalance took 2\u2009004 ms",
+            "leader a assigned it · 2 members · rebalance took 2,004 ms",
         ),
     ]
     model.apply([group_moves(9_000.0, "Stable", preparing, 2, "member b left", 1)], {}, 0, 9_000.0)

@@ -9,6 +9,8 @@ from PySide6.QtWidgets import QFileDialog, QMessageBox, QWidget
 from pytestqt.qtbot import QtBot
 
 from kafkalab.ui.itemmodels.export import TABLE_FILTERS, plain
+from kafkalab.ui.itemmodels.tables import Column, TableModel
+from kafkalab.ui.theme.formats import format_ms
 from kafkalab.ui.widgets.pictures import write_picture
 from kafkalab.ui.widgets.saving import ask_path
 
@@ -38,5 +40,8 @@ def test_a_picture_that_cannot_be_made_leaves_the_file(qtbot: QtBot, tmp_path: P
     assert path.read_text() == "mine"
 
 
-def test_copying_drops_typographic_spaces_from_figures_only() -> None:
-    assert plain("1\u2009234\u202fms of a\u2009b\u202fc") == "1234ms of a\u2009b\u202fc"
+def test_copying_drops_separators_from_figures_only() -> None:
+    columns = [Column[int]("name", lambda _: "1,234 a\u2009b\u202fc"), Column[int]("took", format_ms, lambda row: row)]
+    table: TableModel[int] = TableModel(columns, lambda row: row, lambda _: None)
+    table.set_rows([2**40])
+    assert [plain(table.index(0, column)) for column in (0, 1)] == ["1,234 a\u2009b\u202fc", "1099511627776 ms"]

@@ -95,7 +95,7 @@ def test_an_invalid_filter_gives_advice_and_keeps_the_rows(table: Table, text: s
 
 
 @settings(deadline=None)
-@given(st.text('a"!=<: \n\u2009ß', max_size=8), st.booleans())
+@given(st.text('a"!=<: \n,1ß', max_size=8), st.booleans())
 def test_any_value_can_become_a_filter(text: str, negated: bool) -> None:
     (term,) = parse_filter(term_for("Last error", text, negated=negated), ["Last error"])
     assert term.holds(lambda _: text, lambda _: None) != negated

@@ -33,6 +33,7 @@ from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.transactions import HELD_LONG_MS
 from kafkalab.ui.shell.selection import Selection
+from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.theme.tokens import DARK, LIGHT
 from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.basic import ElidedLabel
@@ -275,8 +276,8 @@ def test_tables_are_written_as_csv_and_json(qtbot: QtBot, tmp_path: Path) -> Non
     headers, rows = ["name", "count"], [["a, b", "1"], ['"quoted"', "2"]]
     assert list(csv.reader(io.StringIO(as_csv(headers, rows)))) == [headers, *rows]
     assert json.loads(as_json(headers, rows))[1] == {"name": '"quoted"', "count": "2"}
-    table: TableModel[str] = TableModel([Column[str]("n", lambda row: row)], lambda row: row, lambda _: None)
-    table.set_rows(["1\u2009284\u2009530"])
+    table: TableModel[int] = TableModel([Column[int]("n", format_count, lambda row: row)], lambda row: row, lambda _: None)
+    table.set_rows([1_284_530])
     write_table(table, tmp_path / "t.json")
     assert json.loads((tmp_path / "t.json").read_text(encoding="utf-8")) == [{"n": "1284530"}]
 

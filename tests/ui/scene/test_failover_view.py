@@ -105,7 +105,7 @@ def test_bands_and_gaps_say_from_when_to_when(qtbot: QtBot) -> None:
     names = [region.name for region in view.regions]
     assert "orders-1: no leader" in names
     gap = next(region for region in view.regions if region.name == "orders-1: no leader")
-    assert gap.tip is not None and gap.tip().startswith("No leader for orders-1 from ") and "9\u2009012 ms" in gap.tip()
+    assert gap.tip is not None and gap.tip().startswith("No leader for orders-1 from ") and "9,012 ms" in gap.tip()
     assert any("fenced" in name and "elections" in name for name in names)
     assert any(name == "broker 2 killed" for name in names)
 

@@ -36,7 +36,7 @@ def trend_per_minute(history: TimeSeries) -> int | None:
 
 
 def signed(number: int) -> str:
-    """``+1 920``, ``−410`` or ``0``."""
+    """``+1,920``, ``−410`` or ``0``."""
     return ("+" if number > 0 else "−" if number else "") + format_count(abs(number))
 
 

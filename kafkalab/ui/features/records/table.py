@@ -201,6 +201,6 @@ class RecordsTable(RowTable):
                     if len(runs) > 1 and room > 0:
                         self._paint_runs(painter, runs, x, baseline, room)
                     elif room > 0:
-                        shown = self._fit(runs[0][0].replace("\u2009", " "), room)
+                        shown = self._fit(runs[0][0], room)
                         painter.setPen(colours[runs[0][1]])
                         painter.drawText(round(x + room - self._width(shown)) if column in FIGURES else x, baseline, shown)

@@ -101,7 +101,7 @@ def test_a_key_is_found_in_three_clicks_from_the_start(qapp, lab, tmp_path):
         view.selected.pane.setFixedWidth(240)
         qapp.processEvents()
         assert [part.text() for part in view.selected.pane.parts.buttons() if part.width() < part.sizeHint().width()] == []
-        assert view.summary.whole_text().startswith("1 match · all 3\u2009000 offsets searched")
+        assert view.summary.whole_text().startswith("1 match · all 3,000 offsets searched")
 
         RecordReader.of(live.context).process.kill()
         live.wait(lambda: "has ended" in view.message.text())
@@ -227,7 +227,7 @@ def test_huge_binary_and_null_values(live, view):
     assert "tombstone" in select(live, view, 0).note.text()
     assert select(live, view, 1).hex.isVisible()
     pane = select(live, view, 2)
-    assert len(pane.text.toPlainText()) == TEXT_CHARACTERS and "first 20\u2009000 characters" in pane.note.text()
+    assert len(pane.text.toPlainText()) == TEXT_CHARACTERS and "first 20,000 characters" in pane.note.text()
     pane.forms.button(detail.HEX).click()
     pane.hex.verticalScrollBar().setValue(pane.hex.verticalScrollBar().maximum())
     assert pane.hex.lines()[-1][2].endswith("xend")
