@@ -60,7 +60,7 @@ def course(program: DesktopApp) -> Steps:
     yield from until(lambda: program.cluster.fetch_rate)
     yield SETTLE_S
     yield from watch(program, "sample traffic", seconds)
-    program.window.close()
+    program.window.leave()
 
 
 if __name__ == "__main__":

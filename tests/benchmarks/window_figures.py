@@ -78,7 +78,7 @@ def run_program(course: Callable[[DesktopApp], Steps]) -> None:
             except StopIteration:
                 timer.stop()
             except Exception:
-                program.window.close()
+                program.window.leave()
                 raise
 
         program.window.resize(1440, 900)
@@ -164,7 +164,7 @@ def scale(program: DesktopApp) -> Steps:
         print(f"{len(cluster.topics)} topics, {cluster.partition_count} partitions, {cluster.client_count} clients: {cluster.health.text}")
         yield from visit_views(program.window)
     program.host.kill_all()
-    program.window.close()
+    program.window.leave()
 
 
 # --- start and throughput --------------------------------------------------------------------------

@@ -252,7 +252,7 @@ class Probe(QObject):
         if self._load is not None:
             self._load.terminate()
             self._load.wait(30)
-        window.close()
+        window.leave()
 
 
 def main() -> None:
