@@ -107,6 +107,10 @@ def app(
 def serve(
     given: Given,
     orders: Annotated[bool, typer.Option("--orders", help="Read orders from standard input: isolate 1 2, kill 3, heal, …")] = False,
+    trace: Annotated[bool, typer.Option("--trace", help="Print a line for each request of a client, with its answer.")] = False,
+    save_requests: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="At the end, write the last requests of clients to a .jsonl or .pcapng file.")
+    ] = None,
     log_level: LogLevel = "info",
 ) -> None:
     """The cluster without a window. SIGTERM and SIGINT stop it in order."""
@@ -114,7 +118,7 @@ def serve(
     with modules_that_stay():
         from kafkalab.cli.serve import run
 
-    raise typer.Exit(run(read_options("serve", given), takes_orders=orders))
+    raise typer.Exit(run(read_options("serve", given), takes_orders=orders, traces=trace, requests_file=save_requests))
 
 
 commands.command(name="exec", context_settings={"allow_interspersed_args": False})(execute)

@@ -13,7 +13,7 @@ import sys
 import textwrap
 import threading
 import time
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -32,15 +32,23 @@ _log = logging.getLogger(__name__)
 READY_TIMEOUT_S: Final = 60.0
 EXIT_OK: Final = 0
 EXIT_FAILED: Final = 1
+EXIT_INVALID: Final = 2
 
 
-def run(options: ClusterOptions, *, takes_orders: bool = False) -> int:
+def run(options: ClusterOptions, *, takes_orders: bool = False, traces: bool = False, requests_file: Path | None = None) -> int:
     """Run a cluster until a signal arrives; returns the exit status.
 
     :param takes_orders: whether to read commands for the cluster from standard input.
+    :param traces: whether to print a line for each request.
+    :param requests_file: where the captured requests are written at the end.
     """
     started_at = time.monotonic() - _process_age_s()
     host = ClusterHost(options, has_own_process=True)
+    if traces or requests_file is not None:
+        host.capture()
+    if requests_file is not None and (complaint := _why_unwritable(requests_file)):
+        _say(f"kafkalab serve: --save-requests: {complaint}")
+        return EXIT_INVALID
     collect_rarely()
     ends: queue.SimpleQueue[int | None] = queue.SimpleQueue()
     signals: list[int] = []
@@ -53,13 +61,38 @@ def run(options: ClusterOptions, *, takes_orders: bool = False) -> int:
             # The third signal kills the nodes instead of waiting for their controlled shutdown.
             threading.Thread(target=host.kill_all, name="kafkalab-kill", daemon=True).start()
 
-    with heard_signals(end_signals(), stop), session_end_heard(partial(stop, signal.SIGTERM)):
+    with heard_signals(end_signals(), stop), session_end_heard(partial(stop, signal.SIGTERM)), _traced(host, traces):
         threading.Thread(target=_serve, args=(host, started_at, ends, takes_orders), name="kafkalab-serve", daemon=True).start()
         status = ends.get()
         if status is None:
             _log.info("stopping")
         host.close()
+    if requests_file is not None and host.node_ids:
+        try:
+            _log.info("%d rows are written to %s", host.export_requests(requests_file), requests_file)
+        except HostError as e:
+            _say(f"kafkalab serve: {e}")
+            return EXIT_FAILED
     return EXIT_OK if status is None else status
+
+
+def _traced(host: ClusterHost, traces: bool) -> AbstractContextManager[None]:
+    if not traces:
+        return nullcontext()
+    from kafkalab.cli.trace import tracing
+
+    return tracing(host, _print)
+
+
+def _why_unwritable(path: Path) -> str:
+    """Checked at the start, so that a mistake does not cost the requests of a whole run."""
+    from kafkalab.engine.capture.export import writer_for
+
+    try:
+        writer_for(path)
+    except ValueError as e:
+        return str(e)
+    return "" if path.parent.is_dir() and not path.is_dir() else f"{path} must be a file in a folder that exists."
 
 
 def _serve(host: ClusterHost, started_at: float, ends: queue.SimpleQueue[int | None], orders: bool) -> None:

@@ -63,10 +63,14 @@ def cpu_seconds(pid: int) -> float:
 class Ours:
     """`kafkalab serve` in a process of its own."""
 
+    captures = False
+
     def __init__(self, *, brokers: int, config: Mapping[str, str]) -> None:
         layout = ["--combined", "--controllers", "1"] if brokers == 1 else ["--controllers", "3"]
         settings = [word for key, value in config.items() for word in ("--config", f"{key}={value}")]
         command = [sys.executable, "-m", "kafkalab", "serve", "--port", "0", "--brokers", str(brokers), *layout, *settings]
+        if self.captures:
+            command += ["--save-requests", str(Path(tempfile.gettempdir(), "kafkalab-bench.pcapng"))]
         self._started_at = time.monotonic()
         self._process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, cwd=ROOT)
         assert self._process.stdout is not None
@@ -413,8 +417,10 @@ def main() -> None:
     parser.add_argument("--no-kafka", action="store_true", help="do not start Apache Kafka beside it")
     parser.add_argument("--no-kfake", action="store_true", help="do not start franz-go's mock beside it")
     parser.add_argument("--rdkafka-performance", metavar="PROGRAM", help="measure throughput with this example of librdkafka")
+    parser.add_argument("--capture", action="store_true", help="have KafkaLab capture requests")
     parser.add_argument("--write", type=Path, help="put the table into this file")
     options = parser.parse_args()
+    Ours.captures = options.capture
     table = Table()
     sides: list[Side] = ["ours"]
     for side, missing in (("Kafka", apache_kafka.missing), ("kfake", kfake.missing)):

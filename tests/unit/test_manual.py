@@ -75,8 +75,12 @@ def test_tables_of_options_are_whole(command: str) -> None:
     assert {name.replace("--no-", "--") for name in told} | {"--narrow", "--wide"} >= shown
 
 
-def test_the_window_takes_the_options_of_serve_but_one() -> None:
-    assert options_of("app") - {"--attach", "--command-config", "--read-only", "--reset-window"} == options_of("serve") - {"--orders"}
+def test_the_window_takes_the_options_of_serve_but_those_for_a_terminal() -> None:
+    assert options_of("app") - {"--attach", "--command-config", "--read-only", "--reset-window"} == options_of("serve") - {
+        "--orders",
+        "--trace",
+        "--save-requests",
+    }
 
 
 @pytest.mark.parametrize("name", CLUSTER_COMMANDS)

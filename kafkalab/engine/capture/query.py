@@ -249,7 +249,31 @@ def _field(key: str, sign: str, text: str) -> _Term:
                     return True
         return False
 
-    return _Term(test, decodes=True)
+    return _Term(_remembering(test, name, sides), decodes=True)
+
+
+def _remembering(test: Test, name: str, sides: Sequence[bool]) -> Test:
+    """A client's requests mostly begin alike, so a field at their top level, such as ``acks``, is decoded only when that changes."""
+    last: dict[tuple[int, int, str], tuple[bytes, object]] = {}
+
+    @cache
+    def paths_in(api_key: int, version: int) -> list[tuple[bool, int]]:
+        return [(is_response, len(path)) for is_response in sides for path in _paths(api_key, version, is_response, name)]
+
+    def remembering(row: Row) -> object:
+        key = (row.api_key, row.version, row.origin.connection.client_id)
+        if (known := last.get(key)) is not None and row.has_request_prefix(known[0]):
+            return known[1]
+        if not (paths := paths_in(row.api_key, row.version)):
+            return False
+        result = test(row)
+        if paths == [(False, 1)] and (message := row.message(is_response=False)) is not None:
+            ends = [span.end for span in row.spans(message, is_response=False) if kafka_name(span.field) == name]
+            if ends and (prefix := row.request_prefix(ends[0])):
+                last[key] = (prefix, result)
+        return result
+
+    return remembering
 
 
 def _known_field(name: str) -> str:

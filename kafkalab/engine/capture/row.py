@@ -18,6 +18,7 @@ from kafkalab.engine.telemetry.ring import IDLE_KIND, Cause, Delivery
 from kafkalab.engine.telemetry.rules import AppliedRule
 
 UNFINISHED: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.SENDING})
+_CLIENT_ID_AT: Final = 8
 _NOTHING_RARE: Final = Rare()
 _API_NAMES: Final = {int(key): spec.name for key, spec in API_SPECS.items()}
 
@@ -220,6 +221,15 @@ class Row:
     @property
     def response_size(self) -> int:
         return Frame(self._response, self._rare.response_gaps).size
+
+    def request_prefix(self, end: int) -> bytes:
+        """The kept request from its client id up to a position in the frame; empty if that has a gap."""
+        gaps = self._rare.request_gaps
+        return b"" if gaps and gaps[0][0] < end else self._request[_CLIENT_ID_AT : end - SIZE_BYTES]
+
+    def has_request_prefix(self, prefix: bytes) -> bool:
+        """Whether the request begins like the one that :meth:`request_prefix` was taken from."""
+        return self._request.startswith(prefix, _CLIENT_ID_AT)
 
     def topic_name(self, topic_id: uuid.UUID) -> str:
         """The name of a topic, also of a deleted one; the id as text if no topic had it."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 import uuid
 from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Final
 
 from kafkalab.engine.common.time import Timer
@@ -68,7 +69,7 @@ class NodeCapture:
             self._changed.append(tap)
             self._arm()
 
-    def flush(self) -> None:
+    def flush(self, *, is_routine: bool = False) -> None:
         """Hand over all rows now."""
         if self._timer is not None:
             self._timer.cancel()
@@ -86,10 +87,8 @@ class NodeCapture:
         for tap in taps:
             tap.is_changed = False
             if tap.is_attached:
-                ended, unfinished[tap.connection_id] = tap.collect(self._wall_offset_ms)
+                ended, unfinished[tap.connection_id] = tap.collect(self._wall_offset_ms, is_routine=is_routine)
                 finished += ended
-                if tap.has_unsent:
-                    self.changed(tap)
         self._context.sink.capture(CapturedBatch(self.node_id, finished, unfinished, names))
 
     def stop(self) -> None:
@@ -101,4 +100,4 @@ class NodeCapture:
 
     def _arm(self) -> None:
         if self._timer is None and not self._is_stopped:
-            self._timer = self._context.machine.clock.call_later(BATCH_INTERVAL_MS, self.flush)
+            self._timer = self._context.machine.clock.call_later(BATCH_INTERVAL_MS, partial(self.flush, is_routine=True))

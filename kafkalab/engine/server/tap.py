@@ -37,11 +37,15 @@ ARRIVALS_MAX: Final = 256
 """How many reads are told apart while their bytes wait; further ones count as the last."""
 QUEUED_SHOWN_MAX: Final = 32
 """How many requests are shown behind the one in progress."""
+QUEUED_SHOWN_FROM_MS: Final = 100.0
 DISCARDED_FRAME_BYTES_MAX: Final = 4 << 20
 SESSION_KEPT_MAX: Final = 64
 _PRODUCE: Final = int(ApiKey.PRODUCE)
 _HEARTBEATS: Final = frozenset({ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.BROKER_HEARTBEAT})
-_NO_REQUEST: Final = (0, b"", 0, 0, 0.0, 0.0)
+_Current = tuple[int, bytes, int, int, float, float]
+"""The request in progress: version, received bytes, where frame and body begin in them, when it arrived and began. A plain tuple
+is made five times as fast as a named one."""
+_NO_REQUEST: Final[_Current] = (0, b"", 0, 0, 0.0, 0.0)
 _monotonic = time.monotonic
 
 
@@ -120,7 +124,6 @@ class Tap:
         """For the reads whose requests have not all begun: the bytes received up to their end, and their time."""
         self._ctx: RequestContext | None = None
         self._current = _NO_REQUEST
-        """Of the request in progress: version, received bytes, where frame and body begin in them, when it arrived and began."""
         self._current_number = 0
         self._last_arrived_ms = connection.accepted_ms
         self._handled_ms = 0.0
@@ -164,8 +167,9 @@ class Tap:
             arrivals.popleft()
         self._number = self._current_number = self._number + 1
         self._ctx = ctx
-        self._handled_ms = 0.0
-        self._current = (ctx.version, ctx.frame, ctx.frame_at, ctx.body_at, arrivals[0][1], _monotonic() * 1000)
+        self._handled_ms, self._last_rule = 0.0, ()
+        self._last_arrived_ms = arrived_ms = arrivals[0][1]
+        self._current = (ctx.version, ctx.frame, ctx.frame_at, ctx.body_at, arrived_ms, _monotonic() * 1000)
 
     def waits(self) -> None:
         """The handler has returned without an answer."""
@@ -185,43 +189,9 @@ class Tap:
         if not self.is_changed:
             self._owner.changed(self)
         current, self._current = self._current, _NO_REQUEST
-        version, frame, at, _, arrived_ms, began_ms = current
-        self._last_arrived_ms = arrived_ms
-        if ctx.api_key == _PRODUCE and is_written and not error_code and ctx.rule is None and arrived_ms >= self._muted_ms[1]:
-            # The most frequent row, without the calls that the others can afford.
-            request = ctx.request
-            topics = request.topic_data
-            if len(topics) == 1 == len(chunks) and request.transactional_id is None:
-                topic, now_ms = topics[0], _monotonic() * 1000
-                name = topic.name if topic.topic_id is None else self._owner.name_of(topic.topic_id)
-                rare: tuple[Any, ...] = ()
-                if len(frame) - at <= WHOLE_BYTES_MAX:
-                    frame = frame[at:]
-                else:
-                    frame, gaps = self._cutter.cut(
-                        (frame,), [part.records for part in topic.partition_data if part.records], now_ms, at, SIZE_BYTES
-                    )
-                    rare = ((), "", gaps)
-                sent, number, handled_ms = self._stats.bytes_out, self._current_number, self._handled_ms or now_ms
-                if len(frame) <= FRAME_BYTES_MAX:
-                    self._written[_PRODUCE].append(
-                        (
-                            sent,
-                            number,
-                            _PRODUCE,
-                            version,
-                            arrived_ms,
-                            began_ms,
-                            handled_ms,
-                            now_ms,
-                            frame,
-                            chunks[0],
-                            0,
-                            (name or "",),
-                            rare,
-                        )
-                    )
-                    return
+        is_plain_produce = ctx.api_key == _PRODUCE and is_written and not error_code and ctx.rule is None
+        if is_plain_produce and self._end_produce(ctx.request, current, chunks):
+            return
         try:
             self._end_request(self._asked(ctx, current), ctx, chunks, body, error_code, is_written)
         except Exception:
@@ -288,13 +258,12 @@ class Tap:
         """Whether the connection still has this tap."""
         return self._connection.tap is self
 
-    @property
-    def has_unsent(self) -> bool:
-        """Whether the last collection found answers that had not left the process."""
-        return self._has_unsent
+    def collect(self, wall_offset_ms: float, *, is_routine: bool) -> tuple[list[Chunk], list[Chunk]]:
+        """Take the rows that have ended, and show those that have not.
 
-    def collect(self, wall_offset_ms: float) -> tuple[list[Chunk], list[Chunk]]:
-        """Take the rows that have ended, and show those that have not."""
+        :param is_routine: no reader waits for it. Requests that have only just queued are then left for the next time, since a busy
+            connection always has some.
+        """
         if self._party is None and not self._ended:
             return [], []
         connection = self._describe(wall_offset_ms)
@@ -306,13 +275,41 @@ class Tap:
         self._settle_written()
         finished = [chunk for fate, rows in self._ended.items() for chunk in pack(connection, *fate, rows)]
         self._ended.clear()
-        return finished, [
-            chunk for kind, delivery, rows in self._unfinished() for chunk in pack(connection, kind, delivery, Cause.NONE, rows)
-        ]
+        has_queue = self._stats.bytes_in > self._begun_bytes
+        is_queue_new = has_queue and is_routine and _monotonic() * 1000 - self._last_arrived_ms < QUEUED_SHOWN_FROM_MS
+        if self._has_unsent or is_queue_new:
+            self._owner.changed(self)
+        elif self._is_closed and self._ctx is None and not self._connection.waiting_bytes():
+            # Without the cycle, both are freed at once.
+            self._connection.tap = None
+        unfinished = self._unfinished(with_queue=has_queue and not is_queue_new)
+        return finished, [chunk for kind, delivery, rows in unfinished for chunk in pack(connection, kind, delivery, Cause.NONE, rows)]
 
     # --- rows ------------------------------------------------------------------------------------
 
-    def _asked(self, ctx: RequestContext, current: tuple[int, bytes, int, int, float, float]) -> _Asked:
+    def _end_produce(self, request: Any, current: _Current, chunks: Sequence[Any]) -> bool:
+        """Make the most frequent row without the calls that the others can afford; False if it needs them."""
+        version, frame, at, _, arrived_ms, began_ms = current
+        topics = request.topic_data
+        if len(topics) != 1 or len(chunks) != 1 or request.transactional_id is not None or arrived_ms < self._muted_ms[1]:
+            return False
+        topic, now_ms = topics[0], _monotonic() * 1000
+        rare: tuple[Any, ...] = ()
+        if len(frame) - at <= WHOLE_BYTES_MAX:
+            frame = frame[at:]
+        else:
+            record_sets = [part.records for part in topic.partition_data if part.records]
+            frame, gaps = self._cutter.cut((frame,), record_sets, now_ms, at, SIZE_BYTES)
+            if len(frame) > FRAME_BYTES_MAX:
+                return False
+            rare = ((), "", gaps)
+        names = (topic.name if topic.topic_id is None else self._owner.name_of(topic.topic_id) or "",)
+        sent, number, handled_ms = self._stats.bytes_out, self._current_number, self._handled_ms or now_ms
+        row = (sent, number, _PRODUCE, version, arrived_ms, began_ms, handled_ms, now_ms, frame, chunks[0], 0, names, rare)
+        self._written[_PRODUCE].append(row)
+        return True
+
+    def _asked(self, ctx: RequestContext, current: _Current) -> _Asked:
         version, frame, at, body_at, arrived_ms, began_ms = current
         return _Asked(self._current_number, int(ctx.api_key), version, frame, at, body_at, arrived_ms, began_ms)
 
@@ -370,7 +367,7 @@ class Tap:
         now_ms = _monotonic() * 1000
         rule = self._last_rule if self._ctx is None else tuple(self._ctx.rule or ())
         rare = tuple(Rare(rule=rule, detail=self._detail))
-        return 0, -1, CLOSED, 0, now_ms, self._current[4] or self._last_arrived_ms, now_ms, now_ms, b"", b"", 0, (), rare
+        return 0, -1, CLOSED, 0, now_ms, self._last_arrived_ms, now_ms, now_ms, b"", b"", 0, (), rare
 
     def _read_requests(self, data: bytes | bytearray) -> Iterator[tuple[_Asked, int]]:
         """The complete requests in bytes that follow the last request, with their sizes."""
@@ -406,13 +403,13 @@ class Tap:
                 self._written[kind] = rows[sent:]
         self._has_unsent = bool(self._written)
 
-    def _unfinished(self) -> Iterator[tuple[int, Delivery, Sequence[PackedRow]]]:
+    def _unfinished(self, *, with_queue: bool) -> Iterator[tuple[int, Delivery, Sequence[PackedRow]]]:
         for kind, rows in self._written.items():
             yield kind, Delivery.SENDING, rows
         if self._ctx is not None:
             asked = self._asked(self._ctx, self._current)
             yield asked.api_key, Delivery.WAITING, [self._row(asked, self._ctx)]
-        if self._ctx is not None or not self._is_closed:
+        if with_queue and (self._ctx is not None or not self._is_closed):
             queued = islice(self._read_requests(self._connection.waiting_bytes()), QUEUED_SHOWN_MAX)
             yield TROUBLE_KIND, Delivery.QUEUED, [self._row(asked, None) for asked, _ in queued]
         if not self._is_closed:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import signal
 import socket
@@ -11,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.clients.wire import METADATA, Wire
 from tests.support.waiting import wait_for
 
 NODE = re.compile(r"NODE (controller|broker|broker,controller) (\d+) 127\.0\.0\.1:(\d+) pid=(\d+)")
@@ -157,3 +159,28 @@ def test_the_number_of_log_directories_can_be_chosen(tmp_path: Path) -> None:
         _, err = process.communicate(timeout=60)
     assert process.returncode == 1
     assert "holds nodes with 3 log directories each, not 1." in err
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such signals")
+def test_requests_are_traced_and_saved(tmp_path: Path) -> None:
+    saved = tmp_path / "requests.jsonl"
+    with serve("--port", "0", "--brokers", "1", "--controllers", "1", "--trace", "--save-requests", str(saved)) as process:
+        try:
+            ready = READY.fullmatch(until_ready(process)[-1])
+            assert ready is not None and process.stdout is not None
+            with Wire(ready[1], "pay-api") as wire:
+                wire.ask(METADATA)
+                lines = [process.stdout.readline() for _ in range(2)]
+        finally:
+            process.terminate()
+            process.communicate(timeout=60)
+    assert "pay-api -> 1 connection: opened from 127.0.0.1:" in lines[0]
+    assert "pay-api -> 1 Metadata v8: brokers only => 1 broker, 0 partitions (" in lines[1]
+    assert [json.loads(line)["kind"] for line in saved.read_bytes().splitlines()] == ["opened", "request", "closed"]
+    assert process.returncode == 0
+
+
+@pytest.mark.parametrize(("name", "complaint"), [("requests.txt", "must end with"), ("absent/requests.jsonl", "a folder that exists")])
+def test_a_file_for_requests_that_cannot_be_written_is_refused_at_the_start(name: str, complaint: str, tmp_path: Path) -> None:
+    with serve("--port", "0", "--save-requests", str(tmp_path / name)) as process:
+        assert complaint in process.communicate(timeout=60)[1] and process.returncode == 2

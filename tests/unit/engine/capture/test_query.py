@@ -82,6 +82,11 @@ def test_a_mistake_is_explained(text: str, complaint: str) -> None:
         parse_filter(text)
 
 
+def test_a_field_that_changes_between_a_clients_requests_is_read_again() -> None:
+    rows = [row_of(produce("payments", b"a", acks=acks)) for acks in (1, 1, 0, 0, 1, -1)]
+    assert parse_filter("acks=1").select(rows) == [rows[0], rows[1], rows[4]]
+
+
 def test_only_fields_and_records_need_decoding() -> None:
     assert [parse_filter(text).decodes for text in ("topic:a error:any size>1kb", "Produce acks=1", "!record:a")] == [False, True, True]
 

@@ -1,0 +1,43 @@
+"""``kafkalab serve --trace``: prints a line for each request when it has ended."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from typing import Final
+
+from kafkalab.engine.capture.history import RequestHistory
+from kafkalab.engine.capture.wording import line_of
+from kafkalab.engine.cluster.host import ClusterHost
+
+INTERVAL_S: Final = 0.1
+LINES_PER_INTERVAL_MAX: Final = 1_000
+"""Wording a request takes longer than handling it, so a flood is counted instead of printed."""
+
+
+@contextmanager
+def tracing(host: ClusterHost, write: Callable[[str], None]) -> Iterator[None]:
+    """Print the requests of a host that captures, from a thread, until the block has ended."""
+    history = RequestHistory(keeps_rows=False)
+    is_over = threading.Event()
+
+    def follow() -> None:
+        is_last = False
+        while not is_last:
+            is_last = is_over.wait(INTERVAL_S)
+            rows = history.update(host.read_requests(history.cursor)).finished
+            lines = [line_of(row) for row in rows[:LINES_PER_INTERVAL_MAX]]
+            if len(rows) > len(lines):
+                lines.append(f"... and {len(rows) - len(lines)} more, too many to print")
+            if lines:
+                write("\n".join(lines))
+
+    thread = threading.Thread(target=follow, name="kafkalab-trace", daemon=True)
+    thread.start()
+    try:
+        yield
+    finally:
+        is_over.set()
+        # Standard output may be a pipe that is not read.
+        thread.join(20 * INTERVAL_S)
