@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     )
     from kafkalab.engine.common.config import ConfigError
     from kafkalab.engine.common.errors import Errors
+    from kafkalab.engine.telemetry.findings import Finding
     from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 
 __all__ = [
@@ -44,6 +45,7 @@ __all__ = [
     "AddedRule",
     "RuleState",
     "HeldRequest",
+    "Finding",
     "__version__",
 ]
 _MODULES = (
@@ -51,6 +53,7 @@ _MODULES = (
     "common.config",
     "cluster.errors",
     "cluster.snapshot",
+    "telemetry.findings",
     "telemetry.rules",
     "cluster.nodes.rule_control",
     "cluster.lab",

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import os
+import sys
 import threading
 from collections.abc import Mapping, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from typing import Final
 
 from kafkalab.engine.cluster.host import ClusterHost
@@ -14,6 +15,7 @@ from kafkalab.engine.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
 from kafkalab.testing.environment import BOOTSTRAP, variables_of
 from kafkalab.testing.process_tree import ProcessTree
+from kafkalab.testing.report import finding_lines
 
 SIGNALS_BEFORE_KILL: Final = 3
 
@@ -36,6 +38,7 @@ class Execution:
         """
         host = self._host
         with heard_signals(end_signals(), self._heard), closing(ChildProcess("kafkalab.testing.reaper")) as reaper, closing(host):
+            host.capture()
             host.start()
             if self._is_temporary:
                 reaper.call("watch", folder=host.data_dir)
@@ -47,9 +50,15 @@ class Execution:
                 tree = self._tree = ProcessTree(words, {**os.environ, **variables_of(host, templates)})
             try:
                 reaper.call("watch", target=tree.target)
-                return tree.wait()
+                status = tree.wait()
             finally:
                 tree.kill()
+            lines = finding_lines(host.findings())
+            # The command's status counts, also if standard error is closed.
+            with suppress(OSError):
+                for line in lines:
+                    print(f"kafkalab exec: {line}", file=sys.stderr)  # noqa: T201
+            return status
 
     def _heard(self, number: int) -> None:
         with self._lock:

@@ -5,7 +5,6 @@ pytest imports this module in every project of the environment, so the engine is
 
 from __future__ import annotations
 
-import time
 from collections.abc import Generator, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, Final
@@ -86,12 +85,9 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
     if report.when == "call" and report.failed and (used := _labs_of(item)):
-        from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS
         from kafkalab.testing.report import failure_report
 
-        # Nodes report offsets and errors in intervals.
-        time.sleep(2 * LEVEL_INTERVAL_MS / 1000)
-        report.sections += [(name, failure_report(lab, call.start * 1000)) for name, lab in used]
+        report.sections += [(name, failure_report(lab, call.start * 1000, is_shared=name == "kafkalab_session")) for name, lab in used]
 
 
 def pytest_runtest_teardown(item: pytest.Item) -> None:

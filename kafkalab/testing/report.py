@@ -2,18 +2,36 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import time
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from kafkalab.engine.cluster.lab import Lab
-from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionLevel, ConnectionLevel
+from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS, OWN_CLIENT_PREFIXES, ClosedConnectionLevel, ConnectionLevel
 
 LINES_MAX: Final = 40
+FINDINGS_MAX: Final = 20
 
 
-def failure_report(lab: Lab, since_ms: float) -> str:
-    """Nodes that do not run, the errors that clients were given since this wall time, groups and topics."""
-    lines = list(dict.fromkeys(_lines(lab, since_ms)))
+def finding_lines(findings: Sequence[Finding]) -> list[str]:
+    """A line for each of the most urgent findings."""
+    more = len(findings) - FINDINGS_MAX
+    return [*map(str, findings[:FINDINGS_MAX]), *([f"and {more} more findings"] if more > 0 else [])]
+
+
+def failure_report(lab: Lab, since_ms: float, *, is_shared: bool = False) -> str:
+    """Findings, nodes that do not run, the errors that clients were given since this wall time, groups and topics.
+
+    :param is_shared: the cluster has served other tests, so only the findings since that time count.
+    """
+    findings = []
+    if lab.hub.requests.settings.of_clients:
+        findings = [finding for finding in lab.findings() if not is_shared or finding.last_ms >= since_ms]
+    else:
+        # Nodes report offsets and errors in intervals, for which findings() would have waited.
+        time.sleep(2 * LEVEL_INTERVAL_MS / 1000)
+    lines = list(dict.fromkeys([*finding_lines(findings), *_lines(lab, since_ms)]))
     if len(lines) > LINES_MAX:
         lines[LINES_MAX:] = [f"and {len(lines) - LINES_MAX} more lines"]
     return "\n".join(lines)

@@ -68,6 +68,7 @@ class ReusableLab(Lab):
         for key in [key for key in self.hub.levels() if isinstance(key, GroupKey | GroupOffsetKey | TransactionKey)]:
             self.hub.level(key, None)
         self.capture(self._capture_bytes / 1_000_000)
+        self.clear_findings()
         self.clear_requests()
         return True
 

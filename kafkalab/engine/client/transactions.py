@@ -7,11 +7,12 @@ from typing import TYPE_CHECKING, Any, Unpack
 
 from kafkalab.engine.client.client import TRANSACTION_KEY, KafkaClient
 from kafkalab.engine.client.coordinators import ask_all_coordinators, ask_coordinator
-from kafkalab.engine.client.errors import BrokerError
+from kafkalab.engine.client.errors import BrokerError, ClientError
 from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.client.partition_requests import ask_leaders, by_partition, checked
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:
@@ -99,6 +100,14 @@ def fence_producer(client: KafkaClient, transactional_id: str) -> None:
     """Take over a transactional id: its coordinator aborts the open transaction, and refuses the former producer from then on."""
     body: InitProducerIdRequest.Body = {"transactional_id": transactional_id, "transaction_timeout": int(client.request_timeout_s * 1000)}
     ask_coordinator(client, transactional_id, ApiKey.INIT_PRODUCER_ID, body, key_type=TRANSACTION_KEY)
+
+
+def abort_transaction(client: KafkaClient, transactional_id: str) -> None:
+    """Fence the producer of an open transaction. One without is left alone, since it holds no reader back."""
+    known = (one for _, one in list_transactions(client, state_filters=["Ongoing"]))
+    if not any(one.transactional_id == transactional_id for one in known):
+        raise ClientError(translatable("{name} has no open transaction.").format(name=transactional_id))
+    fence_producer(client, transactional_id)
 
 
 def _topics(partitions: Sequence[TopicPartition]) -> list[Any]:

@@ -14,6 +14,7 @@ from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RequestRing, Ring
 
 if TYPE_CHECKING:
     from kafkalab.engine.capture.row import Row
+    from kafkalab.engine.cluster.findings_watch import FindingsWatch
     from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor
 
 CAPTURE_MB_MAX: Final = 4_000
@@ -28,6 +29,7 @@ class CapturedRequests:
 
     _ring: RequestRing
     _supervisor: NodeSupervisor
+    _findings: FindingsWatch
 
     def capture(self, size_mb: float = CAPTURE_MB, *, nodes: bool = False) -> None:
         """Set what is captured from now on.
@@ -41,6 +43,7 @@ class CapturedRequests:
         self._ring.configure(round(size_mb * 1_000_000), of_nodes=bool(nodes))
         for runner in self._supervisor.live_runners():
             runner.set_capture(self._ring.settings)
+        self._findings.follow_capture()
 
     def requests(
         self,
@@ -67,8 +70,7 @@ class CapturedRequests:
             api_key, wanted = None if api is None else api_named(api), parse_filter(where)
         except (InvalidRequestFilter, UnknownName) as e:
             raise CaptureRefused(*e.args) from None
-        if not self._ring.settings.of_clients:
-            raise HostError(translatable("Requests are not captured. Call capture() first."))
+        self._check_capturing()
         history = RequestHistory()
         history.update(self.read_requests(history.cursor, sync=True))
         return wanted.select(
@@ -99,6 +101,7 @@ class CapturedRequests:
 
     def clear_requests(self) -> None:
         """Forget the requests that have arrived so far."""
+        self._findings.examine()
         self._ring.clear()
 
     def read_requests(self, cursor: Cursor, *, sync: bool = False) -> RingUpdate:
@@ -107,6 +110,13 @@ class CapturedRequests:
         :param sync: have the nodes hand over their newest rows first. They do so by themselves ten times a second.
         """
         if sync:
-            for runner in self._supervisor.live_runners():
-                runner.flush_capture()
+            self._flush_capture()
         return self._ring.read(cursor)
+
+    def _flush_capture(self) -> None:
+        for runner in self._supervisor.live_runners():
+            runner.flush_capture()
+
+    def _check_capturing(self) -> None:
+        if not self._ring.settings.of_clients:
+            raise HostError(translatable("Requests are not captured. Call capture() first."))

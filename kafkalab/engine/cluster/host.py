@@ -27,7 +27,7 @@ from kafkalab.engine.client.security import ClusterAccess
 from kafkalab.engine.client.topics import create_topic, delete_topic, write_first
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.broker_removal import BrokerRemoval
-from kafkalab.engine.cluster.captured_requests import CapturedRequests
+from kafkalab.engine.cluster.client_findings import ClientFindings
 from kafkalab.engine.cluster.command import BY_YOU
 from kafkalab.engine.cluster.commands import ClusterCommands
 from kafkalab.engine.cluster.data_folder.absent_brokers import find_absent_brokers
@@ -35,6 +35,7 @@ from kafkalab.engine.cluster.data_folder.kafka_folder import find_kafka_node, ke
 from kafkalab.engine.cluster.data_folder.own_files import delete_node_files
 from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, RequestRefused
 from kafkalab.engine.cluster.event_log import EventLog
+from kafkalab.engine.cluster.findings_watch import FindingsWatch
 from kafkalab.engine.cluster.health import why_never_ready, why_out_of_service, why_unhealthy
 from kafkalab.engine.cluster.new_topics import create_missing
 from kafkalab.engine.cluster.nodes.clocks import ClockControl
@@ -105,7 +106,7 @@ HOST_LOCK_FILE: Final = ".kafkalab.lock"
 """The host's lock in the folder of a node of Apache Kafka, which ignores this file."""
 
 
-class LocalCluster(ClusterCommands, CapturedRequests):
+class LocalCluster(ClusterCommands, ClientFindings):
     """A cluster on this machine. Each name without an underscore is public API, as a member of :class:`kafkalab.Lab`.
 
     :param has_own_process: the process runs nothing but the cluster.
@@ -130,6 +131,7 @@ class LocalCluster(ClusterCommands, CapturedRequests):
         self.hub: Final = TelemetryHub()
         """The telemetry of all nodes."""
         self._ring = self.hub.requests
+        self._findings = FindingsWatch(self.hub)
         self._event_log = EventLog(Voice(self._name_of))
         self.hub.on_event = self._event_log.write
         self._has_own_process = has_own_process
@@ -177,6 +179,7 @@ class LocalCluster(ClusterCommands, CapturedRequests):
                 self.hub.emit(BrokersAbsent(at_ms=wall_ms(), node_id=-1, broker_ids=absent.broker_ids, cost=absent.cost))
             controllers = [node.node_id for node in cluster.controllers]
             others = [node_id for node_id in self._supervisor.nodes if node_id not in controllers]
+        self._findings.start()
         if self._has_own_process:
             watch_for_starvation(self.hub, self._closing)
         failures: dict[int, str] = {}
@@ -276,6 +279,7 @@ class LocalCluster(ClusterCommands, CapturedRequests):
             self._closed = True
             self._closing.set()
         self._event_log.is_cluster_stopping = True
+        self._findings.stop()
         self._supervisor.stop_all()
         self._event_log.close()
         if self._dir_lock is not None:

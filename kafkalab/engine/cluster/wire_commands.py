@@ -175,6 +175,14 @@ class WireCommands:
         with self._admin.session(translatable("Deleting group {group!r}").format(group=group), timeout) as client:
             delete_group(client, group)
 
+    @command("Abort transaction {transactional_id}", title="Abort transaction", tip="Also fences its producer.", menu=GROUP)
+    def abort_transaction(self, transactional_id: str, *, timeout: float = TIMEOUT_S) -> None:
+        """Abort the open transaction of a transactional id, and fence its producer."""
+        from kafkalab.engine.client.transactions import abort_transaction
+
+        with self._admin.session(translatable("Aborting transaction {name!r}").format(name=transactional_id), timeout) as client:
+            abort_transaction(client, transactional_id)
+
 
 def _natural(value: object) -> int:
     if (number := int(str(value))) < 0:

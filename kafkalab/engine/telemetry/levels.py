@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.common.values import ByFields
+from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest, RulesLevel
@@ -121,6 +122,10 @@ class LinksKey(NamedTuple):
     kind: str = "links"
 
 
+class FindingsKey(NamedTuple):
+    kind: str = "findings"
+
+
 class RulesKey(NamedTuple):
     kind: str = "rules"
 
@@ -157,6 +162,7 @@ LevelKey = (
     | BrokerKey
     | LogsKey
     | LinksKey
+    | FindingsKey
     | RulesKey
     | HeldKey
     | ClockKey
@@ -487,6 +493,7 @@ Level = (
     | BrokerLevel
     | LogsLevel
     | LinksLevel
+    | FindingsLevel
     | RulesLevel
     | HeldRequest
     | ClockLevel

@@ -20,6 +20,7 @@ class MemberStep(NamedTuple):
     owned: tuple[tuple[str, int], ...] = ()
     target: tuple[tuple[str, int], ...] | None = None  # what it shall own (KIP-848); None in classic groups
     silent_ms: int = 0  # of a member whose session has expired: the time since its last heartbeat
+    is_late: bool = False  # it is gone because it did not follow a rebalance within its rebalance timeout
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -227,6 +227,10 @@ class RemoteClusterHost(ForwardedCommands):
         """Forget the requests that have arrived so far."""
         self._ask("clear_requests")
 
+    def clear_findings(self) -> None:
+        """Forget the findings, which arrive as a level."""
+        self._ask("clear_findings")
+
     def read_requests(self, cursor: Cursor, *, sync: bool = False) -> RingUpdate:
         """What was captured since a cursor, for a :class:`~kafkalab.engine.capture.history.RequestHistory`."""
         update: RingUpdate = self._ask("read_requests", cursor, sync=sync)

@@ -439,7 +439,8 @@ class ClassicGroups:
         self._timers.cancel(("join", group.group_id))
         missing = [member for member in group.not_yet_rejoined() if not member.is_static]
         for member in missing:
-            self.telemetry.member_gone(group, member.member_id, translatable("it did not join again before the rebalance timeout"))
+            removal = translatable("it did not join again before the rebalance timeout")
+            self.telemetry.member_gone(group, member.member_id, removal, is_late=True)
             group.remove(member.member_id)
             self._timers.cancel(("session", group.group_id, member.member_id))
         if group.members and not group.elect_joined_leader():

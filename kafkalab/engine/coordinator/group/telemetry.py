@@ -89,9 +89,11 @@ class GroupTelemetry:
             group.group_id, group.generation, [MemberStep(member.member_id, "joining", member.instance_id or member.client_id, kept)]
         )
 
-    def member_gone(self, group: ClassicGroup, member_id: str, removal: str, silent_ms: int = 0) -> None:
+    def member_gone(self, group: ClassicGroup, member_id: str, removal: str, silent_ms: int = 0, *, is_late: bool = False) -> None:
         """Report that a member has left or was removed, and why."""
-        self.stepped(group.group_id, group.generation, [MemberStep(member_id, "gone", silent_ms=silent_ms)], removal=removal)
+        self.stepped(
+            group.group_id, group.generation, [MemberStep(member_id, "gone", silent_ms=silent_ms, is_late=is_late)], removal=removal
+        )
 
     def stepped(
         self,

@@ -122,11 +122,12 @@ class ConsumerGroups:
             del self.by_id[key.group_id]
             self.telemetry.deleted(group, "deleted")
 
-    def append(self, change: Change, answer: Callable[[Errors], None], cause: str, *, silent_ms: int = 0) -> None:
+    def append(self, change: Change, answer: Callable[[Errors], None], cause: str, *, silent_ms: int = 0, is_late: bool = False) -> None:
         """Write a change, and answer when it is committed, along with everything before it.
 
         :param cause: why the group's state has changed, if it has.
         :param silent_ms: the session timeout, if the change removes a member that sent no heartbeat.
+        :param is_late: the change removes a member that did not follow a rebalance in time.
         """
         if not change.records:
             self._context.writes.when_settled(answer)
@@ -145,7 +146,7 @@ class ConsumerGroups:
         if at_once and at_once[0] and not change.is_in_log:
             change.undo()
         else:
-            self.telemetry.stepped(change, cause, silent_ms)
+            self.telemetry.stepped(change, cause, silent_ms, is_late=is_late)
             self.telemetry.changed(change.group, change.state_before, cause)
             for follow_up in change.on_appended:
                 follow_up()
@@ -510,7 +511,7 @@ class ConsumerGroups:
             change = Change(current)
             why = translatable("member {member}: {reason}").format(member=late.name, reason=cause)
             self.remove_members(change, [late], why)
-            self.append(change, retry, why, silent_ms=timeout_ms if timer == "member" else 0)
+            self.append(change, retry, why, silent_ms=timeout_ms if timer == "member" else 0, is_late=timer in ("revocation", "rejoin"))
 
         def retry(error: Errors) -> None:
             if error:

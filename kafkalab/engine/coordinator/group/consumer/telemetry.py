@@ -51,7 +51,7 @@ class ConsumerGroupTelemetry:
             cause = translatable("the target assignment of epoch {epoch} was computed").format(epoch=group.assignment_epoch)
         self._emit(group, before, group.state, cause)
 
-    def stepped(self, change: Change, cause: str, silent_ms: int) -> None:
+    def stepped(self, change: Change, cause: str, silent_ms: int, *, is_late: bool) -> None:
         """Report the members that a change concerns."""
         group = change.group
         if self._groups.get(group.group_id) is not group:
@@ -61,7 +61,7 @@ class ConsumerGroupTelemetry:
         steps = []
         for member_id in dict.fromkeys([*concerned, *(group.members if is_settled else ())]):
             if (member := group.members.get(member_id)) is None:
-                steps.append(MemberStep(member_id, "gone", silent_ms=silent_ms))
+                steps.append(MemberStep(member_id, "gone", silent_ms=silent_ms, is_late=is_late))
             else:
                 owned, target = self._partitions(member.assigned, member.revoking), self._partitions(group.target_of(member_id))
                 steps.append(MemberStep(member_id, "active", member.instance_id or member.client_id, owned, target))

@@ -1,0 +1,100 @@
+"""The thread that keeps a cluster's findings up to date."""
+
+from __future__ import annotations
+
+import threading
+import time
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
+from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, HubSubscription, TelemetryHub
+from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.ring import Cursor
+
+if TYPE_CHECKING:
+    from kafkalab.engine.findings.examiner import Examiner
+
+ROUND_S: Final = 0.5
+
+
+class FindingsWatch:
+    """Runs the diagnoses while requests are captured, and reports their findings as a level."""
+
+    def __init__(self, hub: TelemetryHub) -> None:
+        self._hub = hub
+        self._lock = threading.Lock()
+        self._is_started = False
+        self._stopping = threading.Event()
+        self._thread: threading.Thread | None = None
+        self._reader: HubSubscription | None = None
+        self._examiner: Examiner | None = None
+        self._reported: tuple[Finding, ...] = ()
+
+    def start(self) -> None:
+        """The cluster starts."""
+        self._is_started = True
+        self.follow_capture()
+
+    def follow_capture(self) -> None:
+        """Start the thread, as soon as the cluster runs and captures requests."""
+        with self._lock:
+            if self._is_started and self._thread is None and self._hub.requests.settings.of_clients and not self._stopping.is_set():
+                self._reader = self._hub.open_reader()
+                self._thread = threading.Thread(target=self._run, name="kafkalab-findings", daemon=True)
+                self._thread.start()
+
+    def stop(self) -> None:
+        """End the thread. The findings stay as a last round leaves them."""
+        if self._examiner is not None:
+            self.examine()
+        with self._lock:
+            self._stopping.set()
+            if self._reader is not None:
+                self._reader.close()
+            self._reader = None
+        if self._thread is not None:
+            self._thread.join()
+
+    def examine(self) -> tuple[Finding, ...]:
+        """Run a round now."""
+        with self._lock:
+            if self._reader is not None:
+                self._examine(self._reader)
+            return self._reported
+
+    def clear(self) -> None:
+        """Forget the findings, and all that clients have done until now."""
+        self.examine()
+        with self._lock:
+            if self._examiner is not None:
+                self._examiner.clear()
+            self._report(())
+
+    def _run(self) -> None:
+        while not self._stopping.wait(ROUND_S):
+            self.examine()
+
+    def _examine(self, reader: HubSubscription) -> None:
+        ring = self._hub.requests
+        update = ring.read(Cursor() if self._examiner is None else self._examiner.cursor)
+        if not ring.settings.of_clients:
+            # What it knows of connections and members would go stale.
+            reader.close()
+            self._reader, self._examiner = self._hub.open_reader(), None
+            self._report(())
+            return
+        if self._examiner is None:
+            # The diagnoses are imported at the first request, so that a cluster starts without them.
+            if not update.finished:
+                return
+            from kafkalab.engine.findings.examiner import Examiner
+
+            self._examiner = Examiner()
+        events, levels, _ = reader.drain(EVENTS_KEPT_MAX)
+        self._examiner.examine(update, events, levels, time.time() * 1000)
+        self._report(tuple(self._examiner.findings()))
+
+    def _report(self, findings: tuple[Finding, ...]) -> None:
+        if findings != self._reported:
+            self._reported = findings
+            self._hub.level(FindingsKey(), FindingsLevel(findings=findings) if findings else None)

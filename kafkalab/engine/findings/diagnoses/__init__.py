@@ -1,0 +1,1 @@
+"""The diagnoses, by family. :mod:`kafkalab.engine.findings.kinds` lists them."""

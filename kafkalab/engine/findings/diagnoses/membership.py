@@ -1,0 +1,265 @@
+"""Why consumers lose their place in a group, and why a group does not settle."""
+
+from __future__ import annotations
+
+from collections import Counter, deque
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.findings.diagnosis import Diagnosis, listed, seconds
+from kafkalab.engine.findings.libraries import AIOKAFKA, JAVA, KAFKA_PYTHON, LIBRDKAFKA
+from kafkalab.engine.findings.members import HEARTBEATS, Member
+from kafkalab.engine.findings.recent import Recent
+from kafkalab.engine.findings.sampling import Seen
+from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.events import Event, GroupStateChanged
+from kafkalab.engine.telemetry.findings import RequestId
+from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
+
+_TELL_POLL_INTERVAL: Final = (JAVA, LIBRDKAFKA, KAFKA_PYTHON)
+"""These send max.poll.interval.ms as their rebalance timeout, and give up their membership when it is exceeded."""
+HEARTBEAT_INTERVAL_MS: Final = 3_000
+"""The default of all libraries."""
+
+
+def _removed(cluster: ClusterView, event: Event) -> list[tuple[MemberStep, Member]]:
+    assert isinstance(event, RebalanceStepped)
+    gone = (step for step in event.members if step.phase == "gone")
+    return [(step, member) for step in gone if (member := cluster.members.get(step.member_id)) is not None]
+
+
+def _stopped_polling(cluster: ClusterView, member: Member) -> bool:
+    """Whether a silent member has probably exceeded its poll interval: a static one does not leave then, but stops its heartbeats."""
+    return (
+        member.is_static
+        and member.is_classic
+        and member.connection in cluster.connections
+        and cluster.library(member.client_id) in _TELL_POLL_INTERVAL
+        and member.heard_ms + HEARTBEAT_INTERVAL_MS - member.joined_ms >= member.rebalance_timeout_ms
+    )
+
+
+class _Leave(NamedTuple):
+    member: Member
+    at_ms: float
+    request: RequestId
+
+
+class MaxPollInterval(Diagnosis):
+    """A consumer did not poll in time. Java says so when it leaves; of the others it is inferred, since they leave and do not close."""
+
+    kind = "max-poll-interval"
+    title = translatable("Too long between polls")
+    advice = translatable("Raise {setting}, or do less work between two polls. Records that it had not committed are read again.")
+    setting = "max.poll.interval.ms"
+    apis = (ApiKey.LEAVE_GROUP, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.JOIN_GROUP, ApiKey.OFFSET_COMMIT)
+    events = (RebalanceStepped,)
+    CLOSES_WITHIN_MS: Final = 1_000
+
+    def __init__(self, cluster: ClusterView) -> None:
+        super().__init__(cluster)
+        self._leaves: Recent[str, _Leave] = Recent(200)
+
+    def on_request(self, seen: Seen) -> None:
+        api = seen.row.api_key
+        if (api == ApiKey.OFFSET_COMMIT and not self._leaves) or (request := seen.request) is None:
+            return
+        if api == ApiKey.LEAVE_GROUP:
+            for leaving in request.members or [request]:
+                self._left(seen, getattr(leaving, "member_id", ""), getattr(leaving, "reason", None) or "")
+        elif api == ApiKey.CONSUMER_GROUP_HEARTBEAT and request.member_epoch < 0:
+            self._left(seen, request.member_id, "")
+        elif api != ApiKey.OFFSET_COMMIT or seen.row.error_code:
+            for member_id, leave in list(self._leaves.items()):
+                if (leave.member.connection, leave.member.group) == (seen.connection, request.group_id):
+                    self._infer(member_id, seen.id)
+
+    def on_event(self, event: Event) -> None:
+        for step, member in _removed(self.cluster, event):
+            if step.silent_ms and _stopped_polling(self.cluster, member):
+                text = translatable(
+                    "{client} stopped its heartbeats and was removed from group {group}, probably because it did not poll within "
+                    "{setting} ({limit})."
+                )
+                self._report(member, text, member.heartbeat)
+            elif step.is_late and member.connection in self.cluster.connections and self.cluster.calm_ms > member.rebalance_timeout_ms:
+                text = translatable(
+                    "{client} was removed from group {group}: it did not follow a rebalance within its rebalance timeout ({limit}), "
+                    "probably because it was busy with records."
+                )
+                self._report(member, text, member.heartbeat)
+
+    def review(self) -> None:
+        for member_id, leave in list(self._leaves.items()):
+            if leave.member.connection not in self.cluster.connections:
+                del self._leaves[member_id]
+            elif self._tells_interval(leave.member) and self.cluster.now_ms - leave.at_ms >= self.CLOSES_WITHIN_MS:
+                self._infer(member_id)
+
+    def _left(self, seen: Seen, member_id: str, reason: str) -> None:
+        member = self.cluster.members.get(member_id)
+        if member is None or member.client_id != seen.client_id:
+            return
+        member.connection = seen.connection
+        if "poll" in reason.lower():
+            text = translatable("{client} left group {group} because it did not poll within {setting} ({limit}).")
+            self._report(member, text, seen.id)
+        elif not reason and (
+            self.cluster.library(member.client_id) == AIOKAFKA or seen.at_ms - member.joined_ms >= member.rebalance_timeout_ms
+        ):
+            self._leaves[member_id] = _Leave(member, seen.at_ms, seen.id)
+
+    def _tells_interval(self, member: Member) -> bool:
+        return self.cluster.library(member.client_id) in _TELL_POLL_INTERVAL
+
+    def _infer(self, member_id: str, *proof: RequestId) -> None:
+        leave = self._leaves.pop(member_id)
+        if self._tells_interval(leave.member):
+            text = translatable(
+                "{client} left group {group} but kept running, probably because it did not poll within {setting} ({limit})."
+            )
+        else:
+            text = translatable("{client} left group {group} but kept running, probably because it did not poll within {setting}.")
+        self._report(leave.member, text, leave.request, *proof)
+
+    def _report(self, member: Member, text: str, *proof: RequestId) -> None:
+        client_id = member.client_id
+        text = text.format(
+            client=client_id, group=member.group, setting=self.spelled(client_id), limit=seconds(member.rebalance_timeout_ms)
+        )
+        self.report(client_id, text, subject=member.group, group=member.group, proof=[member.join, *proof])
+
+
+class MissedHeartbeats(Diagnosis):
+    """The session of a member has expired."""
+
+    kind = "missed-heartbeats"
+    title = translatable("Missed its heartbeats")
+    advice = translatable("Look for a breakpoint, a blocked event loop or a long pause of the whole process, or raise {setting}.")
+    setting = "session.timeout.ms"
+    events = (RebalanceStepped,)
+
+    def on_event(self, event: Event) -> None:
+        for step, member in _removed(self.cluster, event):
+            if not step.silent_ms or _stopped_polling(self.cluster, member):
+                continue
+            is_connected, is_calm = member.connection in self.cluster.connections, self.cluster.calm_ms > step.silent_ms
+            advice = None
+            if is_connected or not is_calm:
+                text = translatable("{client} was removed from group {group}: the coordinator got no heartbeat for {span}.")
+            elif member.is_static:
+                continue  # It is meant to close without leaving.
+            else:
+                text = translatable("{client} disconnected without leaving group {group}, so its partitions had no reader for {span}.")
+                advice = translatable("Close the consumer before the program ends. After a crash, the group waits for {setting}.")
+            self.report(
+                member.client_id,
+                text.format(client=member.client_id, group=member.group, span=seconds(step.silent_ms)),
+                subject=member.group,
+                group=member.group,
+                proof=[member.heartbeat],
+                severity="warning" if is_connected and is_calm else "hint",
+                advice=advice if is_calm else translatable("A fault of the cluster came before. A longer {setting} would outlast it."),
+                setting=None if member.is_classic else "group.consumer.session.timeout.ms",
+            )
+
+
+class _Settled(NamedTuple):
+    at_ms: float
+    size: int
+
+
+class RebalanceLoop(Diagnosis):
+    """A group comes back to the same size again and again. One that only grows or shrinks does not."""
+
+    kind = "rebalance-loop"
+    title = translatable("Rebalances in a loop")
+    advice = translatable("Keep one consumer open and subscribe once. With {setting}, a consumer that restarts causes no rebalance.")
+    setting = "group.instance.id"
+    events = (GroupStateChanged,)
+    WINDOW_MS: Final = 120_000
+    RETURNS_MIN: Final = 6
+    CALM_MS_MIN: Final = 15_000
+
+    def __init__(self, cluster: ClusterView) -> None:
+        super().__init__(cluster)
+        self._settled: Recent[str, deque[_Settled]] = Recent(200)
+
+    def on_event(self, event: Event) -> None:
+        assert isinstance(event, GroupStateChanged)
+        if event.new_state != "Stable" or self.cluster.calm_ms < self.CALM_MS_MIN:
+            return
+        name, now_ms = event.group_id, self.cluster.now_ms
+        settled = self._settled.setdefault(name, deque(maxlen=1_000))
+        settled.append(_Settled(now_ms, event.members))
+        while settled[0].at_ms < now_ms - self.WINDOW_MS:
+            settled.popleft()
+        if sum(one.size == event.members for one in settled) < self.RETURNS_MIN:
+            return
+        joined = [one for one in self.cluster.members.values() if one.group == name and one.joined_ms >= now_ms - self.WINDOW_MS]
+        for client_id, _ in Counter(one.client_id for one in reversed(joined)).most_common(1):
+            known = next((key[0] for key, finding in self.findings.items() if key[1] == name and not finding.is_over), client_id)
+            text = translatable(
+                "Group {group} has rebalanced {times} times in {span}, and stops reading each time; {client} joined most often."
+            )
+            text = text.format(group=name, times=len(settled), span=seconds(now_ms - settled[0].at_ms), client=client_id)
+            self.report(known, text, subject=name, group=name, proof=[one.join for one in joined if one.client_id == client_id])
+
+
+class SameInstanceId(Diagnosis):
+    """The coordinator refuses a static member, because another has its instance id."""
+
+    kind = "same-instance-id"
+    title = translatable("Two members with one instance id")
+    advice = translatable("Give each running consumer its own {setting}.")
+    setting = "group.instance.id"
+    apis = (*HEARTBEATS, ApiKey.JOIN_GROUP, ApiKey.SYNC_GROUP, ApiKey.OFFSET_COMMIT)
+
+    def on_request(self, seen: Seen) -> None:
+        if seen.row.error_code not in (Errors.FENCED_INSTANCE_ID, Errors.UNRELEASED_INSTANCE_ID) or (request := seen.request) is None:
+            return
+        instance = getattr(request, "group_instance_id", None) or getattr(request, "instance_id", None)
+        group = self.cluster.groups.get(request.group_id)
+        for other in () if group is None or not instance else group.members:
+            if other.instance_id == instance and other.member_id != request.member_id:
+                text = translatable(
+                    "{client} got {error} from group {group}: {other} has joined with the same instance id, {instance}."
+                ).format(client=seen.client_id, error=seen.row.error, group=request.group_id, other=other.client_id, instance=instance)
+                joins = [twin.join] if (twin := self.cluster.members.get(other.member_id)) else []
+                self.report(seen.client_id, text, subject=request.group_id, group=request.group_id, proof=[*joins, seen.id])
+
+
+class DifferentSubscriptions(Diagnosis):
+    """The members of a stable group subscribe to different topics."""
+
+    kind = "different-subscriptions"
+    title = translatable("Different subscriptions")
+    advice = translatable("Programs that do different work need their own {setting}; otherwise each restart rebalances the others.")
+    setting = "group.id"
+    warns_after_ms = 10_000
+    lasts_ms = 0
+
+    def review(self) -> None:
+        for name, group in self.cluster.groups.items():
+            members = [member for _, member in self.cluster.members_of(group) if member.topics]
+            if not members or group.state != "Stable":
+                continue
+            usual = Counter(member.topics for member in members).most_common(1)[0][0]
+            other = next(member for member in members if member.topics == usual)
+            odd = {member.client_id: member for member in members if member.topics != usual}
+            for client_id in {member.client_id for member in members} - odd.keys():
+                self.resolve(client_id, name)
+            for client_id, member in odd.items():
+                text = translatable("In group {group}, {client} subscribes to {topics}, but {other} to {other_topics}.").format(
+                    group=name,
+                    client=client_id,
+                    topics=listed(sorted(member.topics)),
+                    other=other.client_id,
+                    other_topics=listed(sorted(usual)),
+                )
+                self.report(client_id, text, subject=name, group=name, proof=[other.join, member.join])
+
+
+DIAGNOSES: Final = (MaxPollInterval, MissedHeartbeats, RebalanceLoop, SameInstanceId, DifferentSubscriptions)

@@ -1,0 +1,81 @@
+"""Feeds the diagnoses, round by round, and collects their findings."""
+
+from __future__ import annotations
+
+import logging
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from operator import attrgetter
+from typing import Any
+
+from kafkalab.engine.findings.diagnosis import Diagnosis
+from kafkalab.engine.findings.kinds import DIAGNOSES
+from kafkalab.engine.findings.sampling import Sampler, Seen
+from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
+
+_log = logging.getLogger(__name__)
+
+
+class Examiner:
+    """Has no clock and no lock: its caller gives the time, from one thread at a time."""
+
+    def __init__(self, kinds: Sequence[type[Diagnosis]] = DIAGNOSES) -> None:
+        self._kinds = kinds
+        self._sampler = Sampler()
+        self._cluster = ClusterView()
+        self._has_failed: set[str] = set()
+        self.clear()
+
+    @property
+    def cursor(self) -> Cursor:
+        """For the next update of the ring."""
+        return self._sampler.cursor
+
+    def clear(self) -> None:
+        """Forget all findings, and what they were made from."""
+        self._cluster.forget_faults()
+        self._diagnoses = [kind(self._cluster) for kind in self._kinds]
+        self._readers: defaultdict[int, list[Diagnosis]] = defaultdict(list)
+        for diagnosis in self._diagnoses:
+            for api in diagnosis.apis:
+                self._readers[api].append(diagnosis)
+
+    def examine(self, update: RingUpdate, events: Iterable[Event], levels: Mapping[LevelKey, Level | None], now_ms: float) -> None:
+        """One round, with all that is new since the last."""
+        cluster = self._cluster
+        cluster.now_ms = now_ms
+        cluster.take_levels(levels)
+        news: list[Seen | Event] = [*self._sampler.take(update, now_ms), *events]
+        for new in sorted(news, key=attrgetter("at_ms")):
+            if isinstance(new, Seen):
+                self._guarded(cluster.take_row, new)
+                is_ruled = new.row.rule is not None
+                for diagnosis in self._readers.get(new.row.api_key, ()):
+                    if diagnosis.reads_ruled or not is_ruled:
+                        self._guarded(diagnosis.on_request, new)
+            else:
+                cluster.take_event(new)
+                for diagnosis in self._diagnoses:
+                    if isinstance(new, diagnosis.events):
+                        self._guarded(diagnosis.on_event, new)
+        for diagnosis in self._diagnoses:
+            self._guarded(diagnosis.review)
+            diagnosis.end_silent()
+
+    def findings(self) -> list[Finding]:
+        """Standing ones before those that are over, warnings before hints, then the newest first."""
+        found = (finding for diagnosis in self._diagnoses for finding in diagnosis.findings.values())
+        return sorted(found, key=lambda finding: (finding.is_over, not finding.is_warning, -finding.first_ms))
+
+    def _guarded(self, step: Callable[..., None], *arguments: Any) -> None:
+        """Clients can send anything. A diagnosis that trips over it is logged once, and must not silence the others."""
+        try:
+            step(*arguments)
+        except Exception:
+            if step.__qualname__ not in self._has_failed:
+                self._has_failed.add(step.__qualname__)
+                _log.exception("%s failed", step.__qualname__)

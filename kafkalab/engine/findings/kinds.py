@@ -1,0 +1,15 @@
+"""All diagnoses. resources/manual/findings.md has a row for each."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.findings.diagnoses import commits, membership, reading, waiting
+from kafkalab.engine.findings.diagnosis import Diagnosis
+
+DIAGNOSES: Final[tuple[type[Diagnosis], ...]] = (
+    *waiting.DIAGNOSES,
+    *reading.DIAGNOSES,
+    *membership.DIAGNOSES,
+    *commits.DIAGNOSES,
+)

@@ -1,0 +1,103 @@
+"""Recognises client libraries, and spells settings as they do.
+
+The names are those of librdkafka 2.16, kafka-python 3.0, aiokafka 0.14, franz-go 1.22, sarama 1.62 and KafkaJS 2.2. Where a library
+has no such setting, the table has what does the same job there.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from kafkalab.engine.capture.packing import CapturedConnection
+
+JAVA: Final = "Java"
+LIBRDKAFKA: Final = "librdkafka"
+KAFKA_PYTHON: Final = "kafka-python"
+AIOKAFKA: Final = "aiokafka"
+FRANZ_GO: Final = "franz-go"
+SARAMA: Final = "sarama"
+KAFKAJS: Final = "KafkaJS"
+
+_MARKS: Final = (
+    ("apache-kafka-java", JAVA),
+    ("rdkafka", LIBRDKAFKA),
+    ("confluent-kafka", LIBRDKAFKA),
+    ("aiokafka", AIOKAFKA),
+    ("kafka-python", KAFKA_PYTHON),
+    ("kgo", FRANZ_GO),
+    ("sarama", SARAMA),
+    ("kafkajs", KAFKAJS),
+)
+_COLUMNS: Final = (LIBRDKAFKA, KAFKA_PYTHON, AIOKAFKA, FRANZ_GO, SARAMA, KAFKAJS)
+
+SETTINGS: Final[Mapping[str, tuple[str, str, str, str, str, str]]] = {
+    "auto.offset.reset": (
+        "auto.offset.reset",
+        "auto_offset_reset",
+        "auto_offset_reset",
+        "kgo.ConsumeResetOffset",
+        "Consumer.Offsets.Initial",
+        "fromBeginning",
+    ),
+    "enable.auto.commit": (
+        "enable.auto.commit",
+        "enable_auto_commit",
+        "enable_auto_commit",
+        "kgo.DisableAutoCommit",
+        "Consumer.Offsets.AutoCommit.Enable",
+        "autoCommit",
+    ),
+    "group.id": ("group.id", "group_id", "group_id", "kgo.ConsumerGroup", "groupID", "groupId"),
+    "group.instance.id": ("group.instance.id", "group_instance_id", "group_instance_id", "kgo.InstanceID", "Consumer.Group.InstanceId", ""),
+    "isolation.level": (
+        "isolation.level",
+        "isolation_level",
+        "isolation_level",
+        "kgo.FetchIsolationLevel",
+        "Consumer.IsolationLevel",
+        "readUncommitted",
+    ),
+    "max.poll.interval.ms": (
+        "max.poll.interval.ms",
+        "max_poll_interval_ms",
+        "max_poll_interval_ms",
+        "kgo.RebalanceTimeout",
+        "Consumer.Group.Rebalance.Timeout",
+        "rebalanceTimeout",
+    ),
+    "partition.assignment.strategy": (
+        "partition.assignment.strategy",
+        "partition_assignment_strategy",
+        "partition_assignment_strategy",
+        "kgo.Balancers",
+        "Consumer.Group.Rebalance.GroupStrategies",
+        "partitionAssigners",
+    ),
+    "session.timeout.ms": (
+        "session.timeout.ms",
+        "session_timeout_ms",
+        "session_timeout_ms",
+        "kgo.SessionTimeout",
+        "Consumer.Group.Session.Timeout",
+        "sessionTimeout",
+    ),
+}
+"""By Java's name, in the order of ``_COLUMNS``; empty where a library has nothing of the kind."""
+
+
+def library_of(connection: CapturedConnection) -> str:
+    """The library behind a connection; empty if it is not known.
+
+    aiokafka and KafkaJS do not tell their names, so only their default client ids give them away.
+    """
+    # Wrappers of librdkafka put their own name into the software's name, and may put librdkafka's into its version.
+    told = f"{connection.software_name} {connection.software_version}".strip().lower()
+    if told:
+        return next((library for mark, library in _MARKS if mark in told), "")
+    return next((library for mark, library in _MARKS if connection.client_id.lower().startswith(mark)), "")
+
+
+def spelled(setting: str, library: str) -> str:
+    """A setting's name in a library; Java's where there is no other."""
+    return dict(zip(_COLUMNS, SETTINGS.get(setting, ()), strict=False)).get(library) or setting

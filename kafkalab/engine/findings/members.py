@@ -1,0 +1,77 @@
+"""What the members of consumer groups have told their coordinators, and the levels do not carry."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from typing import Final
+
+from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE
+from kafkalab.engine.findings.recent import Recent
+from kafkalab.engine.findings.sampling import ConnectionId, Seen
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.findings import RequestId
+from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+
+HEARTBEATS: Final = (ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT)
+
+
+@dataclass(slots=True, kw_only=True)
+class Member:
+    """A consumer in a group, of either protocol."""
+
+    client_id: str
+    group: str
+    is_static: bool
+    is_classic: bool
+    topics: frozenset[str]
+    rebalance_timeout_ms: int
+    joined_ms: float  # when its last request to join arrived
+    join: RequestId
+    heard_ms: float
+    heartbeat: RequestId  # the last one, or the request to join
+    connection: ConnectionId  # to the coordinator
+    gone_ms: float = math.inf
+
+
+class Members(Recent[str, Member]):
+    """By member id. Those that have left stay until newer ones displace them."""
+
+    def of_client(self, client_id: str, at_ms: float) -> list[Member]:
+        """The members with a client id that had not left at some time."""
+        return [member for member in self.values() if member.client_id == client_id and at_ms < member.gone_ms]
+
+    def note_gone(self, event: RebalanceStepped) -> None:
+        """Take in the members that a coordinator has removed."""
+        for step in event.members:
+            if step.phase == "gone" and (member := self.get(step.member_id)) is not None:
+                member.gone_ms = event.at_ms
+
+    def learn(self, seen: Seen) -> None:
+        """Take in a JoinGroup or a heartbeat; other rows are ignored."""
+        api = seen.row.api_key
+        if api not in (ApiKey.JOIN_GROUP, *HEARTBEATS) or (request := seen.request) is None:
+            return
+        is_classic = api != ApiKey.CONSUMER_GROUP_HEARTBEAT
+        joins = request.protocol_type == CONSUMER_PROTOCOL_TYPE if api == ApiKey.JOIN_GROUP else not is_classic and not request.member_epoch
+        if joins and seen.response is not None and not seen.row.error_code:
+            self[seen.response.member_id or request.member_id] = Member(
+                client_id=seen.client_id,
+                group=request.group_id,
+                is_static=bool(request.group_instance_id if is_classic else request.instance_id),
+                is_classic=is_classic,
+                topics=frozenset(seen.row.topics),
+                rebalance_timeout_ms=request.rebalance_timeout
+                if request.rebalance_timeout > 0 or not is_classic
+                else request.session_timeout,
+                joined_ms=seen.at_ms,
+                join=seen.id,
+                heard_ms=seen.at_ms,
+                heartbeat=seen.id,
+                connection=seen.connection,
+            )
+        elif (member := self.get(request.member_id)) is not None:
+            member.heard_ms, member.heartbeat, member.connection = seen.at_ms, seen.id, seen.connection
+            if not is_classic and request.subscribed_topic_names is not None:
+                member.topics = frozenset(request.subscribed_topic_names)
+            self.move_to_end(request.member_id)

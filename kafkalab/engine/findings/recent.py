@@ -1,0 +1,25 @@
+"""The bounded table in which diagnoses keep their state."""
+
+from __future__ import annotations
+
+from collections import OrderedDict
+from typing import Final, TypeVar
+
+K = TypeVar("K")
+V = TypeVar("V")
+
+ENTRIES_MAX: Final = 2_000
+
+
+class Recent(OrderedDict[K, V]):
+    """A dict that forgets the keys that were set longest ago."""
+
+    def __init__(self, limit: int = ENTRIES_MAX) -> None:
+        super().__init__()
+        self._limit = limit
+
+    def __setitem__(self, key: K, value: V) -> None:
+        super().__setitem__(key, value)
+        self.move_to_end(key)
+        if len(self) > self._limit:
+            self.popitem(last=False)

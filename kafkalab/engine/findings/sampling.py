@@ -1,0 +1,106 @@
+"""Chooses the captured rows that diagnoses read, so that a bulk load costs them no more than a trickle.
+
+Each client id has an allowance for each kind of row. A small program stays within it and is read completely. Of a busy one, the
+newest rows of each round are read, and the chunks before them are not even unpacked.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from typing import Any, Final
+
+from kafkalab.engine.capture.history import RequestHistory
+from kafkalab.engine.capture.packing import CapturedConnection
+from kafkalab.engine.capture.partitions import PartitionFacts, partitions_of
+from kafkalab.engine.capture.row import Row
+from kafkalab.engine.findings.recent import Recent
+from kafkalab.engine.telemetry.ring import CONNECTION_KIND, Chunk, Cursor, RingUpdate
+
+ROWS_AT_ONCE_MAX: Final = 400
+ROWS_PER_SECOND: Final = 50
+ALL_ROWS_PER_SECOND: Final = 200
+"""Shared by all busy clients."""
+BYTES_PER_ROW: Final = 32_768
+"""A row counts once more for each such part of its messages, since decoding restores their full size."""
+
+ConnectionId = tuple[int, float, int]
+_Entry = tuple[int, int, Chunk]
+
+
+def connection_id(connection: CapturedConnection) -> ConnectionId:
+    """Tells a connection from all others of its cluster."""
+    return connection.node_id, connection.opened_ms, connection.id
+
+
+class Seen:
+    """A row for the diagnoses, which is decoded at most once for all of them."""
+
+    def __init__(self, row: Row) -> None:
+        self.row = row
+        self.id = row.id
+        self.client_id = row.client_id
+        self.at_ms = row.at_ms
+        self.connection = connection_id(row.connection)
+        self.weight = 1
+        """How many rows it stands for: itself, and those of its client and kind that were left out before it."""
+
+    @cached_property
+    def request(self) -> Any:
+        """None if it is malformed or was not kept."""
+        return self.row.decoded_request
+
+    @cached_property
+    def response(self) -> Any:
+        """None if there is none."""
+        return self.row.decoded_response
+
+    @cached_property
+    def partitions(self) -> list[PartitionFacts]:
+        return partitions_of(self.row)
+
+
+class Sampler:
+    """Follows a ring."""
+
+    def __init__(self) -> None:
+        self._history = RequestHistory(keeps_rows=False)
+        self._allowances: Recent[tuple[int, int], tuple[float, float]] = Recent()  # rows, and when that was
+
+    @property
+    def cursor(self) -> Cursor:
+        return self._history.cursor
+
+    def take(self, update: RingUpdate, now_ms: float) -> list[Seen]:
+        """The sample of the clients' finished rows, in no order."""
+        self._history.update(update._replace(finished=(), unfinished=()))
+        # Also after the ring was cleared, the closing of an older connection counts.
+        update = update._replace(unfinished=(), topic_names={}, since_ms=0.0)
+        queues: defaultdict[tuple[int, int], list[_Entry]] = defaultdict(list)
+        for entry in update.finished:
+            queues[entry[2].client, entry[2].kind].append(entry)
+        busy = sum(self._allowances.get(key, (ROWS_AT_ONCE_MAX, 0))[0] < ROWS_AT_ONCE_MAX / 2 for key in queues)
+        rate = min(ROWS_PER_SECOND, ALL_ROWS_PER_SECOND / max(1, busy))
+        sample: list[Seen] = []
+        for key, entries in queues.items():
+            rows = self._newest_first(update, entries)
+            if key[1] == CONNECTION_KIND:
+                sample += map(Seen, rows)
+                continue
+            allowance, then_ms = self._allowances.get(key, (ROWS_AT_ONCE_MAX, now_ms))
+            allowance = min(ROWS_AT_ONCE_MAX, allowance + rate * max(0.0, now_ms - then_ms) / 1000)
+            taken = []
+            for row in rows:
+                taken.append(Seen(row))
+                allowance -= 1 + (row.request_size + row.response_size) // BYTES_PER_ROW
+                if allowance <= 0:
+                    taken[-1].weight += sum(chunk.row_count for _, _, chunk in entries) - len(taken)
+                    break
+            self._allowances[key] = (max(0.0, allowance), now_ms)
+            sample += taken
+        return [seen for seen in sample if seen.row.connection.peer_node_id < 0]
+
+    def _newest_first(self, update: RingUpdate, entries: Sequence[_Entry]) -> Iterator[Row]:
+        for entry in reversed(entries):
+            yield from reversed(self._history.update(update._replace(finished=(entry,))).finished)

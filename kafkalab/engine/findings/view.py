@@ -1,0 +1,133 @@
+"""What all diagnoses know of the cluster and its clients."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping
+from typing import Final
+
+from kafkalab.engine.capture.packing import CLOSED, CapturedConnection
+from kafkalab.engine.findings.libraries import library_of, spelled
+from kafkalab.engine.findings.members import Member, Members
+from kafkalab.engine.findings.recent import Recent
+from kafkalab.engine.findings.sampling import ConnectionId, Seen
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+
+CONNECTIONS_MAX: Final = 20_000
+_FAILURES: Final = (ev.NodeKilled, ev.NodeCrashed, ev.NodePaused)
+_DISTURBANCES: Final = (*_FAILURES, ev.NodeStopped, ev.NodeResumed, ev.BrokerFenced, ev.LinkHealed)
+
+
+class ClusterView:
+    """Mirrors the levels, and follows connections and members."""
+
+    def __init__(self) -> None:
+        self.now_ms = 0.0
+        """The wall time of this round."""
+        self.levels: dict[lv.LevelKey, lv.Level] = {}
+        self.topics: dict[str, lv.TopicLevel] = {}
+        self.groups: dict[str, lv.GroupLevel] = {}
+        self.transactions: dict[str, lv.TransactionLevel] = {}
+        self.connections: Recent[ConnectionId, CapturedConnection] = Recent(CONNECTIONS_MAX)
+        """The open connections of clients."""
+        self.members = Members()
+        self._libraries: Recent[str, str] = Recent()
+        self._closed: Recent[ConnectionId, None] = Recent()
+        self._failed: set[int] = set()
+        self._disturbed_ms = -math.inf
+
+    # --- questions -------------------------------------------------------------------------------
+
+    @property
+    def calm_ms(self) -> float:
+        """The time since a node failed, a leader changed, a link was faulty or a rule hit. Clients are not to blame for what follows."""
+        return max(0.0, self.now_ms - self._disturbed_ms)
+
+    def client_ids(self) -> set[str]:
+        """Those with an open connection."""
+        return {connection.client_id for connection in self.connections.values()}
+
+    def library(self, client_id: str) -> str:
+        """The library that has used a client id last; empty if it is not known."""
+        return self._libraries.get(client_id, "")
+
+    def setting(self, client_id: str, name: str) -> str:
+        """One of Java's settings, as a client's library spells it."""
+        return spelled(name, self.library(client_id))
+
+    def leader_replica(self, topic: str, partition: int) -> lv.ReplicaLevel | None:
+        """The offsets of a partition, as its leader reports them."""
+        known = self.levels.get(lv.PartitionKey(topic, partition))
+        replica = self.levels.get(lv.ReplicaKey(known.leader, topic, partition)) if isinstance(known, lv.PartitionLevel) else None
+        return replica if isinstance(replica, lv.ReplicaLevel) else None
+
+    def group_of(self, client_id: str, topic: str, partition: int) -> str:
+        """The group that has assigned a partition to a client; empty if there is none, or several."""
+        found = {
+            name
+            for name, group in self.groups.items()
+            for member in group.members
+            if member.client_id == client_id and (topic, partition) in member.assignment
+        }
+        return found.pop() if len(found) == 1 else ""
+
+    def members_of(self, group: lv.GroupLevel) -> Iterator[tuple[lv.GroupMemberLevel, Member]]:
+        """The members of a group that were seen joining."""
+        return ((one, member) for one in group.members if (member := self.members.get(one.member_id)) is not None)
+
+    # --- fed by the examiner ---------------------------------------------------------------------
+
+    def take_levels(self, levels: Mapping[lv.LevelKey, lv.Level | None]) -> None:
+        for key, level in levels.items():
+            if level is None:
+                self.levels.pop(key, None)
+            else:
+                self.levels[key] = level
+            match key, level:
+                case lv.TopicKey(topic), lv.TopicLevel() as known:
+                    self.topics[topic] = known
+                case lv.GroupKey(group_id), lv.GroupLevel() as group:
+                    self.groups[group_id] = group
+                case lv.TransactionKey(transactional_id), lv.TransactionLevel() as transaction:
+                    self.transactions[transactional_id] = transaction
+                case lv.TopicKey(topic), _:
+                    self.topics.pop(topic, None)
+                case lv.GroupKey(group_id), _:
+                    self.groups.pop(group_id, None)
+                case lv.TransactionKey(transactional_id), _:
+                    self.transactions.pop(transactional_id, None)
+        # Until a failed broker is fenced, clients are still sent to it.
+        brokers = (self.levels.get(lv.BrokerKey(node_id)) for node_id in self._failed)
+        if lv.LinksKey() in self.levels or any(isinstance(broker, lv.BrokerLevel) and not broker.fenced for broker in brokers):
+            self._disturbed_ms = self.now_ms
+
+    def take_event(self, event: ev.Event) -> None:
+        if isinstance(event, _DISTURBANCES) or (isinstance(event, ev.PartitionChanged) and event.old_leader != event.new_leader):
+            self._disturbed_ms = self.now_ms
+        if isinstance(event, RebalanceStepped):
+            self.members.note_gone(event)
+        elif isinstance(event, _FAILURES):
+            self._failed.add(event.node_id)
+        elif isinstance(event, ev.NodeStarted | ev.NodeResumed):
+            self._failed.discard(event.node_id)
+
+    def take_row(self, seen: Seen) -> None:
+        connection = seen.row.connection
+        if seen.row.api_key == CLOSED:
+            self.connections.pop(seen.connection, None)
+            self._closed[seen.connection] = None
+        # A request that waited may end after its connection.
+        elif seen.connection not in self._closed and self.connections.get(seen.connection) != connection:
+            self.connections[seen.connection] = connection
+        if seen.row.api_key == ApiKey.API_VERSIONS or seen.client_id not in self._libraries:
+            self._libraries[seen.client_id] = library_of(connection)
+        if seen.row.rule is not None:
+            self._disturbed_ms = self.now_ms
+        self.members.learn(seen)
+
+    def forget_faults(self) -> None:
+        """Count the cluster as calm."""
+        self._disturbed_ms = -math.inf

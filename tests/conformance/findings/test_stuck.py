@@ -1,0 +1,113 @@
+"""Real clients that get nothing, or always the same, and are told why."""
+
+from __future__ import annotations
+
+import socket
+
+import pytest
+from confluent_kafka import TopicPartition
+
+from kafkalab import HostError, Lab
+from kafkalab.engine.findings.diagnoses.reading import OpenTransaction
+from kafkalab.engine.findings.diagnoses.waiting import AddressNotReached
+from tests.support.clients.consuming import take
+from tests.support.clients.patients import Patients
+from tests.support.waiting import WAIT_S, wait_for
+
+
+def test_a_consumer_behind_an_open_transaction_is_freed_by_the_deed(
+    lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(OpenTransaction, "warns_after_ms", 1_200)
+    producer = patients.producer(transactional_id="invoice-tx")
+    producer.init_transactions(WAIT_S)
+    producer.begin_transaction()
+    producer.produce(topic, b"open")
+    producer.flush(WAIT_S)
+    patients.write(3)
+    mailer = patients.consumer("mailer", isolation_level="read_committed")
+    patients.consumer("hasty", group_id="other", isolation_level="read_uncommitted")
+    finding = patients.found("open-transaction", lambda one: one.is_warning and bool(one.group))
+    assert (finding.client_id, finding.group, finding.topic, finding.setting) == ("mailer", topic, topic, "isolation.level")
+    assert f"offset 0 of {topic}-0, which ends at 4" in finding.text and "invoice-tx" in finding.text
+    assert {row.api for row in lab.requests_of(finding)} == {"Fetch"}
+    assert not lab.findings(client="hasty")
+
+    assert finding.deed is not None
+    getattr(lab, finding.deed.command)(**dict(finding.deed.arguments))
+    assert [message.value() for message in take(mailer, 3)] == [b"0", b"1", b"2"]
+    ended = patients.found("open-transaction", lambda one: one.is_over)
+    assert ended.text.endswith("This has ended.") and ended.deed is None
+    for name in ("invoice-tx", "no-such-id"):
+        with pytest.raises(HostError, match="no open transaction"):
+            lab.abort_transaction(name)
+
+
+@pytest.mark.parametrize("protocol", ["classic", "consumer"])
+def test_a_spare_member_is_told_until_it_has_a_partition(lab: Lab, patients: Patients, topic: str, protocol: str) -> None:
+    members = {name: patients.consumer(name, group_protocol=protocol) for name in ("one", "two")}
+    finding = patients.found("no-partitions")
+    assert f"2 members share {topic}, whose partition count is 1" in finding.text and finding.group == topic
+    spare = members.pop(finding.client_id)
+    patients.leave(*members.values())
+    wait_for(lambda: spare.poll(0) is None and not lab.findings(kind="no-partitions"), "the end of the finding")
+
+
+def test_a_mistyped_topic_is_named_with_the_nearest(lab: Lab, patients: Patients) -> None:
+    lab.create_topic("payments")
+    patients.consumer("reader", "paymnets")
+    finding = patients.found("unknown-topic")
+    assert "asks for topic paymnets, which does not exist. The nearest name is payments." in finding.text
+    lab.create_topic("paymnets")
+    wait_for(lambda: all(one.is_over for one in lab.findings(kind="unknown-topic")), "the end of the finding")
+
+
+def test_looking_for_a_topic_is_no_mistake_of_a_client_without_a_group(lab: Lab, patients: Patients) -> None:
+    producer = patients.producer(allow_auto_create_topics=False)
+    assert producer.list_topics("absent", WAIT_S).topics["absent"].error
+    assert not lab.findings()
+
+
+def test_only_a_consumer_that_skips_records_began_at_the_end(lab: Lab, patients: Patients, topic: str) -> None:
+    patients.write(7)
+    early = patients.consumer("early", group_id="other")
+    take(early, 7)
+    early.get_watermark_offsets(TopicPartition(topic, 0), WAIT_S)
+    patients.consumer("late", auto_offset_reset="latest")
+    finding = patients.found("began-at-end")
+    assert (finding.client_id, finding.is_warning) == ("late", False)
+    assert "auto.offset.reset. Offsets skipped: 7." in finding.text
+    assert [row.api for row in lab.requests_of(finding)] == ["OffsetFetch", "ListOffsets", "Fetch"]
+    assert not lab.findings(client="early")
+
+
+def test_a_consumer_that_seeks_back_to_a_record_fetches_the_same_offset(lab: Lab, patients: Patients, topic: str) -> None:
+    patients.write(5)
+    consumer = patients.consumer("retrier")
+    take(consumer, 3)
+    for _ in range(5):
+        consumer.seek(TopicPartition(topic, 0, 2))
+        take(consumer, 1)
+    (finding,) = lab.findings(kind="same-offset")
+    assert f"retrier was sent offset 2 of {topic}-0 at least 5 times" in finding.text and finding.group == topic
+
+
+def test_an_advertised_address_that_refuses_connections(topic: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(AddressNotReached, "CONNECTS_WITHIN_MS", 300)
+    with socket.socket() as deaf:
+        deaf.bind(("127.0.0.1", 0))
+        wrong = f"127.0.0.1:{deaf.getsockname()[1]}"
+        with socket.socket() as probe:
+            probe.bind(("127.0.0.1", 0))
+            real = f"127.0.0.1:{probe.getsockname()[1]}"
+        config = {
+            "listeners": f"PLAINTEXT://127.0.0.1:0,OUTSIDE://{real}",
+            "advertised.listeners": f"OUTSIDE://{wrong}",
+            "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT",
+            "offsets.topic.num.partitions": 1,
+        }
+        with Lab(brokers=1, controllers=1, config=config) as lab, Patients(lab, topic) as patients:
+            lab.create_topic(topic)
+            patients.consumer("outside", bootstrap_servers=real)
+            finding = patients.found("address-not-reached")
+    assert f"outside reached the cluster at {real} and was told that broker 1 is at {wrong}" in finding.text
