@@ -320,7 +320,7 @@ class _Ports:
     def take(self, host: str, old: int | None, preferred: int | None = None) -> int:
         """The listener's old port, or else the preferred one, or else any; always one that is free."""
         wishes = (old, preferred if preferred not in self._kept else None)
-        port = next((wish for wish in wishes if wish and wish <= 65_535 and wish not in self.taken and is_port_free(host, wish)), None)
+        port = next((wish for wish in wishes if wish and wish <= PORT_MAX and wish not in self.taken and is_port_free(host, wish)), None)
         if port is None:
             port = next(free_ports(host, self.taken, self._kept, self._rng))
         self.taken.add(port)
