@@ -90,6 +90,15 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
         report.sections += [(name, failure_report(lab, call.start * 1000, is_shared=name == "kafkalab_session")) for name, lab in used]
 
 
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    if used := dict(_labs_of(item)).get("kafkalab_session"):
+        from kafkalab.testing.reusable_lab import ReusableLab
+
+        if isinstance(used, ReusableLab):
+            used.catch_up()
+
+
 def pytest_runtest_teardown(item: pytest.Item) -> None:
     # Before the test's fixtures end: a client that is closed must not wait for a held request.
     for _, lab in _labs_of(item):

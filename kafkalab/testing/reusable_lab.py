@@ -72,6 +72,11 @@ class ReusableLab(Lab):
         self.clear_requests()
         return True
 
+    def catch_up(self) -> None:
+        """Have the diagnoses read what clients have done so far, so that its findings do not count for the next test."""
+        self._flush_capture()
+        self._findings.examine()
+
     def _has_faults(self) -> bool:
         """Faults are not undone: a healed link would deliver the last test's requests, and a killed broker has to outwait its session."""
         return self._runners() != self._first_runners or any(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import threading
 import time
 from typing import TYPE_CHECKING, Final
@@ -15,6 +16,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.findings.examiner import Examiner
 
 ROUND_S: Final = 0.5
+IMPORT_DELAY_S: Final = 60.0
+"""Without a request, the diagnoses are imported this late; the telemetry waits for them meanwhile."""
 
 
 class FindingsWatch:
@@ -23,7 +26,7 @@ class FindingsWatch:
     def __init__(self, hub: TelemetryHub) -> None:
         self._hub = hub
         self._lock = threading.Lock()
-        self._is_started = False
+        self._started_s = math.inf
         self._stopping = threading.Event()
         self._thread: threading.Thread | None = None
         self._reader: HubSubscription | None = None
@@ -32,13 +35,18 @@ class FindingsWatch:
 
     def start(self) -> None:
         """The cluster starts."""
-        self._is_started = True
+        self._started_s = time.monotonic()
         self.follow_capture()
 
     def follow_capture(self) -> None:
         """Start the thread, as soon as the cluster runs and captures requests."""
         with self._lock:
-            if self._is_started and self._thread is None and self._hub.requests.settings.of_clients and not self._stopping.is_set():
+            if (
+                self._started_s < math.inf
+                and self._thread is None
+                and self._hub.requests.settings.of_clients
+                and not self._stopping.is_set()
+            ):
                 self._reader = self._hub.open_reader()
                 self._thread = threading.Thread(target=self._run, name="kafkalab-findings", daemon=True)
                 self._thread.start()
@@ -84,8 +92,8 @@ class FindingsWatch:
             self._report(())
             return
         if self._examiner is None:
-            # The diagnoses are imported at the first request, so that a cluster starts without them.
-            if not update.finished:
+            # A cluster starts without the diagnoses.
+            if not update.finished and time.monotonic() < self._started_s + IMPORT_DELAY_S:
                 return
             from kafkalab.engine.findings.examiner import Examiner
 

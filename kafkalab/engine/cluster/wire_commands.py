@@ -175,7 +175,7 @@ class WireCommands:
         with self._admin.session(translatable("Deleting group {group!r}").format(group=group), timeout) as client:
             delete_group(client, group)
 
-    @command("Abort transaction {transactional_id}", title="Abort transaction", tip="Also fences its producer.", menu=GROUP)
+    @command("Abort transaction {transactional_id}", title="Abort transaction", tip="Discards its records, and fences its producer.")
     def abort_transaction(self, transactional_id: str, *, timeout: float = TIMEOUT_S) -> None:
         """Abort the open transaction of a transactional id, and fence its producer."""
         from kafkalab.engine.client.transactions import abort_transaction

@@ -26,8 +26,8 @@ class Member:
     is_classic: bool
     topics: frozenset[str]
     rebalance_timeout_ms: int
-    joined_ms: float  # when its last request to join arrived
-    join: RequestId
+    joined_ms: float  # when it became a member
+    join: RequestId  # the last one
     heard_ms: float
     heartbeat: RequestId  # the last one, or the request to join
     connection: ConnectionId  # to the coordinator
@@ -55,7 +55,9 @@ class Members(Recent[str, Member]):
         is_classic = api != ApiKey.CONSUMER_GROUP_HEARTBEAT
         joins = request.protocol_type == CONSUMER_PROTOCOL_TYPE if api == ApiKey.JOIN_GROUP else not is_classic and not request.member_epoch
         if joins and seen.response is not None and not seen.row.error_code:
-            self[seen.response.member_id or request.member_id] = Member(
+            member_id = seen.response.member_id or request.member_id
+            before = self.get(member_id)
+            self[member_id] = Member(
                 client_id=seen.client_id,
                 group=request.group_id,
                 is_static=bool(request.group_instance_id if is_classic else request.instance_id),
@@ -64,7 +66,7 @@ class Members(Recent[str, Member]):
                 rebalance_timeout_ms=request.rebalance_timeout
                 if request.rebalance_timeout > 0 or not is_classic
                 else request.session_timeout,
-                joined_ms=seen.at_ms,
+                joined_ms=seen.at_ms if before is None or before.gone_ms < math.inf else before.joined_ms,
                 join=seen.id,
                 heard_ms=seen.at_ms,
                 heartbeat=seen.id,

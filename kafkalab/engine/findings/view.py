@@ -106,7 +106,7 @@ class ClusterView:
 
     def take_event(self, event: ev.Event) -> None:
         if isinstance(event, _DISTURBANCES) or (isinstance(event, ev.PartitionChanged) and event.old_leader != event.new_leader):
-            self._disturbed_ms = self.now_ms
+            self._disturbed_ms = max(self._disturbed_ms, min(event.at_ms, self.now_ms))
         if isinstance(event, RebalanceStepped):
             self.members.note_gone(event)
         elif isinstance(event, _FAILURES):

@@ -113,7 +113,7 @@ RULES: Final = {
         translatable("the client is not a member of group {group}, which has {members}"),
         translatable("the coordinator knows no group {group}"),
         advice=translatable(
-            "A member is removed after session.timeout.ms without a heartbeat. While a group has members, only they can commit offsets."
+            "It has left the group or was removed; the timeline says which. While a group has members, only they can commit offsets."
         ),
     ),
     "ILLEGAL_GENERATION": _GENERATION,

@@ -20,8 +20,13 @@ from tests.support.waiting import WAIT_S, wait_for
 
 REPORTS = """
 import json, os, subprocess, sys
-from confluent_kafka import Producer
+from confluent_kafka import Consumer, Producer, TopicPartition
 topics = Producer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}).list_topics(timeout=60).topics
+consumer = Consumer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "group.id": "billing", "client.id": "reader"})
+consumer.subscribe(["ordres"])
+consumer.poll(60)
+consumer.committed([TopicPartition("orders", 0)], 60)
+consumer.close()
 left = subprocess.Popen([sys.executable, "-S", "-c", "import time; time.sleep(100)"])
 print(json.dumps([input(), len(topics["orders"].partitions), sys.argv[1], os.environ["A"], os.environ["B"], left.pid]))
 sys.exit(7)
@@ -60,6 +65,7 @@ def test_the_command_has_a_cluster_and_leaves_nothing(tmp_path: Path) -> None:
     with executing(tmp_path, REPORTS, "--topic", "orders:3", "-e", "A", "-e", 'B={"url": "{host}:{port}"}') as process:
         out, err = process.communicate("typed\n", WAIT_S)
     assert process.returncode == 7, err
+    assert "[unknown-topic]: reader of group billing asks for topic ordres, which does not exist. The nearest name is orders." in err
     typed, partitions, argument, servers, templated, left = json.loads(out)
     assert (typed, partitions, argument, json.loads(templated)) == ("typed", 3, f"--to={servers}", {"url": servers})
     assert not list(tmp_path.iterdir())

@@ -54,6 +54,19 @@ def test_failing(kafkalab):
     kafkalab.wait_for_levels(lambda levels: "GivenError(error='MESSAGE_TOO_LARGE'" in repr(levels), 60)
     assert False
 """
+FINDINGS = """
+import pytest
+from confluent_kafka import Consumer, TopicPartition
+
+@pytest.mark.parametrize("client", ["first", "second"])
+def test_it(kafkalab, kafkalab_session, client):
+    for lab in (kafkalab, kafkalab_session):
+        consumer = Consumer({**lab.client_config(), "client.id": client, "group.id": "g", "auto.offset.reset": "error"})
+        consumer.assign([TopicPartition("audit", 0, 5)])
+        assert consumer.poll(60).error()
+        consumer.close()
+    assert False
+"""
 
 
 def run_pytest(folder: Path, tests: str, *arguments: str) -> str:
@@ -80,6 +93,14 @@ def test_a_project_with_the_example_of_the_manual(tmp_path: Path, arguments: tup
     assert "kafkalab: There is no option 'broker'. The options are brokers," in printed
     assert "client shop: Produce audit-0: MESSAGE_TOO_LARGE" in printed
     assert "topic audit: high watermarks [0, 0]" in printed
+
+
+def test_a_failed_test_is_told_its_own_findings(tmp_path: Path) -> None:
+    printed = run_pytest(tmp_path, FINDINGS)
+    reports = re.split(r"_+ test_it\[(.*?)\] _+", printed)[1:]
+    assert reports[::2] == ["first", "second"], printed
+    for client, report in zip(reports[::2], reports[1::2], strict=True):
+        assert re.findall(r"warning \[offset-out-of-range\]: (\w+) asked for offset 5", report) == [client] * 2, report
 
 
 def test_rules_are_copied_as_tests_that_run(tmp_path: Path) -> None:

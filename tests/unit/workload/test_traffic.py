@@ -121,6 +121,7 @@ def test_records_flow_through_a_real_cluster_and_to_three_members() -> None:
         assert workload.close(30)
         status = workload.status()
         assert status.failed == 0 and not status.running
+        assert not [str(finding) for finding in lab.findings() if finding.is_warning]
         # The connections are closed at once, without waiting for the garbage collector.
         while any(isinstance(level, ConnectionLevel) and level.client_id == PRODUCER_CLIENT_ID for level in lab.hub.levels().values()):
             assert reader.wait_changed(30), "the producer's connections stay open"

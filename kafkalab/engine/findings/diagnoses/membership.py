@@ -57,6 +57,8 @@ class MaxPollInterval(Diagnosis):
     apis = (ApiKey.LEAVE_GROUP, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.JOIN_GROUP, ApiKey.OFFSET_COMMIT)
     events = (RebalanceStepped,)
     CLOSES_WITHIN_MS: Final = 1_000
+    JOINS_WITHIN_MS: Final = 500
+    """The last poll may have come this long before the request to join."""
 
     def __init__(self, cluster: ClusterView) -> None:
         super().__init__(cluster)
@@ -107,7 +109,8 @@ class MaxPollInterval(Diagnosis):
             text = translatable("{client} left group {group} because it did not poll within {setting} ({limit}).")
             self._report(member, text, seen.id)
         elif not reason and (
-            self.cluster.library(member.client_id) == AIOKAFKA or seen.at_ms - member.joined_ms >= member.rebalance_timeout_ms
+            self.cluster.library(member.client_id) == AIOKAFKA
+            or seen.at_ms + self.JOINS_WITHIN_MS - member.joined_ms >= member.rebalance_timeout_ms
         ):
             self._leaves[member_id] = _Leave(member, seen.at_ms, seen.id)
 
@@ -186,26 +189,29 @@ class RebalanceLoop(Diagnosis):
     def __init__(self, cluster: ClusterView) -> None:
         super().__init__(cluster)
         self._settled: Recent[str, deque[_Settled]] = Recent(200)
+        self._causes: Recent[str, str] = Recent(200)
 
     def on_event(self, event: Event) -> None:
         assert isinstance(event, GroupStateChanged)
+        name, now_ms = event.group_id, self.cluster.now_ms
+        if event.old_state in ("Stable", "Empty"):
+            self._causes[name] = event.cause
         if event.new_state != "Stable" or self.cluster.calm_ms < self.CALM_MS_MIN:
             return
-        name, now_ms = event.group_id, self.cluster.now_ms
         settled = self._settled.setdefault(name, deque(maxlen=1_000))
         settled.append(_Settled(now_ms, event.members))
         while settled[0].at_ms < now_ms - self.WINDOW_MS:
             settled.popleft()
         if sum(one.size == event.members for one in settled) < self.RETURNS_MIN:
             return
-        joined = [one for one in self.cluster.members.values() if one.group == name and one.joined_ms >= now_ms - self.WINDOW_MS]
-        for client_id, _ in Counter(one.client_id for one in reversed(joined)).most_common(1):
-            known = next((key[0] for key, finding in self.findings.items() if key[1] == name and not finding.is_over), client_id)
-            text = translatable(
-                "Group {group} has rebalanced {times} times in {span}, and stops reading each time; {client} joined most often."
-            )
-            text = text.format(group=name, times=len(settled), span=seconds(now_ms - settled[0].at_ms), client=client_id)
-            self.report(known, text, subject=name, group=name, proof=[one.join for one in joined if one.client_id == client_id])
+        text = translatable("Group {group} has rebalanced {times} times in {span}; the last cause: {cause}.").format(
+            group=name, times=len(settled), span=seconds(now_ms - settled[0].at_ms), cause=self._causes.get(name, event.cause)
+        )
+        # The finding goes to the client that has had the most member ids, and stays with it.
+        members = [one for one in self.cluster.members.values() if one.group == name and one.heard_ms >= now_ms - self.WINDOW_MS]
+        for most, _ in Counter(one.client_id for one in reversed(members)).most_common(1):
+            client_id = next((one.client_id for one in self.findings.values() if one.group == name and not one.is_over), most)
+            self.report(client_id, text, subject=name, group=name, proof=[one.join for one in members if one.client_id == client_id])
 
 
 class SameInstanceId(Diagnosis):

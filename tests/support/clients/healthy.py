@@ -1,0 +1,63 @@
+"""A producer and a consumer with their library's defaults: ``python healthy.py LIBRARY SERVERS TOPIC STOP_FILE``.
+
+They write and read until the file exists, and then close in order. The group has the topic's name.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import sys
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+PAUSE_MS = 50
+
+
+def keys(stop: Path) -> Iterator[bytes]:
+    return itertools.takewhile(lambda _: not stop.exists(), (b"key-%d" % number for number in itertools.count()))
+
+
+def librdkafka(servers: str, topic: str, stop: Path) -> None:
+    from confluent_kafka import Consumer, Producer
+
+    producer, consumer = Producer({"bootstrap.servers": servers}), Consumer({"bootstrap.servers": servers, "group.id": topic})
+    consumer.subscribe([topic])
+    for key in keys(stop):
+        producer.produce(topic, b"value", key)
+        producer.poll(0)
+        consumer.consume(100, PAUSE_MS / 1000)
+    consumer.close()
+    producer.flush()
+
+
+def kafka_python(servers: str, topic: str, stop: Path) -> None:
+    from kafka import KafkaConsumer, KafkaProducer
+
+    producer, consumer = KafkaProducer(bootstrap_servers=servers), KafkaConsumer(topic, bootstrap_servers=servers, group_id=topic)
+    for key in keys(stop):
+        producer.send(topic, b"value", key)
+        consumer.poll(PAUSE_MS)
+        time.sleep(PAUSE_MS / 1000)
+    consumer.close()
+    producer.close()
+
+
+async def aiokafka(servers: str, topic: str, stop: Path) -> None:
+    from aiokafka import AIOKafkaConsumer, AIOKafkaProducer
+
+    async with (
+        AIOKafkaProducer(bootstrap_servers=servers) as producer,
+        AIOKafkaConsumer(topic, bootstrap_servers=servers, group_id=topic) as consumer,
+    ):
+        for key in keys(stop):
+            await producer.send(topic, b"value", key)
+            await consumer.getmany(timeout_ms=PAUSE_MS)
+            await asyncio.sleep(PAUSE_MS / 1000)
+
+
+if __name__ == "__main__":
+    library, servers, topic, stop = sys.argv[1:]
+    if running := {"librdkafka": librdkafka, "kafka-python": kafka_python, "aiokafka": aiokafka}[library](servers, topic, Path(stop)):
+        asyncio.run(running)
