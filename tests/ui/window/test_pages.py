@@ -139,7 +139,7 @@ def test_partitions_without_a_commit_are_named_apart_from_the_records_that_wait(
     group.partitions = {tp: place for tp, place in group.partitions.items() if tp == TopicPartition("orders", 0)}
     found = window.context.diagnose(group.link)
     assert found is not None and found.headline == "billing has no members, and 7 records wait."
-    assert "the records of orders-1, orders-2." in found.cause
+    assert "The records of orders-1, orders-2 are not counted" in found.cause
 
 
 def test_a_page_lists_the_events_of_its_thing(window: MainWindow) -> None:
