@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.cluster.attached.host import AttachedCluster
     from kafkalab.engine.cluster.command import Call
     from kafkalab.engine.telemetry.hub import HubSubscription
+    from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
 
 
 class DeferredReader:
@@ -110,6 +111,18 @@ class RestartableHost(ForwardedCommands):
     def carry_out(self, call: Call) -> object:
         """Carry out a command on the present host."""
         return self.running().carry_out(call)
+
+    def capture(self, size_mb: float, *, nodes: bool) -> None:
+        """Set what is captured from now on."""
+        self.running().capture(size_mb, nodes=nodes)
+
+    def clear_requests(self) -> None:
+        """Forget the requests that have arrived so far."""
+        self.running().clear_requests()
+
+    def read_requests(self, cursor: Cursor) -> RingUpdate:
+        """What was captured since a cursor."""
+        return self.running().read_requests(cursor)
 
     @property
     def bootstrap_servers(self) -> str:

@@ -20,6 +20,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.requests_focus import REQUESTS
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, TOPIC
 from kafkalab.workload import traffic
 from tests.support.window.whole_program import Condition, Steps, User, use_program
@@ -46,6 +47,21 @@ def take(widget: QWidget, path: Path) -> Steps:
     reduced.save(path, optimize=True)
 
 
+def show_requests(user: User, folder: Path) -> Steps:
+    window = user.session.window
+    window.show_link(Link.place(REQUESTS))
+    view = window.context.content(REQUESTS)
+    yield lambda: view.model.rows
+    user.trigger("requests.nodes")
+    view.bar.add_term("!is:idle !is:node")
+    yield after(SETTLE_S)
+    view.table.selectRow([place for place, row in enumerate(view.model.rows) if row.api == "Produce" and row.is_delivered][-3])
+    yield from take(window, folder / "requests.png")
+    user.trigger("requests.follow_record")
+    yield from take(window, folder / "lanes.png")
+    user.trigger("requests.nodes")
+
+
 def tour(folder: Path, user: User) -> Steps:
     window, cluster = user.session.window, user.session.cluster
     context = window.context
@@ -68,6 +84,7 @@ def tour(folder: Path, user: User) -> Steps:
         context.show_page(page, tab)
         yield from take(window, folder / f"{name}.png")
 
+    yield from show_requests(user, folder)
     context.show_page(CLUSTER, "main")
     context.appearance.choose_theme("dark")
     assert not (yield from user.do(call("kill", 2)))

@@ -14,7 +14,7 @@ from kafkalab.engine.capture.row import Origin, Row
 from kafkalab.engine.telemetry.ring import Chunk, Cursor, Delivery, RingUpdate
 
 _ARRIVAL: Final = attrgetter("arrived_ms")
-_ORDER: Final = attrgetter("arrived_ms", "number")
+ORDER: Final = attrgetter("arrived_ms", "number")
 _WITHOUT_ANSWER: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.UNANSWERED})
 
 
@@ -47,7 +47,13 @@ class RequestHistory:
 
     def all_rows(self) -> list[Row]:
         """The finished and the unfinished rows, by arrival."""
-        return _merged(list(self.rows), self.unfinished)
+        return merged(list(self.rows), self.unfinished)
+
+    def kept(self, rows: Iterable[Row]) -> list[Row]:
+        """Of some finished rows, those that the ring has not dropped."""
+        floor_of, names = self._floors.get, self._topic_names
+        # Rows from before the ring was cleared share another table of names.
+        return [row for row in rows if (origin := row.origin).sequence > floor_of(origin.queue, 0) and origin.topic_names is names]
 
     def update(self, update: RingUpdate) -> HistoryChange:
         """Apply what the ring returned for :attr:`cursor`."""
@@ -55,8 +61,8 @@ class RequestHistory:
         if update.cursor.ring_id != self.cursor.ring_id:
             self.rows, self._topic_names = [], {}
         elif update.floors != self._floors:
-            floor_of = update.floors.get
-            self.rows = [row for row in self.rows if row.origin.sequence > floor_of(row.origin.queue, 0)]
+            self._floors = update.floors
+            self.rows = self.kept(self.rows)
         has_dropped = len(self.rows) < count
         self.cursor, self._floors, self.has_nodes = update.cursor, update.floors, update.has_nodes
         self.dropped, self.size_bytes, self.capacity_bytes = update.dropped, update.size_bytes, update.capacity_bytes
@@ -65,7 +71,7 @@ class RequestHistory:
         self.unfinished = self._rows_of([(0, 0, chunk._replace(ended_ms=now_ms)) for chunk in update.unfinished], update.since_ms)
         finished = self._rows_of(update.finished, update.since_ms)
         if self._keeps_rows:
-            _merged(self.rows, finished)
+            merged(self.rows, finished)
         return HistoryChange(finished, has_dropped)
 
     def _rows_of(self, chunks: Iterable[tuple[int, int, Chunk]], since_ms: float) -> list[Row]:
@@ -81,12 +87,12 @@ class RequestHistory:
                     row.ended_ms = chunk.ended_ms
                 if row.arrived_ms >= since_ms:
                     rows.append(row)
-        return sorted(rows, key=_ORDER)
+        return sorted(rows, key=ORDER)
 
 
-def _merged(rows: list[Row], more: list[Row]) -> list[Row]:
+def merged(rows: list[Row], more: list[Row]) -> list[Row]:
     """Insert sorted rows into sorted rows; only the end that they reach into is sorted again."""
     if more:
         at = bisect_left(rows, more[0].arrived_ms, key=_ARRIVAL)
-        rows[at:] = sorted(rows[at:] + more, key=_ORDER)
+        rows[at:] = sorted(rows[at:] + more, key=ORDER)
     return rows

@@ -53,7 +53,7 @@ def _problems(*parts: Decoded | None) -> str:
 def detail_of(record: ListedRecord, decoder: Decoder) -> Detail:
     listed = tuple(_node(name, text, iter(()), 0) for name, text in _header_texts(record))
     headers = JsonNode("headers", "{}", len(record.headers), listed, len(listed) < len(record.headers))
-    return Detail(record, _content(record, decoder, "key"), _content(record, decoder, "value"), headers)
+    return Detail(record, content_of(record, decoder, "key"), content_of(record, decoder, "value"), headers)
 
 
 def json_of(record: ListedRecord, decoder: Decoder) -> str:
@@ -105,7 +105,8 @@ def _line(data: bytes, fold: Callable[[str], str]) -> str:
     return line if len(line) <= CELL_CHARACTERS and len(head) == len(data) else line[:CELL_CHARACTERS] + "…"
 
 
-def _content(record: ListedRecord, decoder: Decoder, side: Side) -> Content | None:
+def content_of(record: ListedRecord, decoder: Decoder, side: Side) -> Content | None:
+    """A record's key or value, decoded; None for null."""
     decoded = decoder.decode(record, side)
     if decoded is None:
         return None

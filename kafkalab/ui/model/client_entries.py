@@ -12,7 +12,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from kafkalab.engine.telemetry.levels import ConnectionLevel
-from kafkalab.engine.telemetry.requests import AnsweredRequest, GivenError, unpack_requests
+from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.clients import is_of_user
 from kafkalab.ui.model.closed_connections import ClosedConnection
@@ -36,14 +36,6 @@ class ErrorRow(NamedTuple):
     entry: ClientEntry
     node_id: int
     given: GivenError
-
-
-class RequestRow(NamedTuple):
-    """A request, and the connection that carried it."""
-
-    connection: Connection | ClosedConnection
-    place: int  # counts the connection's requests that began at the same time
-    request: AnsweredRequest
 
 
 @dataclass(eq=False)
@@ -128,16 +120,6 @@ class ClientEntry:
     def last_error(self) -> GivenError | None:
         """The newest error that is not routine."""
         return newest_error(one.level for one in self.all_connections)
-
-    def requests(self) -> list[RequestRow]:
-        """The last requests of all its connections, the newest first."""
-        rows = []
-        for one in self.all_connections:
-            places: Counter[float] = Counter()
-            for request in unpack_requests(one.level.last_requests):
-                places[request.began_ms] += 1
-                rows.append(RequestRow(one, places[request.began_ms], request))
-        return sorted(rows, key=lambda row: (row.request.began_ms, row.place), reverse=True)
 
     def versions(self) -> list[tuple[str, int, int]]:
         """API, version and number of requests, by name."""

@@ -98,7 +98,9 @@ def test_two_clicks_say_why_a_program_that_has_gone_got_an_error(live: LiveWindo
     assert page.reason.isVisible()
     assert page.origin.whole_text().startswith("broker 1 → checkout · Produce")
     assert "lower min.insync.replicas" in page.advice.text()
-    assert "▲ NOT_ENOUGH_REPLICAS" in cells(tab(live, "requests").panel.table, 6)
+    requests = tab(live, "requests").table
+    live.wait(lambda: any(text.startswith("✕ NOT_ENOUGH_REPLICAS (strict-0)") for text in cells(requests, 5)))
+    assert set(cells(requests, 1)) == {"checkout"}
 
 
 def test_a_program_with_several_connections_is_one_entry(live: LiveWindow, shop: Producer) -> None:
@@ -113,16 +115,16 @@ def test_a_program_with_several_connections_is_one_entry(live: LiveWindow, shop:
     assert set(cells(tab(live, "connections").panel.table, 3)) == {"1", "2"}
 
 
-def test_new_requests_are_at_the_top_also_under_the_pointer(live: LiveWindow, shop: Producer) -> None:
+def test_new_requests_arrive_in_order_also_under_the_pointer(live: LiveWindow, shop: Producer) -> None:
     click_program(live, "shop")
-    panel = tab(live, "requests").panel
+    panel = tab(live, "requests")
     live.wait(lambda: panel.model.rows)
     QGuiApplication.sendEvent(panel.table.viewport(), QEnterEvent(QPointF(5, 5), QPointF(5, 5), QPointF(5, 5)))
-    newest_ms = max(row.request.began_ms for row in panel.model.rows)
+    newest_ms = max(row.arrived_ms for row in panel.model.rows)
     send(shop, "plain")
-    live.wait(lambda: any(row.request.began_ms > newest_ms for row in panel.model.rows))
-    times_ms = [row.request.began_ms for row in panel.model.rows]
-    assert times_ms == sorted(times_ms, reverse=True)
+    live.wait(lambda: any(row.arrived_ms > newest_ms for row in panel.model.rows))
+    times_ms = [row.arrived_ms for row in panel.model.rows]
+    assert times_ms == sorted(times_ms)
 
 
 def test_the_table_of_connections_follows_the_selection_and_the_cluster(live: LiveWindow, shop: Producer) -> None:

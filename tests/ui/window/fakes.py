@@ -7,6 +7,7 @@ from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import ForwardedCommands
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.engine.telemetry.ring import Cursor, RequestRing, RingUpdate
 
 
 class NotingHost(ForwardedCommands):
@@ -19,6 +20,7 @@ class NotingHost(ForwardedCommands):
     def __init__(self) -> None:
         self.asked: list[tuple[object, ...]] = []
         self.refuses = ""
+        self.ring = RequestRing()
 
     @property
     def access(self) -> ClusterAccess:
@@ -34,6 +36,9 @@ class NotingHost(ForwardedCommands):
 
     def wait_until_ready(self, timeout: float) -> None:
         self._note("wait_until_ready")
+
+    def read_requests(self, cursor: Cursor) -> RingUpdate:
+        return self.ring.read(cursor)
 
     def carry_out(self, call: Call) -> None:
         self._note(call.name, *(value for name, value in call.values.items() if name != "timeout"))

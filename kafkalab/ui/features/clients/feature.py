@@ -31,12 +31,11 @@ def install(context: WindowContext) -> None:
         return ProgramsTable(context, roster)
 
     def build(key: str, *, of_all: bool = False) -> QWidget:
-        from kafkalab.ui.features.clients import connections, errors, requests, summary
+        from kafkalab.ui.features.clients import connections, errors, summary
 
         tabs = {
             "errors": errors.ErrorsPage,
             "summary": summary.SummaryPage,
-            "requests": requests.RequestsPage,
             "connections": connections.ConnectionsPage,
         }
         return tabs[key](context, Roster(context, follows=False) if of_all else roster)
@@ -67,6 +66,7 @@ def install(context: WindowContext) -> None:
 
     context.notice_handlers["clients"] = show_all
     context.services["clients.show_program"] = show_program
+    context.services["clients.chosen"] = lambda: roster.chosen
     context.add_diagnosis(LinkKind.CLIENT, partial(diagnose, context.cluster))
     buttons = ["programs.add_producer", "programs.add_consumer"]
     context.add_page(Page(CLIENTS, tr("Clients"), heading_of_all, order=30, buttons=buttons, help_page=HELP_PAGE))
@@ -89,9 +89,8 @@ def install(context: WindowContext) -> None:
             help_page=HELP_PAGE,
         )
     )
-    titles = {"summary": tr("Summary"), "errors": tr("Errors"), "requests": tr("Requests"), "connections": tr("Connections")}
-    for place, (key, title) in enumerate(titles.items(), 1):
-        context.add_tab(CLIENT, key, title, partial(build, key), order=10 * place)
+    for key, title, order in (("summary", tr("Summary"), 10), ("errors", tr("Errors"), 20), ("connections", tr("Connections"), 40)):
+        context.add_tab(CLIENT, key, title, partial(build, key), order=order)
     add_details(context, CLIENT)
     context.registry.add(
         Action(

@@ -11,6 +11,7 @@ from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.requests_focus import REQUESTS
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS
 from kafkalab.ui.theme.formats import format_clock
 
@@ -18,8 +19,9 @@ _NO_PAGE: Final = {
     "failover": translatable("A client does not learn when and why leaders change. The timeline lists the changes that it sees."),
     "metadata_log": translatable("Brokers do not serve the metadata log to clients."),
     CLIENTS: translatable("Brokers do not tell a client about other clients. The members of consumer groups are under Groups."),
+    REQUESTS: translatable("Only a broker sees the requests of clients. Connect your client to a cluster that KafkaLab runs."),
 }
-_NEED_NODES: Final = ("node.", "link.", "disk.", "clock.", "quorum.", "broker.", "cluster.restart_down")
+_NEED_NODES: Final = ("node.", "link.", "disk.", "clock.", "quorum.", "broker.", "cluster.restart_down", "requests.")
 _CHANGE: Final = ("command.", "topic.create", "topic.delete", "partition.", "cluster.elect")
 """The beginnings of the names of actions. Features refuse their own changes, and the host refuses every command."""
 
@@ -74,5 +76,5 @@ class AttachedWindow(QObject):
 
 def _why_no_page(view: str, tab: str) -> str:
     is_about_clients = view == CLIENT or (view == CLIENTS and tab in ("all", "errors", "connections"))
-    reason = _NO_PAGE.get(CLIENTS if is_about_clients else tab)
+    reason = _NO_PAGE.get(CLIENTS if is_about_clients else REQUESTS if view == REQUESTS else tab)
     return "" if reason is None else f"{tr('Not available for an attached cluster.')}\n{tr(reason)}"

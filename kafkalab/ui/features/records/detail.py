@@ -14,7 +14,6 @@ from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Con
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.times import format_time
 from kafkalab.ui.features.records.field_tree import FieldTree
-from kafkalab.ui.features.records.hex_view import HexView
 from kafkalab.ui.features.records.wording import STANDINGS
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.theme.eliding import fit_name
@@ -23,6 +22,7 @@ from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, forma
 from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
 from kafkalab.ui.widgets.basic import ElidedLabel, FlowLayout, label, set_role
 from kafkalab.ui.widgets.boxes import vbox
+from kafkalab.ui.widgets.hex_view import HexView
 
 VALUE, KEY, HEADERS, BATCH = range(4)
 TREE, PRETTY, TEXT, HEX = range(4)

@@ -6,36 +6,25 @@ import json
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import QRect, Qt, Signal
-from PySide6.QtGui import QContextMenuEvent, QGuiApplication, QPainter
-from PySide6.QtWidgets import QMenu, QTreeWidget, QTreeWidgetItem
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QContextMenuEvent, QGuiApplication
+from PySide6.QtWidgets import QMenu, QTreeWidgetItem
 
 from kafkalab.records.reading.shown import JsonNode
 from kafkalab.records.search.syntax import member_path
 from kafkalab.ui.features.records.wording import plain_tip
-from kafkalab.ui.itemmodels.roles import Index, MonoRole, ToneRole
+from kafkalab.ui.itemmodels.roles import MonoRole, ToneRole
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.theme.tokens import Theme
-from kafkalab.ui.widgets.delegates import RowDelegate
+from kafkalab.ui.widgets.value_tree import ValueTree
 
 PathRole: Final = Qt.ItemDataRole.UserRole
 
 
-class FieldTree(QTreeWidget):
+class FieldTree(ValueTree):
     condition_chosen = Signal(str)
 
     def __init__(self) -> None:
-        super().__init__()
-        self._delegate = RowDelegate(self, padding=4, height=21)
-        self.setItemDelegate(self._delegate)
-        self.setAccessibleName(tr("Fields"))
-        self.setColumnCount(2)
-        self.setHeaderHidden(True)
-        self.setIndentation(12)
-        self.setUniformRowHeights(True)
-
-    def set_theme(self, theme: Theme) -> None:
-        self._delegate.set_theme(theme)
+        super().__init__(tr("Fields"))
 
     def show_tree(self, root: JsonNode) -> None:
         """Show the children of ``root``, whose name is their field in a filter, or empty."""
@@ -58,12 +47,6 @@ class FieldTree(QTreeWidget):
             menu.addAction(tr("Copy path"), lambda: copy(path))
         menu.addAction(tr("Copy value"), lambda: copy(json.loads(literal) if literal.startswith('"') else literal))
         return menu
-
-    def drawBranches(self, painter: QPainter, rect: QRect, index: Index) -> None:
-        # The window's style sheet switches Qt's own arrows off.
-        if self.model().hasChildren(index):
-            painter.setPen(self.palette().placeholderText().color())
-            painter.drawText(rect, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, "▾" if self.isExpanded(index) else "▸")
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
         for item in self.selectedItems():

@@ -94,6 +94,9 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         assert window.stage.tab.key == "groups"
         window.context.show_page(CLIENTS, "all")
         assert any("about other clients" in one.text() for one in window.stage.findChildren(QLabel) if one.isVisible())
+        window.registry["go.requests"].trigger()
+        assert any("Only a broker sees" in one.text() for one in window.stage.findChildren(QLabel) if one.isVisible())
+        assert "only a client" in user.why_not("requests.clear")
         lab.stop(2)
         yield lambda: model.nodes[2].state is NodeState.FENCED and model.topics["orders"].partitions[0].isr == (1,)
         assert lab.describe().node(1).address in window.gateway.bootstrap_servers()

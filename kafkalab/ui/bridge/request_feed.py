@@ -1,0 +1,162 @@
+"""Reads the captured requests from the cluster and filters them, outside the Qt thread and only while a list is shown."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from functools import partial
+from typing import Final, NamedTuple, Protocol, cast
+
+from PySide6.QtCore import QObject, QTimer, Signal
+
+from kafkalab.engine.capture.history import HistoryChange, RequestHistory, merged
+from kafkalab.engine.capture.row import Row
+from kafkalab.engine.cluster.captured_requests import CAPTURE_MB_MAX
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
+from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.bridge.give_way import GiveWay
+from kafkalab.ui.bridge.jobs import Job, Jobs
+from kafkalab.ui.model.request_listing import RequestListing
+
+__all__ = ["CAPTURE_MB_MAX", "RequestFeed", "Snapshot"]
+
+PAUSE_MS: Final = 150
+PAUSE_MAX_MS: Final = 1_000
+PAUSE_PER_WORK: Final = 3
+"""Under load the pause grows with the work, so that the list takes at most a quarter of a core."""
+CHUNKS_PER_STEP: Final = 32
+PREPARED_ROWS: Final = 40
+
+
+class _Capture(Protocol):
+    def capture(self, size_mb: float, *, nodes: bool) -> None: ...
+
+    def clear_requests(self) -> None: ...
+
+    def read_requests(self, cursor: Cursor) -> RingUpdate: ...
+
+
+class Snapshot(NamedTuple):
+    """The capture at one moment. Its lists never change."""
+
+    rows: list[Row]
+    """Those that the listing has selected."""
+    all_rows: list[Row]
+    ring_id: int = 0
+    """Changes when the capture is cleared."""
+    dropped: int = 0
+    size_bytes: int = 0
+    capacity_bytes: int = 0
+    has_nodes: bool = False
+
+
+class RequestFeed(QObject):
+    """Serves one listing at a time.
+
+    :param prepare: called outside the Qt thread for the newest rows, since the first message of each kind is slow to decode.
+    """
+
+    advanced = Signal(object)  # Snapshot
+    progressed = Signal(float)  # the share of the rows that the filter has tested
+    failed = Signal(object)  # Exception
+
+    def __init__(self, parent: QObject, gateway: CommandGateway, jobs: Jobs, prepare: Callable[[Row], object]) -> None:
+        super().__init__(parent)
+        self.listing: RequestListing | None = None
+        self.snapshot: Snapshot | None = None
+        self._host = cast("_Capture", gateway.host)
+        self._jobs = jobs
+        self._prepare = prepare
+        self._history = RequestHistory()
+        """Used by one job at a time."""
+        self._job: Job | None = None
+        self._worked_ms = 0.0
+        self._give_way = GiveWay(self)
+        self._pause = QTimer(self, singleShot=True)
+        self._pause.timeout.connect(self._begin_step)
+
+    def serve(self, listing: RequestListing | None) -> None:
+        """Follow a new listing from now on; None stops reading."""
+        self.listing = listing
+        self._pause.stop()
+        if self._job is None:
+            self._begin_step()
+        else:
+            self._job.cancel()
+
+    def configure(self, *, size_mb: float | None = None, nodes: bool | None = None) -> None:
+        """Change the size of the capture, or whether it has the requests between nodes."""
+
+        def work(_: Job) -> None:
+            # The last snapshot may be older than another change.
+            ring = self._host.read_requests(self._history.cursor)
+            self._host.capture(ring.capacity_bytes / 1e6 if size_mb is None else size_mb, nodes=ring.has_nodes if nodes is None else nodes)
+
+        self._jobs.start(work, on_error=self.failed.emit)
+
+    def clear(self) -> None:
+        """Forget the requests so far."""
+        self._jobs.start(lambda _: self._host.clear_requests(), on_error=self.failed.emit)
+
+    def _begin_step(self) -> None:
+        if self.listing is not None:
+            self._job = self._jobs.start(
+                partial(self._step, self.listing),
+                owner=self,
+                on_result=self._take,
+                on_error=self._fail,
+                on_progress=self.progressed.emit,
+                on_end=self._end_step,
+            )
+
+    def _take(self, snapshot: Snapshot) -> None:
+        self.snapshot = snapshot
+        self.advanced.emit(snapshot)
+
+    def _fail(self, error: Exception) -> None:
+        if isinstance(error, HostError):
+            # The cluster may not have started yet. Nothing was read, so the listing can go on.
+            self._worked_ms = PAUSE_MAX_MS
+        else:
+            self.listing = None
+        self.failed.emit(error)
+
+    def _end_step(self) -> None:
+        assert self._job is not None
+        is_replaced, self._job = self._job.cancelled.is_set(), None
+        if self.listing is not None:
+            self._pause.start(0 if is_replaced else round(min(PAUSE_MAX_MS, max(PAUSE_MS, PAUSE_PER_WORK * self._worked_ms))))
+
+    # --- outside the Qt thread -------------------------------------------------------------------
+
+    def _step(self, listing: RequestListing, job: Job) -> Snapshot:
+        def progress(done: int, total: int) -> None:
+            self._give_way()
+            job.check()
+            if done * 100 // total != percent[0]:
+                percent[0] = done * 100 // total
+                job.report(done / total)
+
+        began_s, history, percent = time.thread_time(), self._history, [0]
+        rows = listing.advance(history, self._read(), progress)
+        for row in self._give_way.between(rows[-PREPARED_ROWS:]):
+            self._prepare(row)
+        everything = rows if len(rows) == len(history.rows) + len(history.unfinished) else history.all_rows()
+        self._worked_ms = (time.thread_time() - began_s) * 1000
+        return Snapshot(
+            rows, everything, history.cursor.ring_id, history.dropped, history.size_bytes, history.capacity_bytes, history.has_nodes
+        )
+
+    def _read(self) -> HistoryChange:
+        """In steps, because sorting all rows at once would keep the interpreter's lock from the Qt thread."""
+        update = self._host.read_requests(self._history.cursor)
+        finished: list[Row] = []
+        has_dropped = False
+        for at in self._give_way.between(range(0, max(1, len(update.finished)), CHUNKS_PER_STEP)):
+            is_last = at + CHUNKS_PER_STEP >= len(update.finished)
+            part = update._replace(finished=update.finished[at : at + CHUNKS_PER_STEP], unfinished=update.unfinished if is_last else ())
+            change = self._history.update(part)
+            finished = merged(finished, change.finished)
+            has_dropped |= change.has_dropped
+        return HistoryChange(finished, has_dropped)

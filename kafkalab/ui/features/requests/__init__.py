@@ -1,0 +1,1 @@
+"""The place Requests: what clients have asked and brokers have answered."""

@@ -1,0 +1,154 @@
+"""The selected row in full: request, response and bytes, each lighting the other, and where the time went."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QFrame, QSplitter, QWidget
+
+from kafkalab.engine.capture.row import Row
+from kafkalab.engine.capture.tree import FieldNode, path_at
+from kafkalab.engine.capture.wording import duration, fate, time_spent
+from kafkalab.records.decoding import Decoder
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.features.requests.fields import Message, messages_of
+from kafkalab.ui.features.requests.message_tree import MessageTree
+from kafkalab.ui.features.requests.wording import RowWording
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.formats import formats_of
+from kafkalab.ui.theme.formats import format_bytes
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.basic import ElidedLabel, label, set_role
+from kafkalab.ui.widgets.boxes import hbox, vbox
+from kafkalab.ui.widgets.hex_view import HexView
+
+REQUEST, RESPONSE = range(2)
+GAP: Final = 10
+TOPICS_DECODED_MAX: Final = 100
+
+
+def card(*parts: QWidget) -> QFrame:
+    """A framed panel."""
+    frame = QFrame()
+    frame.setProperty("role", "card")
+    vbox(*parts, on=frame, margins=3, spacing=0)
+    return frame
+
+
+def splitter(orientation: Qt.Orientation, *parts: tuple[QWidget, int]) -> QSplitter:
+    """Cards with their shares of the room; the gaps between them can be dragged."""
+    made = QSplitter(orientation, childrenCollapsible=False, handleWidth=GAP)
+    made.setStyleSheet("QSplitter::handle { background: transparent; }")
+    for widget, share in parts:
+        made.addWidget(widget)
+        made.setStretchFactor(made.count() - 1, share)
+    made.setSizes([share * 1_000 for _, share in parts])
+    return made
+
+
+class RequestDetail(QWidget):
+    """The bytes are those of the message in which a field was chosen last."""
+
+    def __init__(self, context: WindowContext, wording: RowWording) -> None:
+        super().__init__()
+        self.row: Row | None = None
+        self.messages = Message(), Message()
+        self._context = context
+        self._wording = wording
+        self._side = REQUEST
+        self._job: Job | None = None
+        self.trees = MessageTree(tr("Request")), MessageTree(tr("Response"))
+        self.bytes = HexView()
+        self.time_spent, self.delivery = label("", "muted", wrap=True, selectable=True), label(wrap=True, selectable=True)
+        self._remarks = [ElidedLabel("", "muted") for _ in range(3)]
+        foot = QWidget()
+        vbox(self.time_spent, self.delivery, on=foot, margins=(8, 4, 8, 4), spacing=2)
+        for line in (self.time_spent, self.delivery):
+            line.setMinimumWidth(1)
+            line.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self.bytes.setViewportMargins(8, 0, 0, 0)
+        heads = [
+            self._head(title, remark) for title, remark in zip((tr("Request"), tr("Response"), tr("Bytes")), self._remarks, strict=True)
+        ]
+        cards = (
+            (card(heads[0], self.trees[REQUEST]), 39),
+            (card(heads[1], self.trees[RESPONSE], foot), 34),
+            (card(heads[2], self.bytes), 27),
+        )
+        vbox(splitter(Qt.Orientation.Horizontal, *cards), on=self, margins=0)
+        for side, tree in enumerate(self.trees):
+            tree.field_chosen.connect(partial(self._light_bytes, side))
+        self.bytes.position_chosen.connect(self._light_field)
+        formats_of(context).changed.connect(self._decode)
+        self.show_row(None)
+
+    @staticmethod
+    def _head(title: str, remark: QWidget) -> QWidget:
+        head = QWidget()
+        hbox(label(title, "strong"), (remark, 1), on=head, margins=(8, 6, 8, 4), spacing=8)
+        return head
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        for tree in self.trees:
+            tree.set_theme(theme)
+
+    def show_row(self, row: Row | None) -> None:
+        """Show a row, or none. While a request waits, only its time changes."""
+        before, self.row, say = self.row, row, self._wording.say
+        self.time_spent.setText(" · ".join(f"{name} {duration(ms, say)}" for name, ms in ([] if row is None else time_spent(row, say))))
+        if row is None or not row.api:
+            self.delivery.setText("" if row is None else self._wording.of(row).answered)
+        else:
+            self.delivery.setText("; ".join([*fate(row, say), *([tr("delivered")] if row.is_delivered else [])]))
+        is_calm = row is None or (row.is_delivered and row.rule is None) or self._wording.of(row).tone in (Tone.TEXT, Tone.MUTED)
+        set_role(self.delivery, "muted" if is_calm else "warn")
+        if row is None or before is None or (row.id, row.response_size) != (before.id, before.response_size):
+            self._decode()
+
+    def _decode(self) -> None:
+        if self._job is not None:
+            self._job.cancel()
+        row, say, store = self.row, self._wording.say, formats_of(self._context)
+        if row is None:
+            self._show_messages((Message(), Message()))
+            return
+        topics = dict.fromkeys([*row.topics, *(topic for topic, _, _ in row.session)][:TOPICS_DECODED_MAX])
+        choices = {topic: (store.choice(topic, "key"), store.choice(topic, "value")) for topic in topics}
+
+        def work(job: Job) -> tuple[Message, Message]:
+            if any(choice.may_block for pair in choices.values() for choice in pair):
+                job.send(messages_of(row, say, {}))
+            return messages_of(row, say, {topic: Decoder(topic, *pair) for topic, pair in choices.items()})
+
+        self._job = self._context.jobs.start(work, owner=self, on_result=self._show_messages, on_item=self._show_messages)
+
+    def _show_messages(self, messages: tuple[Message, Message]) -> None:
+        self.messages = messages
+        for tree, remark, message in zip(self.trees, self._remarks, messages, strict=False):
+            tree.show_fields(message.fields)
+            remark.set_text(format_bytes(len(message.data)) if message.data else "")
+        if self.row is None:
+            self._remarks[REQUEST].set_text(tr("Select one above to see its fields."))
+        self._show_bytes(REQUEST)
+
+    def _show_bytes(self, side: int) -> None:
+        self._side, message = side, self.messages[side]
+        self.bytes.set_data(message.data, message.gaps)
+        self._remarks[-1].set_text("" if not message.data else tr("of the request") if side == REQUEST else tr("of the response"))
+
+    def _light_bytes(self, side: int, node: FieldNode) -> None:
+        self.trees[1 - side].clearSelection()
+        if side != self._side:
+            self._show_bytes(side)
+        self.bytes.light(range(node.start, node.end))
+
+    def _light_field(self, position: int) -> None:
+        path = path_at(self.messages[self._side].fields, position)
+        # The members of a decoded key or value all have its bytes.
+        depth = next((at + 1 for at, node in enumerate(path) if node.record is not None and node.name in ("key", "value")), len(path))
+        self.trees[self._side].choose(path[:depth])

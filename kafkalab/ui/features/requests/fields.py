@@ -1,0 +1,99 @@
+"""The fields of a row as the window shows them: in few lines, and with records in their topic's format."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Final, NamedTuple
+
+from kafkalab.engine.capture.row import Row
+from kafkalab.engine.capture.tree import FieldNode, request_tree, response_tree
+from kafkalab.engine.record.batch import BatchHeader
+from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.records.decoding import Decoder, Side
+from kafkalab.records.reading.previews import content_of
+from kafkalab.records.reading.shown import CELL_CHARACTERS, JsonNode
+from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.ui.language import tr, tr_message
+
+FOLDED: Final = frozenset({"header", "connection", "headers"})
+"""Fields that are not opened at first."""
+_SIDES: Final[Mapping[str, Side]] = {"key": "key", "value": "value"}
+
+
+class Message(NamedTuple):
+    """A request or a response."""
+
+    fields: Sequence[FieldNode] = ()
+    data: bytes = b""
+    gaps: Sequence[range] = ()
+    """The bytes that were not kept."""
+
+
+def messages_of(row: Row, say: Voice, decoders: Mapping[str, Decoder]) -> tuple[Message, Message]:
+    """Request and response. It may block, as for a schema registry."""
+    request, response = (
+        Message([_shown(node, decoders) for node in nodes], frame.whole(), [range(at, at + size) for at, size, _ in frame.gaps])
+        if frame is not None
+        else Message()
+        for nodes, frame in ((request_tree(row, say), row.request_frame), (response_tree(row, say), row.response_frame))
+    )
+    connection = _connection(row)
+    return request._replace(fields=[*request.fields, connection] if row.api else connection.children), response
+
+
+def _connection(row: Row) -> FieldNode:
+    connection = row.connection
+    facts = {
+        "id": str(connection.id),
+        "client_id": connection.client_id,
+        "software": f"{connection.software_name} {connection.software_version}".strip(),
+        "address": connection.address,
+        "listener": connection.listener,
+        "security": connection.security,
+        "principal": connection.principal,
+    }
+    return FieldNode("connection", connection.address, "", 0, 0, [FieldNode(name, text, "", 0, 0) for name, text in facts.items() if text])
+
+
+def _shown(node: FieldNode, decoders: Mapping[str, Decoder]) -> FieldNode:
+    if node.record is not None:
+        return _record(node, decoders.get(node.topic))
+    children = [_shown(child, decoders) for child in node.children]
+    if isinstance(node.value, BatchHeader):
+        header, rest = children[: len(BatchHeader._fields)], children[len(BatchHeader._fields) :]
+        producer = next(one for one in header if one.name == "producer_id")
+        folded = FieldNode("header", "", producer.note or f"producer_id {producer.text}", header[0].start, header[-1].end, header)
+        return node._replace(children=[folded, *rest])
+    # A list of one needs no line of its own.
+    if len(children) == 1 and children[0].children and children[0].name in ("[0]", "batch"):
+        return node._replace(text=children[0].text, children=children[0].children)
+    return node._replace(children=children, text=node.text if node.text or node.note or children or node.value is not None else "[]")
+
+
+def _record(node: FieldNode, decoder: Decoder | None) -> FieldNode:
+    assert node.record is not None
+    record, standing = node.record, Standing.CONTROL if node.note else Standing.PLAIN
+    listed = ListedRecord(node.topic, -1, record.offset, record.timestamp, record.key, record.value, standing=standing)
+    children = []
+    for child in node.children:
+        content = content_of(listed, decoder, _SIDES[child.name]) if decoder is not None and child.name in _SIDES else None
+        if content is None:
+            children.append(child)
+        else:
+            note = f"▲ {tr_message(content.problem)}" if content.problem else content.label
+            text = " ".join(content.text[:CELL_CHARACTERS].split()) + "…" * (len(content.text) > CELL_CHARACTERS)
+            members = [] if content.tree is None else _members(content.tree, child)
+            children.append(child._replace(text=text, note=note, children=members, value=content.text))
+    texts = [child.text for child in children if child.name == "value" or (child.name == "key" and record.key is not None)]
+    return node._replace(text=" → ".join(texts), children=children)
+
+
+def _members(parent: JsonNode, whole: FieldNode) -> list[FieldNode]:
+    """A member has no bytes of its own in most formats, so it lights those of the whole key or value."""
+    members = [
+        FieldNode(str(one.name), "" if one.size else one.text, "", whole.start, whole.end, _members(one, whole) if one.size else ())
+        for one in parent.children
+    ]
+    if parent.is_cut:
+        members.append(FieldNode("…", "", tr("{count} more").format(count=(parent.size or 0) - len(members)), whole.start, whole.end))
+    return members

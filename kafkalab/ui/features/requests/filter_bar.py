@@ -1,0 +1,101 @@
+"""The row above a list of requests: the filter with its examples, or what is followed, and the choice of list or lanes."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QButtonGroup, QMenu, QPushButton, QWidget
+
+from kafkalab.ui.features.requests.table import RequestsTable
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.widgets.basic import ElidedLabel, segment_button
+from kafkalab.ui.widgets.boxes import hbox
+from kafkalab.ui.widgets.filter_field import FilterField
+from kafkalab.ui.widgets.form import TYPING_PAUSE_MS
+
+EXAMPLES: Final = {
+    "!is:idle": translatable("Without empty fetches and heartbeats"),
+    "error:any": translatable("Answers with an error"),
+    "is:undelivered": translatable("Answers that were not delivered"),
+    "Produce,OffsetCommit": translatable("Some APIs"),
+    "!Fetch": translatable("All but one API"),
+    "latency>100": translatable("Slower than 100 ms"),
+    "client:*": translatable("A client; * stands for any text"),
+    "topic:*": translatable("A topic"),
+    "group:*": translatable("A group"),
+    "acks=0": translatable("Any field of a request or response"),
+    "record:*": translatable("A text in a key or value"),
+}
+"""A closing star is selected when the example is put into the field, so that typing replaces it."""
+
+
+class _Field(FilterField):
+    """The keyboard enters the list at its newest row."""
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        assert isinstance(self._rows, RequestsTable)
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self.returnPressed.emit()
+            return
+        if event.key() == Qt.Key.Key_Down and self._rows.selected is None:
+            self._rows.select_newest_in_view()
+        super().keyPressEvent(event)
+
+
+class FilterBar(QWidget):
+    """Its signals are for what the user does."""
+
+    filter_changed = Signal()
+    help_requested = Signal()
+
+    def __init__(self, table: RequestsTable) -> None:
+        super().__init__()
+        self.field = table.filter_field = _Field(table, tr("All terms must hold. ! negates a term, and a comma lists alternatives."))
+        self.field.setPlaceholderText(tr("Filter: topic:payments !Fetch error:any latency>100"))
+        self._typing = QTimer(self, singleShot=True, interval=TYPING_PAUSE_MS)
+        self._typing.timeout.connect(self.filter_changed)
+        self.filter_changed.connect(self._typing.stop)
+        self.field.textChanged.connect(lambda: self._typing.start())
+        self.field.returnPressed.connect(self.filter_changed)
+        self.examples = QPushButton(tr("Examples") + " ▾")
+        self.examples.clicked.connect(lambda: self.examples_menu().popup(self.examples.mapToGlobal(self.examples.rect().bottomLeft())))
+        self.back = QPushButton("← " + tr("Back to all"))
+        self.title = ElidedLabel("", "strong")
+        self.forms = QButtonGroup(self)
+        self.forms.addButton(segment_button(tr("List")), 0)
+        self.forms.addButton(segment_button(tr("Lanes"), tr("The same requests as a sequence diagram")), 1)
+        self.forms.button(0).setChecked(True)
+        forms = hbox(*self.forms.buttons(), spacing=3)
+        hbox((self.field, 1), self.examples, self.back, (self.title, 1), forms, on=self, margins=0, spacing=8)
+        self.show_picked("")
+
+    def show_picked(self, title: str) -> None:
+        """Show what is followed in place of the filter; an empty title brings the filter back."""
+        self.title.set_text(title)
+        for widget in (self.field, self.examples, self.back, self.title):
+            widget.setVisible(bool(title) == (widget in (self.back, self.title)))
+
+    def add_term(self, text: str) -> None:
+        """Narrow the filter. The user can undo that in the field."""
+        self.field.end(False)
+        self.field.insert(f" {text}" if self.field.text().strip() else text)
+        self.filter_changed.emit()
+
+    def examples_menu(self) -> QMenu:
+        """The short help: each entry adds its term."""
+        menu = QMenu(self)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        for example, meaning in EXAMPLES.items():
+            menu.addAction(f"{tr(meaning)}\t{caption(example)}", partial(self._take_example, example))
+        menu.addSeparator()
+        menu.addAction(tr("All terms, in the manual"), self.help_requested.emit)
+        return menu
+
+    def _take_example(self, example: str) -> None:
+        self.add_term(example)
+        self.field.setFocus()
+        self.field.cursorBackward(True, int(example.endswith("*")))

@@ -1,0 +1,30 @@
+"""What can be followed from a request: its record, its rebalance or its transaction."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from kafkalab.engine.capture.follow import follow_rebalance, follow_record, follow_transaction, record_of
+from kafkalab.engine.capture.row import Row
+from kafkalab.ui.language import tr
+from kafkalab.ui.shell.requests_focus import Picked
+from kafkalab.ui.theme.formats import format_count
+
+_OF_MEMBERS: Final = frozenset({"JoinGroup", "SyncGroup", "LeaveGroup", "Heartbeat", "ConsumerGroupHeartbeat"})
+
+
+def trails_of(row: Row | None) -> dict[str, Picked]:
+    """By the id of the action that follows each."""
+    trails = {}
+    if row is not None and (record := record_of(row)) is not None:
+        topic, partition, offset = record
+        title = tr("The record at offset {offset} of {partition}").format(offset=format_count(offset), partition=f"{topic}-{partition}")
+        trails["requests.follow_record"] = Picked(title, partial(follow_record, topic=topic, partition=partition, offset=offset))
+    if row is not None and row.api in _OF_MEMBERS and row.groups:
+        title = tr("A rebalance of {group}").format(group=row.groups[0])
+        trails["requests.follow_rebalance"] = Picked(title, partial(follow_rebalance, row=row))
+    if row is not None and row.transactional_id:
+        title = tr("A transaction of {name}").format(name=row.transactional_id)
+        trails["requests.follow_transaction"] = Picked(title, partial(follow_transaction, row=row))
+    return trails

@@ -1,0 +1,135 @@
+"""The fields of a request or response as a tree."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QRectF, Qt, Signal
+from PySide6.QtGui import QContextMenuEvent, QGuiApplication, QKeyEvent, QKeySequence, QPainter, QResizeEvent
+from PySide6.QtWidgets import QMenu, QStyleOptionViewItem, QTreeWidgetItem
+
+from kafkalab.engine.capture.tree import FieldNode
+from kafkalab.ui.features.requests.fields import FOLDED
+from kafkalab.ui.itemmodels.roles import Index, MonoRole, ToneRole
+from kafkalab.ui.language import tr
+from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.widgets.delegates import RowDelegate
+from kafkalab.ui.widgets.painting import draw_text, text_width
+from kafkalab.ui.widgets.value_tree import ValueTree
+
+NoteRole: Final = int(Qt.ItemDataRole.UserRole)
+OPENED_LINES_MAX: Final = 60
+OPENED_CHILDREN_MAX: Final = 3
+"""The elements of a longer list stay folded, one line each."""
+NAMES_WIDTH_MAX: Final = 200
+
+
+class _NoteDelegate(RowDelegate):
+    """Draws the meaning of a value after it."""
+
+    def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
+        super().paint(painter, option, index)
+        if note := index.data(NoteRole):
+            text = index.data()
+            area = QRectF(option.rect).adjusted(self._padding + (text_width(text, mono_font()) + 8 if text else 0), 0, 0, 0)
+            if area.width() > 20:
+                draw_text(painter, area, note, ui_font(), self._theme.muted)
+
+
+class _Item(QTreeWidgetItem):
+    """Its children are made when it is opened."""
+
+    def __init__(self, node: FieldNode) -> None:
+        super().__init__([node.name, node.text])
+        self.node = node
+        self.setData(0, ToneRole, "muted")
+        self.setData(1, MonoRole, True)
+        self.setData(1, NoteRole, node.note)
+        if node.name.endswith("error_code") and node.value:
+            self.setData(1, ToneRole, "error")
+        for column in (0, 1):
+            self.setToolTip(column, "\n".join(filter(None, (node.name, node.text, node.note))))
+        if node.children:
+            self.setChildIndicatorPolicy(QTreeWidgetItem.ChildIndicatorPolicy.ShowIndicator)
+
+
+class MessageTree(ValueTree):
+    """Shows one message."""
+
+    field_chosen = Signal(object)  # FieldNode
+
+    def __init__(self, name: str) -> None:
+        super().__init__(name, _NoteDelegate)
+        self._lines_left = 0
+        self.itemExpanded.connect(self._fill)
+        self.itemSelectionChanged.connect(self._tell_choice)
+
+    def show_fields(self, fields: Sequence[FieldNode]) -> None:
+        """Replace the fields, and open as many as are quick to read."""
+        self.clear()
+        items = [_Item(node) for node in fields]
+        self.addTopLevelItems(items)
+        self._lines_left = OPENED_LINES_MAX
+        self._open(items)
+
+    def choose(self, path: Sequence[FieldNode]) -> None:
+        """Select a field, given with the fields that contain it."""
+        item = self.invisibleRootItem()
+        for node in path:
+            item.setExpanded(True)
+            item = next(child for child in _children(item) if child.node is node)
+        if path:
+            self.setCurrentItem(item)
+            self.scrollToItem(item)
+
+    def _open(self, items: Sequence[_Item]) -> None:
+        elements = [item for item in items if item.node.name.startswith(("[", "record "))]
+        for item in items:
+            node = item.node
+            is_one_of_many = len(elements) > OPENED_CHILDREN_MAX and item in elements
+            if node.children and self._lines_left > 0 and node.name not in FOLDED and not is_one_of_many:
+                # A list of plain values is in its own line already.
+                if node.children[0].name != "[0]" or node.children[0].children:
+                    self._lines_left -= len(node.children)
+                    item.setExpanded(True)
+                    self._open(_children(item)[:OPENED_LINES_MAX])
+
+    def _fill(self, item: QTreeWidgetItem) -> None:
+        if isinstance(item, _Item) and not item.childCount():
+            item.addChildren([_Item(node) for node in item.node.children])
+
+    def _chosen(self) -> FieldNode | None:
+        return next((item.node for item in self.selectedItems() if isinstance(item, _Item)), None)
+
+    def _tell_choice(self) -> None:
+        if (node := self._chosen()) is not None:
+            self.field_chosen.emit(node)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self.setColumnWidth(0, min(NAMES_WIDTH_MAX, self.width() // 2))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.matches(QKeySequence.StandardKey.Copy) and (node := self._chosen()) is not None:
+            _copy(node)
+        else:
+            super().keyPressEvent(event)
+
+    def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        if (node := self._chosen()) is not None:
+            menu = QMenu(self)
+            menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+            menu.addAction(tr("Copy value"), partial(_copy, node))
+            menu.popup(event.globalPos())
+
+
+def _children(item: QTreeWidgetItem) -> list[_Item]:
+    return [child for place in range(item.childCount()) if isinstance(child := item.child(place), _Item)]
+
+
+def _copy(node: FieldNode) -> None:
+    """The whole value; the text on show may be cut or quoted."""
+    value = node.value
+    QGuiApplication.clipboard().setText(value if isinstance(value, str) else value.hex() if isinstance(value, bytes) else node.text)

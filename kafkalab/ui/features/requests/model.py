@@ -1,0 +1,72 @@
+"""The rows of a list of requests as Qt's model."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from PySide6.QtCore import QAbstractTableModel, Qt
+
+from kafkalab.engine.capture.row import Row
+from kafkalab.ui.features.requests.wording import RowWording
+from kafkalab.ui.itemmodels.roles import LEFT, NO_PARENT, RIGHT, Index, MonoRole
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.theme.formats import format_clock
+
+TIME, CLIENT, BROKER, API, ASKED, ANSWERED, LATENCY = range(7)
+TITLES: Final = (
+    translatable("Time"),
+    translatable("Client"),
+    translatable("Broker"),
+    "API",
+    translatable("Asked"),
+    translatable("Answered"),
+    "ms",
+)
+FIGURES: Final = (TIME, LATENCY)
+_LATENCY_TIP: Final = translatable("The time in the broker, including the wait for replicas, records or other members")
+
+
+class RequestsModel(QAbstractTableModel):
+    """A row is only decoded when it is read."""
+
+    def __init__(self, wording: RowWording) -> None:
+        super().__init__()
+        self.wording = wording
+        self.rows: list[Row] = []
+
+    def set_rows(self, rows: list[Row]) -> None:
+        """Replace the rows. Qt is only told of their number: the table finds its place and its selection again by itself."""
+        before, after = len(self.rows), len(rows)
+        if after > before:
+            self.beginInsertRows(NO_PARENT, before, after - 1)
+            self.rows = rows
+            self.endInsertRows()
+        elif after < before:
+            self.beginRemoveRows(NO_PARENT, after, before - 1)
+            self.rows = rows
+            self.endRemoveRows()
+        self.rows = rows
+
+    def texts(self, row: Row) -> tuple[str, ...]:
+        """The text of each column."""
+        return format_clock(row.at_ms), *self.wording.of(row)[:LATENCY]
+
+    def rowCount(self, parent: Index = NO_PARENT) -> int:
+        return 0 if parent.isValid() else len(self.rows)
+
+    def columnCount(self, parent: Index = NO_PARENT) -> int:
+        return 0 if parent.isValid() else len(TITLES)
+
+    def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        if index.isValid() and role in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.ToolTipRole):
+            return self.texts(self.rows[index.row()])[index.column()]
+        return index.column() in FIGURES if role == MonoRole else None
+
+    def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        if orientation is not Qt.Orientation.Horizontal:
+            return None
+        if role == Qt.ItemDataRole.TextAlignmentRole:
+            return RIGHT if section == LATENCY else LEFT
+        if role == Qt.ItemDataRole.ToolTipRole and section == LATENCY:
+            return tr(_LATENCY_TIP)
+        return tr(TITLES[section]) if role == Qt.ItemDataRole.DisplayRole else None

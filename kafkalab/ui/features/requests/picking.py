@@ -1,0 +1,88 @@
+"""Searches the capture for rows that belong together, and again from time to time, since a commit may come seconds later."""
+
+from __future__ import annotations
+
+import time
+from bisect import bisect_left
+from collections.abc import Iterator
+from operator import attrgetter
+from typing import Final
+
+from PySide6.QtCore import QObject, Signal
+
+from kafkalab.engine.capture.history import ORDER
+from kafkalab.engine.capture.row import Row
+from kafkalab.ui.bridge.give_way import GiveWay
+from kafkalab.ui.bridge.jobs import Job, Jobs
+from kafkalab.ui.shell.requests_focus import Picked
+
+ROWS_PER_STEP: Final = 100
+NEAR_ROWS: Final = 1_000
+"""So many rows before and after the selected one are searched first, for an answer at once."""
+PAUSE_S: Final = 0.5
+PAUSE_PER_WORK: Final = 10
+
+
+class Paced(list[Row]):
+    """Rows whose reader gives way to the Qt thread, and can be cancelled."""
+
+    def __init__(self, rows: list[Row], job: Job, give_way: GiveWay) -> None:
+        super().__init__(rows)
+        self._job = job
+        self._give_way = give_way
+
+    def __iter__(self) -> Iterator[Row]:
+        for at in range(0, len(self), ROWS_PER_STEP):
+            self._give_way()
+            self._job.check()
+            yield from self[at : at + ROWS_PER_STEP]
+
+
+class Picking(QObject):
+    """One search."""
+
+    found = Signal()
+
+    def __init__(self, parent: QObject, jobs: Jobs, picked: Picked, near: Row | None) -> None:
+        super().__init__(parent)
+        self.picked = picked
+        self.rows: list[Row] = []
+        self.is_complete = False
+        """Whether all rows were searched once."""
+        self._jobs = jobs
+        self._near = near
+        self._job: Job | None = None
+        self._next_s = 0.0
+        self._give_way = GiveWay(self)
+
+    def search(self, rows: list[Row]) -> None:
+        """Search these rows, unless the last search is under way or too recent."""
+        if (self._job is not None and self._job.is_running) or time.monotonic() < self._next_s:
+            return
+        began_s, near, self._near = time.monotonic(), self._near, None
+
+        def among(some: list[Row], job: Job) -> list[Row]:
+            return sorted(self.picked.choose(Paced(some, job, self._give_way)), key=ORDER)
+
+        def work(job: Job) -> list[Row]:
+            if near is not None and len(rows) > 2 * NEAR_ROWS:
+                at = bisect_left(rows, near.arrived_ms, key=attrgetter("arrived_ms"))
+                job.send(among(rows[max(0, at - NEAR_ROWS) : at + NEAR_ROWS], job))
+            return among(rows, job)
+
+        def finish(found: list[Row]) -> None:
+            self.is_complete = True
+            self._next_s = time.monotonic() + max(PAUSE_S, PAUSE_PER_WORK * (time.monotonic() - began_s))
+            self._take(found)
+
+        self._job = self._jobs.start(work, owner=self, on_item=self._take, on_result=finish)
+
+    def stop(self) -> None:
+        """End the search that is under way."""
+        if self._job is not None:
+            self._job.cancel()
+
+    def _take(self, found: list[Row]) -> None:
+        # Rows that were found stay, also when the capture drops them.
+        self.rows = sorted({row.id: row for row in (*self.rows, *found)}.values(), key=ORDER)
+        self.found.emit()

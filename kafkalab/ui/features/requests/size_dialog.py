@@ -1,0 +1,24 @@
+"""Asks how much memory the capture may take."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QSpinBox, QWidget
+
+from kafkalab.ui.bridge.request_feed import CAPTURE_MB_MAX
+from kafkalab.ui.language import tr
+from kafkalab.ui.widgets.form import FormDialog
+
+
+class SizeDialog(FormDialog):
+    """Succeeds with the size in MB."""
+
+    def __init__(self, parent: QWidget, size_mb: int) -> None:
+        note = tr("When the capture is full, the busiest client loses its oldest requests. 0 turns capturing off and forgets all.")
+        super().__init__(parent, tr("Capture size"), tr("Apply"), note)
+        self.size_mb = self.add_field(tr("Memory"), QSpinBox(suffix=" MB", maximum=CAPTURE_MB_MAX, value=size_mb))
+
+    def read(self) -> int:
+        return self.size_mb.value()
+
+    def carry_out(self, asked: int) -> None:
+        self.succeed(asked)

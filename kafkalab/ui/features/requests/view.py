@@ -1,0 +1,267 @@
+"""A list of requests with its filter and the selected one in full: of all clients, or of the one whose page it is on."""
+
+from __future__ import annotations
+
+import time
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QModelIndex, Qt
+from PySide6.QtGui import QHideEvent, QShowEvent
+from PySide6.QtWidgets import QMenu, QWidget
+
+from kafkalab.engine.capture.query import InvalidRequestFilter
+from kafkalab.engine.capture.row import Row
+from kafkalab.ui.bridge.request_feed import RequestFeed, Snapshot
+from kafkalab.ui.features.requests.detail import GAP, RequestDetail, card, splitter
+from kafkalab.ui.features.requests.filter_bar import FilterBar
+from kafkalab.ui.features.requests.following import trails_of
+from kafkalab.ui.features.requests.model import RequestsModel
+from kafkalab.ui.features.requests.picking import Picking
+from kafkalab.ui.features.requests.table import RequestsTable
+from kafkalab.ui.features.requests.wording import RowWording
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.request_listing import ClientScope, RequestListing
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.requests_focus import REQUEST, Picked, chosen_client, requests_of, term
+from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
+from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, set_role
+from kafkalab.ui.widgets.boxes import hbox, set_background, vbox
+from kafkalab.ui.widgets.form import reason_of
+from kafkalab.ui.widgets.saving import PROGRESS_AFTER_MS
+
+FOLLOW_ACTIONS: Final = ("requests.follow_record", "requests.follow_rebalance", "requests.follow_transaction")
+LIST_SHARES: Final = ((53, 47), (66, 34))
+"""Of the height, for the rows and for the selected one: as a list, and as lanes."""
+
+
+class RequestsView(QWidget):
+    """Has the feed while it is visible."""
+
+    export_action = "requests.export"
+
+    def __init__(self, context: WindowContext, feed: RequestFeed, wording: RowWording, *, of_client: bool) -> None:
+        super().__init__()
+        self.trails: dict[str, Picked] = {}
+        self.picking: Picking | None = None
+        self._context = context
+        self._feed = feed
+        self._of_client = of_client
+        self._listing = RequestListing("")
+        self._shown: object = None
+        """What the table's rows belong to. Rows of something else begin a new list."""
+        self._asked_s = 0.0
+        self._had_lanes = False
+        self.model = RequestsModel(wording)
+        self.table = RequestsTable(self.model)
+        self.bar = FilterBar(self.table)
+        self.detail = RequestDetail(context, wording)
+        self.status = ElidedLabel("", "muted")
+        self.newest = LinkLabel("")
+        self.links = {name: LinkLabel(context.registry[name].text()) for name in FOLLOW_ACTIONS}
+        self._lay_out()
+        self._connect()
+        self._show_choice()
+
+    def _lay_out(self) -> None:
+        set_background(self, "stage")
+        self.picture, foot = QWidget(), QWidget()
+        vbox(self.table.lanes, self.table, on=self.picture, margins=0, spacing=0)
+        hbox((self.status, 1), *self.links.values(), self.newest, on=foot, margins=(8, 0, 8, 0), spacing=16)
+        foot.setFixedHeight(24)
+        upper, lower = LIST_SHARES[False]
+        self._halves = splitter(Qt.Orientation.Vertical, (card(self.picture, foot), upper), (self.detail, lower))
+        banners = [] if self._of_client else [self._context.adopt(build()) for build in requests_of(self._context).banners]
+        vbox(self.bar, *banners, (self._halves, 1), on=self, margins=(DOCK_PADDING, GAP, DOCK_PADDING, GAP), spacing=GAP)
+
+    def _connect(self) -> None:
+        self._feed.advanced.connect(self._take)
+        self._feed.progressed.connect(self._show_progress)
+        self._feed.failed.connect(self._show_failure)
+        self._context.changed.connect(self._follow_client)
+        self._context.selection.changed.connect(self._follow_client)
+        self.bar.filter_changed.connect(self._ask)
+        self.bar.help_requested.connect(partial(self._context.show_help, "requests.md#filters"))
+        self.bar.back.clicked.connect(lambda: self.pick(None))
+        self.bar.forms.idToggled.connect(self._choose_form)
+        self.table.chosen.connect(self._show_choice)
+        self.table.moved.connect(self._show_newest_link)
+        self.table.menu_opening.connect(self.fill_menu)
+        self.newest.clicked.connect(self.table.show_newest)
+        for name, link in self.links.items():
+            link.clicked.connect(self._context.registry[name].trigger)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self.table.set_theme(theme)
+        self.detail.set_theme(theme)
+
+    def show_only(self, where: str, picked: Picked | None) -> None:
+        """Replace the filter, or what is picked."""
+        self._empty()
+        self.bar.field.setText(where)
+        self.pick(picked)
+
+    def pick(self, picked: Picked | None, *, as_lanes: bool = False) -> None:
+        """Show rows that belong together; None returns to those of the filter, in the form that they had."""
+        if self.picking is None:
+            self._had_lanes = self.table.has_lanes
+        else:
+            self.picking.stop()
+            self.picking.deleteLater()
+        self.picking = None if picked is None else Picking(self, self._context.jobs, picked, self.table.selected)
+        if self.picking is not None:
+            self.picking.found.connect(self._show_rows)
+        self.bar.show_picked("" if picked is None else picked.title)
+        self.bar.forms.button(as_lanes or self._had_lanes).setChecked(True)
+        if self.isAncestorOf(self.window().focusWidget()):
+            self.table.setFocus()
+        self.bar.filter_changed.emit()
+        self._show_choice()
+
+    # --- the feed --------------------------------------------------------------------------------
+
+    def _scope(self) -> ClientScope | None:
+        return ClientScope.of(chosen_client(self._context)) if self._of_client else None
+
+    def _ask(self) -> None:
+        if self.isVisible():
+            self._listing, self._asked_s = RequestListing("" if self.picking else self.bar.field.text(), self._scope()), time.monotonic()
+            self._feed.serve(self._listing)
+
+    def _follow_client(self) -> None:
+        if self.isVisible() and (scope := self._scope()) is not None and scope != self._listing.scope:
+            if self._listing.scope is not None and scope.client_id == self._listing.scope.client_id:
+                self._ask()
+            else:
+                self.show_only(self.bar.field.text(), None)
+
+    def _empty(self) -> None:
+        self._shown = None
+        self.table.begin([])
+        self.table.set_empty_text("")
+
+    @property
+    def _is_served(self) -> bool:
+        return self._feed.listing is self._listing
+
+    def _take(self, snapshot: Snapshot) -> None:
+        if not self._is_served:
+            return
+        set_role(self.bar.field, "")
+        self._asked_s = float("inf")
+        if self.picking is None:
+            self._show_rows()
+        else:
+            self.picking.search(snapshot.all_rows)
+            self._show_status(snapshot)
+
+    def _show_rows(self) -> None:
+        snapshot, scope = self._feed.snapshot, self._listing.scope
+        assert snapshot is not None
+        rows = snapshot.rows if self.picking is None else self.picking.rows
+        shown = self.picking or (self._listing.where, scope and scope.client_id, snapshot.ring_id)
+        if shown == self._shown:
+            self.table.go_on(rows, snapshot.all_rows)
+        else:
+            self._shown = shown
+            self.table.begin(rows, at_top=self.picking is not None)
+        self._show_status(snapshot)
+
+    def _show_status(self, snapshot: Snapshot) -> None:
+        count, total, picking = len(snapshot.rows if self.picking is None else self.picking.rows), len(snapshot.all_rows), self.picking
+        facts = [trn("{n} row", "{n} rows", count)]
+        if picking is not None:
+            facts += [] if picking.is_complete else [tr("searching…")]
+            facts += [] if snapshot.has_nodes else [tr("requests between nodes are not captured")]
+        elif total and self._listing.where.strip():
+            facts = [tr("{shown} of {total} shown").format(shown=format_count(count), total=format_count(total))]
+        if snapshot.dropped:
+            facts.append(tr("{count} older ones were dropped to make room").format(count=format_count(snapshot.dropped)))
+        self._say(" · ".join(facts), "muted")
+        if not snapshot.capacity_bytes:
+            empty = tr("Capturing is off. Give it memory with Capture size… in the menu ⋯ of Requests.")
+        elif picking is not None or (total and self._listing.where.strip()):
+            empty = tr("No captured request matches.")
+        elif self._of_client:
+            empty = tr("No request of this program is in the capture.")
+        else:
+            empty = tr("No requests yet. Connect a client, and each of its requests appears here with the answer.")
+        self.table.set_empty_text(empty)
+
+    def _show_progress(self, share: float) -> None:
+        if self._is_served and (time.monotonic() - self._asked_s) * 1000 > PROGRESS_AFTER_MS:
+            self._say(tr("Filtering… {percent} %").format(percent=int(share * 100)), "muted")
+
+    def _show_failure(self, error: Exception) -> None:
+        if self.isVisible():
+            set_role(self.bar.field, "invalid" if isinstance(error, InvalidRequestFilter) else "")
+            self._say(f"✕ {reason_of(error)}", "error")
+
+    def _say(self, text: str, role: str) -> None:
+        self.status.set_text(text)
+        set_role(self.status, role)
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self._follow_client()
+        self._ask()
+        self._show_choice()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        requests_of(self._context).row = None
+        if self._is_served:
+            self._feed.serve(None)
+        if self.picking is not None:
+            self.picking.stop()
+
+    # --- the selected row ------------------------------------------------------------------------
+
+    def _choose_form(self, form: int, is_checked: bool) -> None:
+        if is_checked:
+            self._halves.setSizes([share * 1_000 for share in LIST_SHARES[form]])
+            self.table.show_lanes(bool(form))
+
+    def _show_newest_link(self) -> None:
+        below = 0 if self.picking is not None else self.table.rows_below
+        self.newest.setVisible(bool(below))
+        self.newest.setText("↓ " + tr("{count} newer").format(count=format_count(below)))
+
+    def _show_choice(self) -> None:
+        row = self.table.selected
+        if self.isVisible():
+            requests_of(self._context).row = row
+        self.detail.show_row(row)
+        self.trails = trails_of(row)
+        for name, link in self.links.items():
+            link.setVisible(name in self.trails and self.trails[name].title != self.bar.title.whole_text())
+        self._show_newest_link()
+        self._context.registry.refresh()
+
+    def fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
+        """Add what can be done with a row, which becomes the selected one."""
+        registry = self._context.registry
+        if index.row() != self.table.currentIndex().row() or self.table.selected is None:
+            self.table.setCurrentIndex(index)
+        registry.refresh()
+        offered = sorted((one for one in registry if REQUEST in one.on), key=lambda one: one.order)
+        for section in dict.fromkeys(one.menu for one in offered):
+            menu.addActions([registry[one.id] for one in offered if one.menu == section])
+            menu.addSeparator()
+        if self.picking is None and self.table.selected is not None:
+            for title, sign in ((tr("Show only"), ""), (tr("Hide"), "!")):
+                terms = menu.addMenu(title)
+                for text in _terms_of(self.table.selected):
+                    terms.addAction(caption(text), partial(self.bar.add_term, sign + text))
+        menu.addAction(registry["requests.export"])
+        if self.table.has_lanes:
+            menu.addAction(registry["requests.export_lanes"])
+
+
+def _terms_of(row: Row) -> list[str]:
+    names = {"client": [row.client_id], "topic": row.topics[:3], "group": row.groups[:3], "error": [row.error], "broker": [row.node_id]}
+    terms = [term(key, name) for key, values in names.items() for name in values if name != ""]
+    return [row.api or "is:connection", *terms, *(["is:idle"] if row.is_idle else [])]

@@ -1,0 +1,53 @@
+"""What the list and the lanes say about a row."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+from kafkalab.engine.capture.row import Row
+from kafkalab.engine.capture.wording import answered, asked, tone_of
+from kafkalab.engine.telemetry.ring import Delivery
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.model.timeline.voice import WindowVoice
+from kafkalab.ui.shell.page_head import MARKS
+from kafkalab.ui.theme.formats import format_count
+
+ROWS_KEPT_MAX: Final = 512
+CHARACTERS_MAX: Final = 1_000
+_TONES: Final = {"plain": Tone.TEXT, "quiet": Tone.MUTED, "warning": Tone.WARN, "error": Tone.ERROR}
+
+
+class RowWords(NamedTuple):
+    """The texts of the columns after the time, and the tone of the answer."""
+
+    client: str
+    node: str
+    api: str
+    asked: str
+    answered: str
+    latency: str
+    tone: Tone
+
+
+class RowWording:
+    """Words each row once, because that decodes both of its messages. It may be used from any thread."""
+
+    def __init__(self, node_name: Callable[[int], str]) -> None:
+        self.say = WindowVoice(node_name)
+        self.of = lru_cache(ROWS_KEPT_MAX)(self._words)
+
+    def _words(self, row: Row) -> RowWords:
+        say, tone, peer = self.say, _TONES[tone_of(row)], row.connection.peer_node_id
+        is_timed = row.kind == "request" and row.delivery is not Delivery.NOT_EXPECTED
+        return RowWords(
+            (say.node(peer) if peer >= 0 else row.client_id or tr("unnamed client"))[:CHARACTERS_MAX],
+            str(row.node_id),
+            f"{row.api} v{row.version}" if row.api else tr("connection"),
+            asked(row, say)[:CHARACTERS_MAX],
+            f"{MARKS.get(tone, '')} {answered(row, say)}".lstrip()[:CHARACTERS_MAX],
+            "" if not is_timed else f"{row.latency_ms:.1f}" if row.latency_ms < 1_000 else format_count(round(row.latency_ms)),
+            Tone.MUTED if tone is Tone.TEXT and not row.is_finished else tone,
+        )

@@ -1,0 +1,35 @@
+"""The base of the trees of names and values."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QRect, Qt
+from PySide6.QtGui import QPainter
+from PySide6.QtWidgets import QTreeWidget
+
+from kafkalab.ui.itemmodels.roles import Index
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.delegates import RowDelegate
+
+
+class ValueTree(QTreeWidget):
+    """Two columns without a header."""
+
+    def __init__(self, name: str, delegate: type[RowDelegate] = RowDelegate) -> None:
+        super().__init__()
+        self._delegate = delegate(self, padding=4, height=21)
+        self.setItemDelegate(self._delegate)
+        self.setAccessibleName(name)
+        self.setColumnCount(2)
+        self.setHeaderHidden(True)
+        self.setIndentation(12)
+        self.setUniformRowHeights(True)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self._delegate.set_theme(theme)
+
+    def drawBranches(self, painter: QPainter, rect: QRect, index: Index) -> None:
+        # The window's style sheet switches Qt's own arrows off.
+        if self.model().hasChildren(index):
+            painter.setPen(self.palette().placeholderText().color())
+            painter.drawText(rect, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, "▾" if self.isExpanded(index) else "▸")
