@@ -28,6 +28,7 @@ class Part(StrEnum):
     HEALTH = "health"  # the pill's words
     NOTICE = "notice"  # the sentence at the foot of the stage
     FAULTS = "faults"  # injected faults of links and clocks
+    RULES = "rules"  # rules, their counts, or the requests that they hold
     DROPPED = "dropped"  # the count of dropped events
 
 

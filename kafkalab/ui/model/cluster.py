@@ -13,6 +13,7 @@ from typing import Final
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.changes import ChangeSet, Part
@@ -20,7 +21,7 @@ from kafkalab.ui.model.clients import Clients, count_words
 from kafkalab.ui.model.entities import Node, Partition, Quorum, Topic, Transaction
 from kafkalab.ui.model.failover import FailoverHistory
 from kafkalab.ui.model.faults import CLIENTS, Faults, party_name
-from kafkalab.ui.model.feed import by_kind, merge
+from kafkalab.ui.model.feed import LevelsByKind, by_kind, merge
 from kafkalab.ui.model.groups import Groups
 from kafkalab.ui.model.health import Health, blame_machine, judge
 from kafkalab.ui.model.links import Link, LinkKind
@@ -61,6 +62,8 @@ class ClusterModel:
         self.failover: Final = FailoverHistory()
         self.faults: Final = Faults()
         self.refusals: Final[dict[lv.RefusalsKey, lv.RefusalsLevel]] = {}  # those of a node stay when it has ended
+        self.rules: tuple[RuleState, ...] = ()  # in the order in which they are tried
+        self.held: Final[dict[lv.HeldKey, HeldRequest]] = {}
         self.attachment: Attachment | None = None
         """Set if the window is only a client of the cluster."""
         self.health = Health()
@@ -335,6 +338,18 @@ class ClusterModel:
         self._transactions.apply_levels(kinds, change)
         self._clients.apply_levels(kinds, now_ms, change)
         self.refusals.update((key, level) for key, level in kinds.get("refusals", ()) if level is not None)
+        self._apply_rules(kinds, change)
+
+    def _apply_rules(self, kinds: LevelsByKind, change: ChangeSet) -> None:
+        for _, level in kinds.get("rules", ()):
+            self.rules = () if level is None else level.rules
+        for key, held in kinds.get("held", ()):
+            if held is None:
+                self.held.pop(key, None)
+            else:
+                self.held[key] = held
+        if "rules" in kinds or "held" in kinds:
+            change.parts.add(Part.RULES)
 
     # --- what concerns several parts ---------------------------------------------------------------
 

@@ -107,6 +107,12 @@ class PageHead(QWidget):
             button.setProperty("role", "primary" if action.objectName() == primary else "")
             self._buttons.addWidget(button)
 
+    def button_of(self, action: str) -> QWidget | None:
+        """The button of the action with this id, if the page has one."""
+        names = [one.objectName() for one in self._actions]
+        item = self._buttons.itemAt(names.index(action)) if action in names else None
+        return None if item is None else item.widget()
+
 
 class DiagnosisBox(QWidget):
     """Hidden while all is well."""

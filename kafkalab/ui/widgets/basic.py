@@ -432,6 +432,11 @@ class Banner(QFrame):
         if not self.isHidden() and self._copy.isHidden() and self._button is None:
             self.dismiss()
 
+    @property
+    def is_error(self) -> bool:
+        """Whether a failure is on show."""
+        return not self.isHidden() and not self._copy.isHidden()
+
     def text(self) -> str:
         """The message, or an empty string."""
         return self._text.text() if not self.isHidden() else ""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.links import Link
@@ -23,3 +23,31 @@ def click_tab(window: MainWindow, key: str) -> None:
     stage = window.stage
     QApplication.processEvents()
     QTest.mouseClick(stage.bar, Qt.MouseButton.LeftButton, pos=stage.bar.tabRect(list(stage.tabs[stage.current]).index(key)).center())
+
+
+def click(widget: QWidget | None) -> None:
+    QApplication.processEvents()
+    assert widget is not None and widget.isVisible() and widget.isEnabled()
+    QTest.mouseClick(widget, Qt.MouseButton.LeftButton)
+
+
+def open_menu() -> QMenu:
+    menu = QApplication.activePopupWidget()
+    assert isinstance(menu, QMenu), "no menu is open"
+    return menu
+
+
+def entries_of(menu: QMenu) -> list[str]:
+    return [action.text() for action in menu.actions() if not action.isSeparator()]
+
+
+def click_in_menu(*path: str) -> None:
+    """Click an entry of the open menu. The entries before the last one are submenus."""
+    for text in path:
+        menu = open_menu()
+        action = next(one for one in menu.actions() if one.text() == text)
+        assert action.isEnabled(), action.toolTip()
+        if text == path[-1]:
+            QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(action).center())
+        else:
+            menu.setActiveAction(action)

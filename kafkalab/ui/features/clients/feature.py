@@ -85,7 +85,7 @@ def install(context: WindowContext) -> None:
             place=CLIENTS,
             thing=lambda: None if (chosen := roster.chosen) is None else chosen.link,
             parts=[LinkKind.CONNECTION],
-            buttons=["clients.copy_as"],
+            buttons=["clients.copy_as", "rules.break"],
             help_page=HELP_PAGE,
         )
     )

@@ -72,7 +72,7 @@ def install(context: WindowContext) -> None:
             place=CLIENTS,
             thing=lambda: None if (group := chosen()) is None else group.link,
             parts=[LinkKind.PARTITION],
-            buttons=["groups.reset"],
+            buttons=["groups.reset", "rules.break"],
             help_page="groups.md",
         )
     )

@@ -26,7 +26,9 @@ _KEYS: Final = {**dict.fromkeys(TOPIC_KINDS, "topic"), LinkKind.GROUP: "group", 
 def install(context: WindowContext) -> None:
     """Nothing is read, and little is imported, until a list is shown."""
     requests = _Requests(context)
-    context.add_page(Page(REQUESTS, tr("Requests"), requests.heading, order=40, buttons=["requests.export"], help_page=HELP_PAGE))
+    context.add_page(
+        Page(REQUESTS, tr("Requests"), requests.heading, order=40, buttons=["requests.export"], primary="rules.add", help_page=HELP_PAGE)
+    )
     context.add_tab(REQUESTS, "all", tr("Requests"), partial(requests.build, of_client=False), order=10)
     context.add_tab(CLIENT, "requests", tr("Requests"), partial(requests.build, of_client=True), order=30, help_page=HELP_PAGE)
     requests.add_page_actions()

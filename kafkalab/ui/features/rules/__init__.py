@@ -1,0 +1,1 @@
+"""Rules that break single requests, and the requests that they hold."""

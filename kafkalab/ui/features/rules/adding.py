@@ -1,0 +1,31 @@
+"""Adds a rule, whichever menu or dialog it comes from."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.ui.bridge.calls import Call, call
+from kafkalab.ui.bridge.command_gateway import CommandResult
+from kafkalab.ui.shell.context import WindowContext
+
+# The keys of the pages. Settings files contain them.
+RULES: Final = "Rules"
+HELD: Final = "Held"
+
+
+def adding(rule: Rule) -> Call:
+    """The command that adds a rule."""
+    return call("add_rule", **rule.arguments)
+
+
+def add_rule(context: WindowContext, rule: Rule) -> None:
+    """Add a rule. One that holds requests leads to the page on which they will appear."""
+
+    def finished(result: CommandResult) -> None:
+        if not result.ok:
+            context.tell_failure(result)
+        elif rule.hold:
+            context.show_page(HELD)
+
+    context.gateway.do(adding(rule), finished)

@@ -1,0 +1,73 @@
+"""The menu *Break…* of a client or a group: the classic faults that fit it, each for one hit."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from typing import Any, NamedTuple
+
+from PySide6.QtWidgets import QMenu
+
+from kafkalab.engine.faults.classics import CLASSICS
+from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.ui.features.rules.adding import add_rule
+from kafkalab.ui.features.rules.dialog import RuleDialog
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.client_entries import ClientEntry
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.plain_text import visible_lines
+
+
+class Victim(NamedTuple):
+    """The conditions that choose a client's or a group's requests."""
+
+    usual: Rule
+    """Its most telling requests. The rule has no effect yet."""
+    classics: dict[str, dict[str, Any]]
+    """By the names of the classics that fit."""
+
+
+def of_group(group: Group) -> Victim:
+    """Fetch names no group, so the leader moves for the first member."""
+    own = {"group": group.group_id}
+    classics: dict[str, dict[str, Any]] = {"failed-commit": own, "expired-session": own, "moved-coordinator": own}
+    if fetching := next((member for member in group.members if member.assignment), None):
+        classics["moved-leader"] = {"api": "Fetch", "client": fetching.client_id}
+    return Victim(Rule(api="OffsetCommit", group=group.group_id), classics)
+
+
+def of_client(cluster: ClusterModel, entry: ClientEntry) -> Victim:
+    """Programs often share their library's default id, so the rules also name what this one does."""
+    client, group, written = entry.key.client_id, entry.group_id, entry.written
+    own: dict[str, Any] = {"client": client}
+    classics: dict[str, dict[str, Any]] = {}
+    if entry.reads:
+        classics["moved-leader"] = {**own, "api": "Fetch"}
+    if written is not None:
+        classics["moved-leader"] = {**own, "api": "Produce"}
+        if written.acks:
+            classics["lost-answer"] = own
+        for name, transaction in cluster.transactions.items():
+            if transaction.producer_id == written.producer_id:
+                classics["fenced-producer"] = classics["moved-coordinator"] = {**own, "transactional_id": name}
+    elif group:
+        classics["failed-commit"] = classics["moved-coordinator"] = {**own, "group": group}
+        if entry.assigned is not None:
+            classics["expired-session"] = {**own, "group": group}
+    api = "Produce" if written is not None else "OffsetCommit" if group else "Fetch" if entry.reads else "Produce"
+    # A program that has neither written nor read yet may do either.
+    return Victim(Rule(api=api, client=client), classics or dict.fromkeys(CLASSICS, own))
+
+
+def fill_menu(context: WindowContext, menu: QMenu, victim: Victim) -> None:
+    """The classics, a breakpoint, and the way to the dialog."""
+    for name, classic in CLASSICS.items():
+        if name in victim.classics:
+            rule = replace(classic.rule, times=1, **victim.classics[name])
+            menu.addAction(tr(classic.title), partial(add_rule, context, rule)).setToolTip(visible_lines(tr(classic.tip)))
+    menu.addSeparator()
+    holds = {"Produce": tr("Hold the next Produce"), "OffsetCommit": tr("Hold the next commit"), "Fetch": tr("Hold the next Fetch")}
+    menu.addAction(holds[victim.usual.api or ""], partial(add_rule, context, replace(victim.usual, hold=True, times=1)))
+    menu.addAction(tr("Other rule…"), lambda: RuleDialog(context, victim.usual).open())

@@ -1,0 +1,165 @@
+"""Rules as cards with a sentence each: all of them on their page, and the live ones above the list of requests."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from PySide6.QtCore import QTimer
+from PySide6.QtGui import QGuiApplication, QHideEvent
+from PySide6.QtWidgets import QFrame, QPushButton, QWidget
+
+from kafkalab.engine.faults.as_test import as_test
+from kafkalab.engine.telemetry.rules import Rule, RuleState
+from kafkalab.engine.telemetry.wording.rules import rule_words
+from kafkalab.ui.bridge.calls import COMMANDS, call
+from kafkalab.ui.features.rules.adding import RULES, add_rule
+from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.client_entries import client_entries
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.theme.plain_text import visible_lines
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, LinkLabel, label, set_role
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, set_background, vbox
+
+BANNERS_MAX: Final = 3
+
+
+class RuleCard(QFrame):
+    """One rule, its hits, and its buttons."""
+
+    def __init__(self, context: WindowContext, state: RuleState) -> None:
+        super().__init__()
+        self.setProperty("role", "card")
+        self._context = context
+        self._state = state
+        name = tr("Rule {rule}").format(rule=state.id)
+        self.setAccessibleName(name)
+        self._sign = label()
+        self.sentence = ElidedLabel(tr_message(rule_words(state.rule)))
+        self.hits = label("", "muted")
+        self.copy = LinkLabel(tr("Copy as a test"))
+        self.copy.setToolTip(tr("Copies a test for pytest that adds this rule."))
+        self.copy.clicked.connect(self._copy)
+        self.switch = QPushButton()
+        self.switch.setMinimumWidth(96)
+        self.switch.clicked.connect(self._switch)
+        self.remove = QPushButton(tr("Remove"))
+        self.remove.setToolTip(visible_lines(tr(COMMANDS["remove_rule"].marks.tip)))
+        self.remove.clicked.connect(lambda: context.order(call("remove_rule", state.id)))
+        parts = (self._sign, label(name, "strong"), (self.sentence, 1), self.hits, self.copy, self.switch, self.remove)
+        hbox(*parts, on=self, margins=(DOCK_PADDING, 6, 8, 6), spacing=10)
+
+    def show_state(self, state: RuleState) -> None:
+        """Show the present counts."""
+        self._state = state
+        self._sign.setText("●" if state.is_live else "✓" if state.is_spent else "○")
+        set_role(self._sign, "warn" if state.is_live else "muted")
+        set_role(self.sentence, "" if state.is_live else "muted")
+        words = "" if state.is_live else tr("done") if state.is_spent else tr("off")
+        self.hits.setText(" · ".join(filter(None, (trn("{n} hit", "{n} hits", state.hits), words))))
+        self.hits.setToolTip(visible_lines(trn("{n} request has matched", "{n} requests have matched", state.seen)))
+        self.switch.setText(tr("Add again") if state.is_spent else tr("Switch off") if state.is_on else tr("Switch on"))
+
+    def _switch(self) -> None:
+        state = self._state
+        if state.is_spent:
+            add_rule(self._context, state.rule)
+        else:
+            self._context.order(call("switch_rule", state.id, on=not state.is_on))
+
+    def _copy(self) -> None:
+        cluster, rule = self._context.cluster, self._state.rule
+        brokers = len(cluster.brokers) if rule.from_nodes or rule.node is not None else 1
+        QGuiApplication.clipboard().setText(as_test([rule], topics=_topics_of(cluster, rule), brokers=brokers))
+        self._context.tell(tr("Rule {rule} is copied as a test. Call your program in its run_client.").format(rule=self._state.id))
+
+
+def _topics_of(cluster: ClusterModel, rule: Rule) -> dict[str, int]:
+    """The topics that a rule's client or group uses, with their numbers of partitions."""
+    names = {rule.topic}
+    for entry in client_entries(cluster).values():
+        if entry.key.client_id == rule.client or entry.group_id == rule.group:
+            names.update(entry.writes, (topic for topic, _ in entry.reads))
+    return {one.name: len(one.partitions) for one in cluster.sorted_topics if one.name in names and not one.internal}
+
+
+class _Cards(StageView):
+    """A column of cards. A card lasts as long as it is shown, so its buttons keep the focus."""
+
+    PARTS = (Part.RULES,)
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        self._stack = vbox(margins=0, spacing=6)
+        self.cards: dict[int, RuleCard] = {}
+
+    def _show_cards(self, states: Sequence[RuleState]) -> None:
+        for gone in self.cards.keys() - {state.id for state in states}:
+            card = self.cards.pop(gone)
+            # Qt would hand the focus to a button of the next card.
+            if card.isAncestorOf(self.window().focusWidget()):
+                self.setFocus()
+            self._stack.removeWidget(card)
+            card.hide()
+            card.deleteLater()
+        for place, state in enumerate(states):
+            if state.id not in self.cards:
+                self.cards[state.id] = RuleCard(self._context, state)
+                self._stack.insertWidget(place, self.cards[state.id])
+            self.cards[state.id].show_state(state)
+
+
+class RulesView(_Cards):
+    """All rules, in the order in which they are tried."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        set_background(self, "stage")
+        self._list = QWidget()
+        vbox(self._stack, STRETCH, on=self._list, margins=DOCK_PADDING)
+        sentence = tr("No rules. A rule fails, drops, delays or holds single requests. Right-click a request, or add one here.")
+        self._empty = EmptyState(sentence, context.registry["rules.add"])
+        vbox(self._list, self._empty, on=self, margins=0)
+
+    def refresh(self) -> None:
+        super().refresh()
+        rules = self._context.cluster.rules
+        self._show_cards(rules)
+        self._list.setVisible(bool(rules))
+        self._empty.setVisible(not rules)
+
+
+class RuleBanners(_Cards):
+    """The live rules. One that ends stays until the page is left, so its hit can be seen and the list below does not jump."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        self.more = LinkLabel("")
+        self.more.clicked.connect(lambda: context.show_page(RULES))
+        vbox(self._stack, self.more, on=self, margins=0, spacing=4)
+        self.refresh()
+
+    def apply(self, changes: ChangeSet) -> None:
+        """It is hidden while it is empty, so it cannot wait to be seen."""
+        if changes.touches(*self.PARTS):
+            self.refresh()
+
+    def refresh(self) -> None:
+        super().refresh()
+        rules = self._context.cluster.rules
+        live = [one for one in rules if one.is_live]
+        ended = [one for one in reversed(rules) if not one.is_live and one.id in self.cards and self.isVisible()]
+        self._show_cards(sorted([*live, *ended][:BANNERS_MAX], key=lambda one: one.id))
+        self.more.setText(trn("{n} more rule is on", "{n} more rules are on", max(0, len(live) - BANNERS_MAX)))
+        self.more.setVisible(len(live) > BANNERS_MAX)
+        # Without a parent it would be shown as a window.
+        if self.parent() is not None or not self.cards:
+            self.setVisible(bool(self.cards))
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        QTimer.singleShot(0, self, self.refresh)

@@ -1,0 +1,175 @@
+"""The dialog for a new rule. It offers only the conditions, effects and errors that the chosen API has."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import Any, Final
+
+from PySide6.QtCore import QSignalBlocker
+from PySide6.QtWidgets import QCheckBox, QDoubleSpinBox, QFormLayout, QSpinBox
+
+from kafkalab.engine.faults.api_errors import errors_of
+from kafkalab.engine.faults.rule_checks import APIS, CONDITIONS, INT32_MAX, InvalidRule, checked
+from kafkalab.engine.faults.subjects import conditions_of
+from kafkalab.engine.protocol.apis import API_SPECS
+from kafkalab.engine.protocol.names import api_named
+from kafkalab.engine.telemetry.rules import Effect, Rule
+from kafkalab.engine.telemetry.wording.rules import rule_words
+from kafkalab.ui.bridge.calls import Call
+from kafkalab.ui.features.rules.adding import HELD, adding
+from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.model.client_entries import client_entries
+from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.basic import Chooser
+
+_USUAL_APIS: Final = ("Produce", "Fetch", "OffsetCommit", "Metadata", "JoinGroup", "Heartbeat", "ConsumerGroupHeartbeat", "EndTxn")
+_EFFECTS: Final[Mapping[Effect, tuple[str, Mapping[str, Any]]]] = {
+    Effect.ERROR: (translatable("Answer with an error"), {"error": "UNKNOWN_SERVER_ERROR"}),
+    Effect.DROP_RESPONSE: (translatable("Drop the response"), {"drop": "response"}),
+    Effect.DROP_REQUEST: (translatable("Drop the request"), {"drop": "request"}),
+    Effect.DELAY: (translatable("Delay it"), {"delay_ms": 1}),
+    Effect.THROTTLE: (translatable("Throttle the connection"), {"throttle_ms": 1}),
+    Effect.CLOSE: (translatable("Close the connection"), {"close": True}),
+    Effect.HOLD: (translatable("Hold it until it is released"), {"hold": True}),
+    Effect.CORRUPT: (translatable("Corrupt a fetched batch"), {"corrupt": True}),
+    Effect.EXPIRE: (translatable("Expire the member's session"), {"expire": True}),
+    Effect.FENCE: (translatable("Fence the producer"), {"fence": True}),
+}
+"""The title of each effect, and the fields of a rule that has it. Every API can give that error."""
+
+
+class RuleDialog(ChangeDialog):
+    """Fields that do not apply are hidden, and are no part of the rule."""
+
+    def __init__(self, context: WindowContext, start: Rule) -> None:
+        super().__init__(context, tr("Add rule"), tr("Add rule"), "", width=560)
+        self._is_built = False
+        self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
+        self._add_conditions(start)
+        self.then = self._chooser(tr("Then"))
+        self.error = self._chooser(tr("Error"))
+        self.duration = self._number(tr("Duration"), 1, 1_000)
+        self.duration.setSuffix(" ms")
+        self.after_work = self.add_field("", QCheckBox(tr("Handle the request first")))
+        self.times = self._number(tr("Times (0: always)"), 0, 1)
+        self.after = self._number(tr("Let pass first"), 0, 0)
+        self.chance = self.add_field(tr("Chance"), QDoubleSpinBox(minimum=0.01, maximum=100.0, value=100.0, suffix=" %"))
+        self.seed = self._number(tr("Seed"), -1, -1, tr("random"))
+        self._is_built = True
+
+    def _add_conditions(self, start: Rule) -> None:
+        cluster = self._context.cluster
+        self.api = self._chooser(tr("API"))
+        others = sorted(API_SPECS[key].name for key in APIS if API_SPECS[key].name not in _USUAL_APIS)
+        _offer(self.api, {**{name: name for name in _USUAL_APIS}, None: tr("any API"), **{name: name for name in others}})
+        self.api.setCurrentIndex(max(0, self.api.findText(start.api or "")))
+        self.client = self._name(tr("Client"), (key.client_id for key in client_entries(cluster)), start.client)
+        self.topic = self._name(tr("Topic"), (name for name, topic in cluster.topics.items() if not topic.internal), start.topic)
+        self.partition = self._number(tr("Partition"), -1, -1, tr("any"))
+        self.group = self._name(tr("Group"), cluster.groups, start.group)
+        self.transactional_id = self._name(tr("Transactional id"), cluster.transactions, start.transactional_id)
+        self.node = self._chooser(tr("Node"))
+        _offer(self.node, {None: tr("any"), **{node_id: node.name for node_id, node in sorted(cluster.nodes.items())}})
+        self.from_nodes = self.add_field("", QCheckBox(tr("Requests of nodes, not of clients")))
+        self.from_nodes.setChecked(start.from_nodes)
+
+    def _chooser(self, title: str) -> Chooser:
+        field = Chooser(title)
+        # A long name among the choices must not widen the dialog.
+        field.setSizeAdjustPolicy(Chooser.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
+        return self.add_field(title, field)
+
+    def _name(self, title: str, known: Iterable[str], text: str | None) -> Chooser:
+        """Names can be typed too, because a rule may be older than its client."""
+        field = self._chooser(title)
+        field.setEditable(True)
+        field.setInsertPolicy(Chooser.InsertPolicy.NoInsert)
+        field.addItems(sorted(set(known) - {""}))
+        field.setCurrentIndex(-1)
+        field.setEditText(text or "")
+        edit = field.lineEdit()
+        assert edit is not None, "it is editable"
+        edit.setPlaceholderText(tr("any"))
+        # Qt's completer would turn the name "pay" into a known "pay-api".
+        edit.setCompleter(None)  # type: ignore[arg-type]
+        field.editTextChanged.connect(self.check)
+        return field
+
+    def _number(self, title: str, low: int, value: int, lowest_means: str = "") -> QSpinBox:
+        field = QSpinBox(minimum=low, maximum=INT32_MAX, value=value)
+        field.setSpecialValueText(lowest_means)
+        return self.add_field(title, field)
+
+    def check(self) -> None:
+        if not self._is_built:
+            return
+        self._offer_what_fits()
+        self.effect.setText(tr_message(rule_words(self.rule())) if self.problem() is None else "")
+        super().check()
+
+    def _offer_what_fits(self) -> None:
+        api = self.api.currentData()
+        keys = APIS if api is None else (api_named(api),)
+        for name in CONDITIONS:
+            self.form.setRowVisible(getattr(self, name), api is None or name in conditions_of(keys[0]))
+        fitting = {one.value: tr(title) for one, (title, does) in _EFFECTS.items() if _is_valid(Rule(api=api, from_nodes=True, **does))}
+        _offer(self.then, fitting)
+        errors = [error.name for key in keys for error in errors_of(key)]
+        _offer(self.error, {name: name for name in (sorted(errors) if api is None else errors)})
+        effect = Effect(self.then.currentData())
+        self.form.setRowVisible(self.error, effect is Effect.ERROR)
+        self.form.setRowVisible(self.duration, effect in (Effect.DELAY, Effect.THROTTLE))
+        self.form.setRowVisible(self.after_work, _is_valid(Rule(after_work=True, **_EFFECTS[effect][1])))
+        self.form.setRowVisible(self.seed, self.chance.value() < self.chance.maximum())
+
+    def rule(self) -> Rule:
+        """The rule that the fields say.
+
+        :raises InvalidRule: when it could never hit.
+        """
+        is_shown, does = self.form.isRowVisible, _EFFECTS[Effect(self.then.currentData())][1]
+        details = {"error": self.error.currentData(), "delay_ms": self.duration.value(), "throttle_ms": self.duration.value()}
+        fields = {name: getattr(self, name) for name in ("client", "topic", "group", "transactional_id")}
+        names: dict[str, Any] = {name: field.currentText() or None for name, field in fields.items() if is_shown(field)}
+        rule = Rule(
+            api=self.api.currentData(),
+            node=self.node.currentData(),
+            partition=self.partition.value() if is_shown(self.partition) and self.partition.value() >= 0 else None,
+            from_nodes=self.from_nodes.isChecked(),
+            after_work=is_shown(self.after_work) and self.after_work.isChecked(),
+            after=self.after.value(),
+            times=self.times.value() or None,
+            probability=round(self.chance.value() / 100, 4),
+            seed=self.seed.value() if is_shown(self.seed) and self.seed.value() >= 0 else None,
+            **names,
+        )
+        return checked(replace(rule, **{name: details.get(name, value) for name, value in does.items()}))
+
+    def read(self) -> Call:
+        return adding(self.rule())
+
+    def succeed(self, result: object) -> None:
+        super().succeed(result)
+        if self.rule().hold:
+            self._context.show_page(HELD)
+
+
+def _is_valid(rule: Rule) -> bool:
+    try:
+        checked(rule)
+    except InvalidRule:
+        return False
+    return True
+
+
+def _offer(field: Chooser, titles: Mapping[Any, str]) -> None:
+    """Replace the choices, and keep the chosen one if it is among them."""
+    if [field.itemData(place) for place in range(field.count())] != list(titles):
+        chosen = field.currentText()
+        with QSignalBlocker(field):
+            field.clear()
+            for value, title in titles.items():
+                field.addItem(title, value)
+            field.setCurrentIndex(max(0, field.findText(chosen)))

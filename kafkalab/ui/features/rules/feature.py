@@ -1,0 +1,151 @@
+"""Adds the pages Rules and Held, the sign in the top bar, and the ways to a rule from requests, clients and groups."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QMenu, QWidget
+
+from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.ui.bridge.calls import call, tip_of
+from kafkalab.ui.features.rules.adding import HELD, RULES
+from kafkalab.ui.features.rules.like_this import add_request_actions
+from kafkalab.ui.features.rules.signs import RuleMark, live_count
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.client_entries import ClientEntry
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.page_head import Heading
+from kafkalab.ui.shell.requests_focus import REQUESTS, chosen_client, requests_of
+from kafkalab.ui.shell.stage import CLIENT, GROUP, Page
+from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.widgets.actions import Action
+
+HELP_PAGE: Final = "rules.md#in-the-window"
+
+
+def install(context: WindowContext) -> None:
+    """An attached cluster gets no pages, and refuses the actions."""
+    _add_actions(context)
+    _add_break(context)
+    add_request_actions(context)
+    if context.cluster.attachment is None:
+        _add_pages(context)
+        context.top_bar.add_mark(RuleMark(context))
+
+
+def _add_pages(context: WindowContext) -> None:
+    cluster = context.cluster
+
+    def cards(*, of_all: bool) -> QWidget:
+        from kafkalab.ui.features.rules.cards import RuleBanners, RulesView
+
+        return RulesView(context) if of_all else RuleBanners(context)
+
+    def held() -> QWidget:
+        from kafkalab.ui.features.rules.held import HeldView
+
+        return HeldView(context)
+
+    def live_words() -> str:
+        return tr("{count} on").format(count=format_count(live)) if (live := live_count(cluster)) else ""
+
+    def rules_heading() -> Heading:
+        order = tr("the first that hits wins") if len(cluster.rules) > 1 else ""
+        return Heading(tr("Rules"), [trn("{n} rule", "{n} rules", len(cluster.rules)), live_words(), order])
+
+    def held_heading() -> Heading:
+        behind = tr("later requests of the same connection wait too") if cluster.held else ""
+        return Heading(tr("Held"), [trn("{n} request", "{n} requests", len(cluster.held)), behind])
+
+    page = partial(Page, place=REQUESTS, help_page=HELP_PAGE)
+    context.add_page(page(RULES, tr("Rules"), rules_heading, order=41, primary="rules.add", remark=live_words))
+    context.add_tab(RULES, "all", tr("Rules"), partial(cards, of_all=True), order=10)
+    context.add_page(page(HELD, tr("Held"), held_heading, order=42, remark=lambda: format_count(len(cluster.held)) if cluster.held else ""))
+    context.add_tab(HELD, "all", tr("Held"), held, order=10)
+    requests_of(context).banners.append(partial(cards, of_all=False))
+
+
+def _add_actions(context: WindowContext) -> None:
+    cluster = context.cluster
+
+    def ask() -> None:
+        from kafkalab.ui.features.rules.dialog import RuleDialog
+
+        RuleDialog(context, Rule()).open()
+
+    context.registry.add(
+        Action(
+            "rules.add",
+            tr("Add rule…"),
+            ask,
+            menu="Faults",
+            order=70,
+            on=[RULES, HELD],
+            tip=tip_of("add_rule", "lab.add_rule(…)"),
+            commands=["add_rule", "switch_rule", "remove_rule"],
+        ),
+        Action(
+            "rules.held",
+            tr("Show held requests"),
+            partial(context.show_page, HELD),
+            menu="Faults",
+            order=71,
+            why_not=lambda: "" if cluster.held else tr("No request is held."),
+            commands=["release", "fail_held"],
+        ),
+        Action(
+            "rules.clear",
+            tr("Remove all rules"),
+            lambda: context.order(call("clear_rules")),
+            menu="Faults",
+            order=72,
+            on=[RULES, HELD],
+            tip=tip_of("clear_rules", "lab.clear_rules()"),
+            why_not=lambda: "" if cluster.rules else tr("There are no rules."),
+            commands=["clear_rules"],
+            destroys=True,
+        ),
+    )
+
+
+def _add_break(context: WindowContext) -> None:
+    """In a context menu the action is a submenu; its button and the palette open the same menu."""
+    menu = QMenu(context.window, toolTipsVisible=True)
+
+    def fill() -> None:
+        from kafkalab.ui.features.rules.breaking import fill_menu, of_client, of_group
+
+        menu.clear()
+        if (chosen := _chosen(context)) is not None:
+            fill_menu(context, menu, of_group(chosen) if isinstance(chosen, Group) else of_client(context.cluster, chosen))
+
+    def pop_up() -> None:
+        head = context.stage.head
+        button = head.button_of("rules.break") or head.more
+        menu.popup(button.mapToGlobal(QPoint(0, button.height())))
+
+    menu.aboutToShow.connect(fill)
+    context.registry.add(
+        Action(
+            "rules.break",
+            tr("Break…"),
+            pop_up,
+            menu="Clients",
+            on=[LinkKind.CLIENT, LinkKind.GROUP],
+            tip=tip_of("break_client", "lab.break_client(…)"),
+            why_not=lambda: "" if _chosen(context) else tr("Select a client or a group first."),
+            commands=["break_client"],
+        )
+    ).setMenu(menu)
+
+
+def _chosen(context: WindowContext) -> ClientEntry | Group | None:
+    stage = context.stage
+    link = stage.page.subject if stage.current == GROUP else context.selection.link
+    if stage.current == CLIENT or (link is not None and link.kind is LinkKind.CLIENT):
+        return chosen_client(context)
+    return context.cluster.groups.get(link.name) if link is not None and link.kind is LinkKind.GROUP else None

@@ -1,0 +1,221 @@
+"""The requests that rules hold, and the fields of the chosen one."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QFormLayout, QLineEdit, QMenu, QPushButton, QWidget
+
+from kafkalab.engine.faults.api_errors import errors_of
+from kafkalab.engine.faults.held_fields import checked_edits
+from kafkalab.engine.faults.rule_checks import InvalidRule
+from kafkalab.engine.protocol.names import api_named
+from kafkalab.engine.telemetry.rules import FieldValue, HeldField, HeldRequest
+from kafkalab.engine.telemetry.wording.rules import rule_words
+from kafkalab.ui.bridge.calls import Call, call
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.ui.model.changes import ChangeSet
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.changes.parts import PlainTable, stage_column
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.theme.eliding import fit_name
+from kafkalab.ui.theme.formats import format_span
+from kafkalab.ui.theme.tokens import ROW_HEIGHT
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, announce, hairline, label, set_role
+from kafkalab.ui.widgets.boxes import hbox, scroll_area, set_background, vbox
+from kafkalab.ui.widgets.form import reason_of
+
+ROWS_SHOWN: Final = 4
+PATH_WIDTH: Final = 440
+SOON_MS: Final = 10_000
+
+
+class HeldRow(NamedTuple):
+    """A held request at one moment."""
+
+    held: HeldRequest
+    now_ms: float
+
+    @property
+    def left_ms(self) -> float:
+        """Until its client is expected to give up."""
+        return self.held.gives_up_ms - self.now_ms
+
+
+def _patience(row: HeldRow) -> str:
+    words = tr("in about {span} ({setting})") if row.left_ms > 0 else tr("any time now ({setting})")
+    return words.format(span=format_span(max(0.0, row.left_ms)), setting=row.held.timeout_setting)
+
+
+COLUMNS: Final[tuple[Column[HeldRow], ...]] = (
+    Column(translatable("Client"), lambda row: row.held.client_id, name=True),
+    Column(translatable("API"), lambda row: f"{row.held.api} v{row.held.version}"),
+    Column(translatable("Concerns"), lambda row: row.held.subject),
+    Column(translatable("Node"), lambda row: str(row.held.node_id), lambda row: row.held.node_id, mono=True),
+    Column(translatable("Rule"), lambda row: str(row.held.rule_id), lambda row: row.held.rule_id, mono=True),
+    Column(
+        translatable("Held for"),
+        lambda row: format_span(max(0.0, row.now_ms - row.held.since_ms)),
+        lambda row: -row.held.since_ms,
+        mono=True,
+    ),
+    Column(
+        translatable("Client gives up"),
+        _patience,
+        lambda row: row.left_ms,
+        tone=lambda row: Tone.WARN if row.left_ms < SOON_MS else Tone.TEXT,
+        tip=translatable("An estimate: most clients do not send their timeout, so their library's default is assumed."),
+    ),
+)
+
+
+class HeldEditor(QWidget):
+    """The fields of one request, and the buttons that end its wait. Return in a field releases it."""
+
+    ordered = Signal(object)  # Call
+
+    def __init__(self, held: HeldRequest) -> None:
+        super().__init__()
+        self.held = held
+        self.is_sent = False
+        self.inputs: dict[str, QLineEdit] = {}
+        self._typed: dict[str, str] = {}
+        self._problems: dict[str, QWidget] = {}
+        self.release = QPushButton(tr("Release"))
+        self.release.setProperty("role", "primary")
+        self.release.clicked.connect(self._release)
+        self.fail = QPushButton(tr("Answer with an error"))
+        self.errors = QMenu(self.fail)
+        for error in errors_of(api_named(held.api)):
+            self.errors.addAction(error.name, partial(self._order, call("fail_held", held.id, error.name)))
+        self.fail.setMenu(self.errors)
+        hint = tr("Change any field, then release the request.") if held.fields else tr("The request has no field that can be edited.")
+        content = QWidget()
+        set_background(content, "stage")
+        self._form = QFormLayout(content)
+        self._form.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, DOCK_PADDING)
+        self._form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
+        for field in held.fields:
+            self._add_input(field)
+        head = hbox((ElidedLabel(hint, "muted"), 1), self.fail, self.release, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=8)
+        vbox(head, (scroll_area(content), 1), on=self, margins=0, spacing=0)
+
+    @property
+    def is_edited(self) -> bool:
+        """Whether a field differs from what the client has sent."""
+        return bool(self._typed)
+
+    def _add_input(self, field: HeldField) -> None:
+        value = field.value
+        edit = self.inputs[field.path] = QLineEdit("" if value is None else str(value).lower() if isinstance(value, bool) else str(value))
+        edit.setCursorPosition(0)
+        edit.setProperty("face", "mono")
+        edit.setAccessibleName(field.path)
+        edit.setPlaceholderText("null" if value is None else "")
+        edit.textChanged.connect(partial(self._check, field, edit.text()))
+        edit.returnPressed.connect(self._release)
+        path = ElidedLabel(field.path, "mono-muted", fit_name)
+        path.setFixedSize(PATH_WIDTH, edit.sizeHint().height())
+        path.setSizePolicy(edit.sizePolicy())
+        self._form.addRow(path, edit)
+
+    def _check(self, field: HeldField, sent: str, text: str) -> None:
+        edit = self.inputs[field.path]
+        self._typed.pop(field.path, None)
+        if (old := self._problems.pop(field.path, None)) is not None:
+            self._form.removeRow(old)
+        if text != sent:
+            self._typed[field.path] = text
+            try:
+                checked_edits([field], {field.path: text})
+            except InvalidRule as error:
+                problem = self._problems[field.path] = label(f"✕ {reason_of(error)}", "error", wrap=True)
+                self._form.insertRow(self._form.getWidgetPosition(edit)[0] + 1, "", problem)  # type: ignore[index]
+                announce(edit, problem.text())
+        set_role(edit, "invalid" if field.path in self._problems else "")
+        changed = trn("Release with {n} change", "Release with {n} changes", len(self._typed))
+        self.release.setText(changed if self._typed else tr("Release"))
+        self.release.setEnabled(not self._problems)
+
+    def _release(self) -> None:
+        if not self._problems:
+            edits: dict[str, FieldValue] = checked_edits(self.held.fields, self._typed)
+            self._order(call("release", self.held.id, edits or None))
+
+    def _order(self, asked: Call) -> None:
+        if not self.is_sent:
+            self.is_sent = True
+            self.ordered.emit(asked)
+
+
+class HeldView(StageView):
+    """The oldest request is chosen until the user chooses another. Edits are kept while their request is held."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        self._editors: dict[int, HeldEditor] = {}
+        self.editor: HeldEditor | None = None
+        self.table = PlainTable(context, tr("Held requests"), COLUMNS, lambda row: row.held.id, (170, 170, 200, 64, 64, 100, 200))
+        self.table.setFixedHeight(self.table.horizontalHeader().sizeHint().height() + ROWS_SHOWN * ROW_HEIGHT + 4)
+        self.table.selectionModel().currentRowChanged.connect(self._show_chosen)
+        self._body = QWidget()
+        self._column = vbox(self.table, hairline(), on=self._body, margins=0, spacing=0)
+        self.empty = EmptyState("")
+        column = stage_column(self)
+        column.addWidget(self._body)
+        column.addWidget(self.empty)
+
+    def apply(self, changes: ChangeSet) -> None:
+        """The times run, whatever has changed."""
+        self._refresh_when_seen()
+
+    def refresh(self) -> None:
+        super().refresh()
+        cluster = self._context.cluster
+        rows = [HeldRow(held, cluster.now_ms) for held in sorted(cluster.held.values(), key=lambda held: held.id)]
+        for gone in self._editors.keys() - {row.held.id for row in rows}:
+            self._drop(self._editors.pop(gone))
+        self.table.source.set_rows(rows)
+        if rows and not self.table.currentIndex().isValid():
+            self.table.setCurrentIndex(self.table.shown.index(0, 0))
+        self._show_chosen()
+        self._body.setVisible(bool(rows))
+        self.empty.setVisible(not rows)
+        waiting = [tr_message(rule_words(one.rule)) for one in cluster.rules if one.is_live and one.rule.hold]
+        idle = tr("No request is held. Right-click a request to hold the next one like it. It then waits here until you release it.")
+        self.empty.set_sentence("\n".join([tr("Waiting for a request that matches:"), *waiting]) if waiting else idle)
+
+    def _drop(self, editor: HeldEditor) -> None:
+        if editor is self.editor:
+            self._leave_editor()
+        if editor.is_edited and not editor.is_sent:
+            text = tr("The {api} of {client} is no longer held. Your changes were not applied.")
+            self._context.tell(text.format(api=editor.held.api, client=editor.held.client_id))
+        editor.errors.close()
+        editor.deleteLater()
+
+    def _leave_editor(self) -> None:
+        if self.editor is not None:
+            # Qt would hand the focus on, and a key meant for this request could release the next.
+            if self.editor.isAncestorOf(self.window().focusWidget()):
+                self.setFocus()
+            self.editor.hide()
+            self.editor = None
+
+    def _show_chosen(self) -> None:
+        index = self.table.currentIndex()
+        held = self.table.shown.rows[index.row()].held if index.isValid() else None
+        if held is None or (self.editor is not None and self.editor.held.id == held.id):
+            return
+        self._leave_editor()
+        if held.id not in self._editors:
+            editor = self._editors[held.id] = HeldEditor(held)
+            editor.ordered.connect(self._context.order)
+            self._column.addWidget(editor, 1)
+        self.editor = self._editors[held.id]
+        self.editor.show()

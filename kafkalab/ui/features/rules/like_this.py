@@ -1,0 +1,94 @@
+"""The entries of a request's context menu that break the next request like it."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any, Final
+
+from PySide6.QtWidgets import QMenu
+
+from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.ui.features.rules.adding import add_rule
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.requests_focus import REQUEST, requests_of
+from kafkalab.ui.theme.formats import format_span
+from kafkalab.ui.widgets.actions import Action
+
+DELAYS_MS: Final = (1_000, 5_000, 35_000, 65_000)
+"""The last two outlast the default timeouts of the Java client and of librdkafka."""
+
+
+def add_request_actions(context: WindowContext) -> None:
+    """Register the entries. They act on the selected request."""
+    entries: tuple[tuple[str, str, dict[str, Any]], ...] = (
+        ("fail", tr("Fail the next one like this"), {"error": "UNKNOWN_SERVER_ERROR"}),
+        ("drop", tr("Drop the next one like this"), {"drop": "request"}),
+        ("drop_response", tr("Drop the response to the next one like this"), {"drop": "response"}),
+        ("delay", tr("Delay the next one like this"), {"delay_ms": DELAYS_MS[0]}),
+        ("hold", tr("Hold the next one like this"), {"hold": True}),
+    )
+    entry = partial(Action, menu="Rules", on=[REQUEST], order=60, in_palette=False)
+    for name, title, effect in entries:
+        run, why_not = partial(_add, context, **effect), partial(_why_not, context, **effect)
+        context.registry.add(entry(f"rules.{name}_next", title, run, why_not=why_not))
+    for name, fill in (("fail", _offer_errors), ("delay", _offer_delays)):
+        menu = QMenu(context.window)
+        menu.aboutToShow.connect(partial(fill, context, menu))
+        context.registry[f"rules.{name}_next"].setMenu(menu)
+    why_not = partial(_why_not, context, hold=True)
+    context.registry.add(entry("rules.add_like", tr("Other rule…"), partial(_ask, context), why_not=why_not))
+
+
+def _like(context: WindowContext, **effect: Any) -> Rule:
+    """The rule for the next request like the selected one.
+
+    :raises ValueError: with the reason why there is none.
+    """
+    row = requests_of(context).row
+    if row is None or not row.api:
+        raise ValueError(tr("Select a request first."))
+    from kafkalab.engine.faults.classics import rule_like
+    from kafkalab.engine.telemetry.ring import Delivery
+
+    if effect.get("drop") == "response" and row.delivery is Delivery.NOT_EXPECTED:
+        raise ValueError(tr("A request with acks=0 has no response."))
+    subjects: dict[str, Any] = {"topics": row.topics, "groups": row.groups, "transactional_id": row.transactional_id}
+    return rule_like(row.api, row.client_id, from_nodes=row.connection.peer_node_id >= 0, **subjects, **effect)
+
+
+def _why_not(context: WindowContext, **effect: Any) -> str:
+    try:
+        _like(context, **effect)
+    except ValueError as error:
+        return tr_message(str(error))
+    return ""
+
+
+def _add(context: WindowContext, **effect: Any) -> None:
+    if reason := _why_not(context, **effect):
+        context.tell(reason)
+    else:
+        add_rule(context, _like(context, **effect))
+
+
+def _ask(context: WindowContext) -> None:
+    from kafkalab.ui.features.rules.dialog import RuleDialog
+
+    RuleDialog(context, _like(context, hold=True)).open()
+
+
+def _offer_errors(context: WindowContext, menu: QMenu) -> None:
+    from kafkalab.engine.faults.api_errors import errors_of
+    from kafkalab.engine.protocol.names import api_named
+
+    menu.clear()
+    if (row := requests_of(context).row) is not None and row.api:
+        for error in errors_of(api_named(row.api)):
+            menu.addAction(error.name, partial(_add, context, error=error.name))
+
+
+def _offer_delays(context: WindowContext, menu: QMenu) -> None:
+    menu.clear()
+    for delay_ms in DELAYS_MS:
+        menu.addAction(format_span(delay_ms), partial(_add, context, delay_ms=delay_ms))

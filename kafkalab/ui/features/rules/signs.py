@@ -1,0 +1,55 @@
+"""Shows on every page that a rule is on, and that a request is held."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QApplication, QPushButton
+
+from kafkalab.ui.features.rules.adding import HELD, RULES
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.shell.context import WindowContext
+
+
+def live_count(cluster: ClusterModel) -> int:
+    """How many rules can hit the next request."""
+    return sum(one.is_live for one in cluster.rules)
+
+
+class RuleMark(QPushButton):
+    """The button in the top bar. A newly held request also gets a message, and lights the window in the task bar."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        self._told = ""
+        self._known: set[object] = set()
+        self.setProperty("tone", "warn")
+        self.clicked.connect(lambda: context.show_page(HELD if context.cluster.held else RULES))
+        self.hide()
+        context.changed.connect(self._apply)
+        context.stage.page_changed.connect(self._withdraw_message)
+
+    def _apply(self, changes: ChangeSet) -> None:
+        if Part.RULES not in changes:
+            return
+        context = self._context
+        held, live = context.cluster.held, live_count(context.cluster)
+        waiting = trn("{n} request held", "{n} requests held", len(held))
+        self.setText(f"‖ {waiting}" if held else "● " + trn("{n} rule on", "{n} rules on", live))
+        self.setVisible(bool(held or live))
+        context.registry.refresh()
+        fresh, self._known = [one for key, one in held.items() if key not in self._known], set(held)
+        if fresh:
+            QApplication.alert(context.window)
+            text = tr("Rule {rule} holds the {api} request of {client}.")
+            # The message must not cover a failure that the user has not read yet.
+            if context.stage.current != HELD and not context.stage.banner.is_error:
+                self._told = text.format(rule=fresh[0].rule_id, api=fresh[0].api, client=fresh[0].client_id)
+                context.tell(self._told, action=context.registry["rules.held"])
+        self._withdraw_message()
+
+    def _withdraw_message(self) -> None:
+        stage = self._context.stage
+        if self._told and stage.banner.text() == self._told and (stage.current == HELD or not self._context.cluster.held):
+            stage.banner.dismiss()

@@ -1,0 +1,280 @@
+"""Rules and held requests in the real window, over a real cluster with real clients."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel
+
+from kafkalab import Lab
+from kafkalab.engine.cluster.rule_commands import RuleCommands
+from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.ui.features.rules.adding import HELD, RULES
+from kafkalab.ui.features.rules.cards import RuleBanners
+from kafkalab.ui.features.rules.dialog import RuleDialog
+from kafkalab.ui.features.rules.signs import RuleMark
+from kafkalab.ui.itemmodels.roles import RemarkRole
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.requests_focus import REQUESTS
+from kafkalab.ui.widgets.basic import Chooser
+from tests.support.window.clicks import click, click_in_menu, click_in_sidebar, entries_of, open_menu
+from tests.support.window.live_window import LiveWindow, live, open_window
+
+__all__ = ["live"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+@pytest.fixture(scope="module")
+def window_lab() -> Iterator[Lab]:
+    config = {"group.initial.rebalance.delay.ms": 0, "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1}
+    with Lab(brokers=1, controllers=1, port=0, config=config) as lab:
+        yield lab
+
+
+@pytest.fixture
+def name(window_lab: Lab, request: pytest.FixtureRequest) -> Iterator[str]:
+    """Of the test's own topic, client and group."""
+    own = request.node.originalname[5:29]
+    window_lab.create_topic(own, partitions=1)
+    yield own
+    window_lab.clear_rules()
+
+
+def settings(live: LiveWindow, name: str) -> dict[str, Any]:
+    return {"bootstrap.servers": live.lab.bootstrap_servers, "client.id": name, "log_level": 0}
+
+
+def write_first(live: LiveWindow, producer: Producer, name: str) -> Link:
+    """Returns the producer's link, once the window knows that it writes."""
+    producer.produce(name, b"first")
+    assert producer.flush(60) == 0
+    cluster = live.context.cluster
+    live.wait(lambda: any(name in one.level.writes and one.client_key in cluster.clients for one in cluster.connections.values()))
+    return next(one.link for one in cluster.clients.values() if name in one.client_ids)
+
+
+def open_break(live: LiveWindow, link: Link) -> list[str]:
+    """Two clicks. Returns the menu's entries."""
+    click_in_sidebar(live.window, link)
+    click(live.window.stage.head.button_of("rules.break"))
+    return entries_of(open_menu())
+
+
+def right_click_produce(live: LiveWindow, name: str) -> None:
+    """In the list of requests, on the last Produce of a client."""
+    click_in_sidebar(live.window, Link.place(REQUESTS))
+    view = live.context.content(REQUESTS)
+
+    def places() -> list[int]:
+        return [place for place, row in enumerate(view.model.rows) if (row.api, row.client_id, row.is_finished) == ("Produce", name, True)]
+
+    live.wait(places)
+    index = view.model.index(places()[-1], 0)
+    view.table.scrollTo(index)
+    view.table.open_menu(view.table.visualRect(index).center())
+
+
+def values(live: LiveWindow, name: str) -> list[bytes]:
+    with Consumer({**settings(live, "reader"), "group.id": "reader", "fetch.wait.max.ms": 10}) as consumer:
+        partition = TopicPartition(name, 0, 0)
+        _, end = consumer.get_watermark_offsets(partition, 60)
+        consumer.assign([partition])
+        return [message.value() for message in consumer.consume(end, 60)]
+
+
+def mark(live: LiveWindow) -> RuleMark:
+    return live.window.top_bar.findChild(RuleMark)
+
+
+def choices(field: Chooser) -> list[str]:
+    return [field.itemText(place) for place in range(field.count())]
+
+
+def test_three_clicks_make_the_next_commit_fail(live: LiveWindow, name: str) -> None:
+    with Consumer({**settings(live, name), "group.id": name, "enable.auto.commit": False}) as consumer:
+        consumer.subscribe([name])
+        groups = live.context.cluster.groups
+        live.wait(
+            lambda: consumer.poll(0) or (consumer.assignment() and name in groups and any(m.assignment for m in groups[name].members))
+        )
+        classics = ["Failed commit", "Expired session", "Moved leader", "Moved coordinator"]
+        assert open_break(live, Link.group(name)) == [*classics, "Hold the next commit", "Other rule…"]
+        click_in_menu("Failed commit")
+        live.wait(mark(live).isVisible)
+        assert mark(live).text() == "● 1 rule on"
+        with pytest.raises(KafkaException, match="REBALANCE_IN_PROGRESS"):
+            consumer.commit(offsets=[TopicPartition(name, 0, 0)], asynchronous=False)
+        live.wait(mark(live).isHidden)
+
+
+def test_three_clicks_lose_one_answer(live: LiveWindow, name: str) -> None:
+    with Producer({**settings(live, name), "socket.timeout.ms": 1_000, "request.timeout.ms": 1_000}) as producer:
+        assert open_break(live, write_first(live, producer, name)) == [
+            "Lost answer",
+            "Moved leader",
+            "Hold the next Produce",
+            "Other rule…",
+        ]
+        click_in_menu("Lost answer")
+        live.wait(mark(live).isVisible)
+        producer.produce(name, b"twice")
+        assert producer.flush(60) == 0
+    assert values(live, name).count(b"twice") >= 2
+    assert [(one.rule.client, one.hits) for one in live.lab.rules()] == [(name, 1)]
+
+
+def test_a_transactional_producer_can_be_fenced(live: LiveWindow, name: str) -> None:
+    # Not in a with block, whose end would raise the fatal error again.
+    producer = Producer({**settings(live, name), "transactional.id": name})
+    producer.init_transactions(60)
+    producer.begin_transaction()
+    link = write_first(live, producer, name)
+    live.wait(lambda: name in live.context.cluster.transactions)
+    assert open_break(live, link)[:4] == ["Lost answer", "Fenced producer", "Moved leader", "Moved coordinator"]
+    click_in_menu("Fenced producer")
+    live.wait(mark(live).isVisible)
+    with pytest.raises(KafkaException, match="fenced"):
+        producer.commit_transaction(60)
+
+
+def test_three_clicks_hold_a_request_and_change_it(live: LiveWindow, name: str) -> None:
+    with Producer(settings(live, name)) as producer:
+        write_first(live, producer, name)
+        right_click_produce(live, name)
+        click_in_menu("Hold the next one like this")
+        live.wait(lambda: live.context.stage.current == HELD and mark(live).isVisible())
+        view = live.context.content(HELD)
+        assert f"Hold Produce: client {name}, topic {name}, once" in view.empty.accessibleName()
+        producer.produce(name, b"sent")
+        live.wait(lambda: view.editor)
+        assert view.table.shown.index(0, 6).data().endswith("(socket.timeout.ms)")
+
+        acks = view.editor.inputs["acks"]
+        acks.setText("7")
+        QTest.keyClick(acks, Qt.Key.Key_Return)
+        assert any("acks must be from -1 to 1, not 7" in one.text() for one in view.editor.findChildren(QLabel))
+        assert not view.editor.release.isEnabled() and not view.editor.is_sent
+        acks.setText("-1")
+
+        value = view.editor.inputs["topic_data[0].partition_data[0].records[0].value"]
+        click(value)
+        QTest.keyClick(value, Qt.Key.Key_End)
+        QTest.keyClicks(value, " and changed")
+        assert view.editor.release.text() == "Release with 1 change"
+        QTest.keyClick(value, Qt.Key.Key_Return)
+        live.wait(lambda: view.empty.isVisible() and producer.flush(0) == 0)
+    assert values(live, name) == [b"first", b"sent and changed"] and not live.window.stage.banner.text()
+
+
+def test_a_held_request_is_noticed_anywhere_and_can_be_failed(live: LiveWindow, name: str) -> None:
+    errors: list[Any] = []
+    banner = live.window.stage.banner
+    with Producer(settings(live, name)) as producer:
+        rule = live.lab.add_rule("Produce", topic=name, hold=True, times=1)
+        producer.produce(name, b"refused", on_delivery=lambda error, _: errors.append(error))
+        live.wait(banner.text)
+        assert (banner.text(), mark(live).text()) == (f"Rule {rule.id} holds the Produce request of {name}.", "‖ 1 request held")
+        assert live.window.sidebar.model.index_of(Link.place(HELD)).data(RemarkRole) == "1"
+        click(mark(live))
+        assert live.context.stage.current == HELD and not banner.text()
+        live.context.content(HELD).editor.errors.popup(live.window.pos())
+        assert "NOT_COORDINATOR" not in entries_of(open_menu())
+        click_in_menu("MESSAGE_TOO_LARGE")
+        live.wait(lambda: producer.poll(0) and errors)
+    assert errors[0].name() == "MSG_SIZE_TOO_LARGE" and values(live, name) == []
+
+
+def test_a_kill_ends_the_wait_and_says_that_edits_are_lost(qapp: QApplication, tmp_path: Path) -> None:
+    with Lab(brokers=1, controllers=1, port=0) as lab, open_window(lab, tmp_path) as live, Producer(settings(live, "shop")) as producer:
+        click_in_sidebar(live.window, Link.place(HELD))
+        view = live.context.content(HELD)
+        lab.create_topic("orders")
+        lab.add_rule("Produce", hold=True, times=1)
+        producer.produce("orders", b"lost")
+        live.wait(lambda: view.editor)
+        view.editor.inputs["acks"].setText("1")
+        lab.kill(1)
+        producer.purge()
+        live.wait(lambda: view.empty.isVisible() and mark(live).isHidden())
+        assert "Your changes were not applied" in live.window.stage.banner.text()
+
+
+def test_the_next_one_like_this_fails_with_an_error_of_its_api(live: LiveWindow, name: str) -> None:
+    errors: list[Any] = []
+    with Producer(settings(live, name)) as producer:
+        write_first(live, producer, name)
+        right_click_produce(live, name)
+        click_in_menu("Fail the next one like this", "MESSAGE_TOO_LARGE")
+        banners = live.context.content(REQUESTS).findChild(RuleBanners)
+        live.wait(lambda: banners.cards)
+        producer.produce(name, b"refused", on_delivery=lambda error, _: errors.append(error))
+        (card,) = banners.cards.values()
+        live.wait(lambda: producer.flush(0) == 0 and card.hits.text() == "1 hit · done")
+    assert errors[0].name() == "MSG_SIZE_TOO_LARGE" and card.isVisible()
+    click_in_sidebar(live.window, Link.place(RULES))
+    click_in_sidebar(live.window, Link.place(REQUESTS))
+    assert banners.isHidden()
+
+
+def test_the_dialog_offers_what_the_api_has(live: LiveWindow, name: str) -> None:
+    live.wait(lambda: name in live.context.cluster.topics)
+    live.trigger("rules.add")
+    dialog = live.window.findChild(RuleDialog)
+    assert name in choices(dialog.topic) and not dialog.group.isVisible()
+    assert "NOT_ENOUGH_REPLICAS" in choices(dialog.error) and "NOT_COORDINATOR" not in choices(dialog.error)
+    assert "Corrupt a fetched batch" not in choices(dialog.then)
+    dialog.topic.setEditText(name)
+    dialog.api.setCurrentText("Heartbeat")
+    assert dialog.group.isVisible() and not dialog.topic.isVisible() and "Expire the member's session" in choices(dialog.then)
+    assert dialog.rule() == Rule(api="Heartbeat", error=dialog.error.currentText(), times=1)
+    dialog.client.setEditText("kafkalab-window")
+    assert "own client" in dialog.status.text() and not dialog.submit_button.isEnabled()
+    dialog.client.setEditText("<b>new</b>")
+    dialog.api.setCurrentText("any API")
+    dialog.then.setCurrentText("Delay it")
+    dialog.times.setValue(0)
+    dialog.chance.setValue(1.0)
+    dialog.seed.setValue(7)
+    click(dialog.submit_button)
+    live.wait(live.lab.rules)
+    assert live.lab.rules()[0].rule == Rule(client="<b>new</b>", topic=name, delay_ms=1_000, probability=0.01, seed=7)
+
+
+def test_other_rule_opens_the_dialog_with_the_request_or_the_client(live: LiveWindow, name: str) -> None:
+    with Producer(settings(live, name)) as producer:
+        link = write_first(live, producer, name)
+        for open_entries, topic in ((lambda: right_click_produce(live, name), name), (lambda: open_break(live, link), None)):
+            open_entries()
+            click_in_menu("Other rule…")
+            dialog = QApplication.activeModalWidget()
+            assert (dialog.rule().api, dialog.rule().client, dialog.rule().topic) == ("Produce", name, topic)
+            dialog.reject()
+
+
+def test_a_rule_is_switched_copied_and_removed_on_its_page(live: LiveWindow, name: str) -> None:
+    rule = live.lab.add_rule("Produce", topic=name, drop="response")
+    live.wait(mark(live).isVisible)
+    assert live.window.sidebar.model.index_of(Link.place(RULES)).data(RemarkRole) == "1 on"
+    click(mark(live))
+    view = live.context.content(RULES)
+    card = view.cards[rule.id]
+    assert card.sentence.whole_text() == f"Drop the response to Produce: topic {name}"
+    click(card.copy)
+    assert f'add_rule(api="Produce", topic="{name}", drop="response")' in QGuiApplication.clipboard().text()
+    click(card.switch)
+    live.wait(lambda: card.hits.text() == "0 hits · off")
+    assert not rule.is_on and mark(live).isHidden()
+    click(card.remove)
+    live.wait(lambda: not view.cards)
+    assert not live.lab.rules()
+
+
+def test_no_command_of_rules_has_the_general_dialog(live: LiveWindow) -> None:
+    assert not [name for name in vars(RuleCommands) if f"command.{name}" in live.context.registry]
