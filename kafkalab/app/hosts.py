@@ -120,6 +120,10 @@ class RestartableHost(ForwardedCommands):
         """Forget the requests that have arrived so far."""
         self.running().clear_requests()
 
+    def clear_findings(self) -> None:
+        """Forget the findings."""
+        self.running().clear_findings()
+
     def read_requests(self, cursor: Cursor) -> RingUpdate:
         """What was captured since a cursor."""
         return self.running().read_requests(cursor)

@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Final, Protocol
+from typing import TYPE_CHECKING, Any, Final, Protocol, cast
 
 from PySide6.QtCore import QObject, Qt, Signal
 
@@ -73,6 +73,10 @@ class Host(Protocol):
     @property
     def reach(self) -> tuple[ListenerReach, ...]:
         """For each listener, which machines can connect and the address that it advertises."""
+
+
+class _HasFindings(Protocol):
+    def clear_findings(self) -> None: ...
 
 
 class Traffic(Protocol):
@@ -183,6 +187,10 @@ class CommandGateway(QObject):
             self._host.wait_until_ready(ready_timeout_s)
 
         return self._run("start_cluster", Link.cluster(), tr("Start the cluster"), act)
+
+    def clear_findings(self) -> SubmittedCommand:
+        """Forget the findings. An attached cluster has none."""
+        return self._run("clear_findings", Link.cluster(), tr("Clear findings"), cast("_HasFindings", self._host).clear_findings)
 
     def bootstrap_servers(self) -> str:
         """The bootstrap address; empty before the cluster has started."""

@@ -52,7 +52,7 @@ def inspect(model: ClusterModel, link: Link | None, now_ms: float) -> Inspection
             return inspect_quorum(model)
         case LinkKind.LINK:
             return inspect_link(model, link)
-        case LinkKind.CLUSTER | LinkKind.FAILOVER | LinkKind.PLACE:
+        case LinkKind.CLUSTER | LinkKind.FAILOVER | LinkKind.PLACE | LinkKind.FINDING:
             return _cluster(model)
 
 

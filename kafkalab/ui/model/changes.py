@@ -29,6 +29,7 @@ class Part(StrEnum):
     NOTICE = "notice"  # the sentence at the foot of the stage
     FAULTS = "faults"  # injected faults of links and clocks
     RULES = "rules"  # rules, their counts, or the requests that they hold
+    FINDINGS = "findings"
     DROPPED = "dropped"  # the count of dropped events
 
 

@@ -12,6 +12,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 from kafkalab.ui.language import tr
@@ -64,6 +65,7 @@ class ClusterModel:
         self.refusals: Final[dict[lv.RefusalsKey, lv.RefusalsLevel]] = {}  # those of a node stay when it has ended
         self.rules: tuple[RuleState, ...] = ()  # in the order in which they are tried
         self.held: Final[dict[lv.HeldKey, HeldRequest]] = {}
+        self.findings: tuple[Finding, ...] = ()  # the most urgent first
         self.attachment: Attachment | None = None
         """Set if the window is only a client of the cluster."""
         self.health = Health()
@@ -339,6 +341,9 @@ class ClusterModel:
         self._clients.apply_levels(kinds, now_ms, change)
         self.refusals.update((key, level) for key, level in kinds.get("refusals", ()) if level is not None)
         self._apply_rules(kinds, change)
+        for _, found in kinds.get("findings", ()):
+            self.findings = () if found is None else found.findings
+            change.parts.add(Part.FINDINGS)
 
     def _apply_rules(self, kinds: LevelsByKind, change: ChangeSet) -> None:
         for _, level in kinds.get("rules", ()):

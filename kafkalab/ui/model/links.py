@@ -30,11 +30,13 @@ class LinkKind(StrEnum):
     FAILOVER = "failover"
     LINK = "link"
     PLACE = "place"
+    FINDING = "finding"  # only for the buttons of a diagnosis; it is never selected
 
 
 _NAMES: Final = {
     LinkKind.PARTITION: "{name}-{partition}",
     LinkKind.PLACE: "{name}",
+    LinkKind.FINDING: "{name}",
     LinkKind.CLUSTER: translatable("cluster"),
     LinkKind.QUORUM: translatable("quorum"),
     LinkKind.FAILOVER: translatable("failover"),

@@ -25,8 +25,8 @@ NAMED_MAX: Final = 3
 
 @dataclass(frozen=True, slots=True)
 class NoticeAction:
-    """A button in a notice: ``action`` is "restart", "resume", "heal", "show" (go to the link), "why" (its timeline row) or
-    "clients" (the table of all)."""
+    """A button in a notice: ``action`` is "restart", "resume", "heal", "show" (go to the link), "why" (its timeline row),
+    "clients" (the table of all), or a finding's "proof" and "deed"."""
 
     label: str
     action: str

@@ -22,10 +22,9 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
-from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.appearance import Appearance
 from kafkalab.ui.shell.inspector import InspectorPanel
-from kafkalab.ui.shell.page_head import Diagnosis
+from kafkalab.ui.shell.page_head import Diagnosis, gravest
 from kafkalab.ui.shell.questions import Order, Questions
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.shortcuts import Shortcuts
@@ -245,8 +244,7 @@ class WindowContext(QObject):
 
     def diagnose(self, link: Link) -> Diagnosis | None:
         """What is wrong with a thing: the gravest diagnosis that a feature has."""
-        found = filter(None, (diagnose(link) for diagnose in self._diagnoses[link.kind])) if self.cluster.exists(link) else ()
-        return min(found, key=lambda one: (one.tone is not Tone.ERROR, one.tone is not Tone.WARN), default=None)
+        return gravest(*(diagnose(link) for diagnose in self._diagnoses[link.kind])) if self.cluster.exists(link) else None
 
     def order(self, asked: Call) -> None:
         """Carry out a command, after its question if it has one."""

@@ -11,7 +11,9 @@ from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QAction, QFontMetrics, QFontMetricsF
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLayout, QPushButton, QSizePolicy, QWidget
 
-from kafkalab.ui.language import tr
+from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.findings import link_of
 from kafkalab.ui.model.notice import Notice, NoticeAction
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.eliding import FACT_SEPARATOR, fit_facts, fit_name
@@ -42,6 +44,23 @@ class Diagnosis:
             return None
         first, stop, rest = notice.text.partition(". ")
         return cls(first + stop.strip(), rest, notice.actions, Tone.ERROR if notice.tone is Tone.ERROR else Tone.WARN)
+
+    @classmethod
+    def of_finding(cls, finding: Finding | None) -> Diagnosis | None:
+        """A finding with its advice, its deed, and the way to the requests that prove it."""
+        if finding is None:
+            return None
+        link, deed = link_of(finding), None if finding.is_over else finding.deed
+        actions = [] if deed is None else [NoticeAction(tr_message(deed.title), "deed", link)]
+        if finding.request_ids:
+            actions.append(NoticeAction(tr("Show requests"), "proof", link))
+        tone = Tone.WARN if finding.is_warning and not finding.is_over else Tone.MUTED
+        return cls(tr_message(finding.text), tr_message(finding.advice), tuple(actions), tone)
+
+
+def gravest(*diagnoses: Diagnosis | None) -> Diagnosis | None:
+    """The first of those with the gravest tone."""
+    return min(filter(None, diagnoses), key=lambda one: (one.tone is not Tone.ERROR, one.tone is not Tone.WARN), default=None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -156,7 +175,7 @@ class DiagnosisBox(QWidget):
         if before is None or found.actions != before.actions:
             _clear(self._buttons)
             for action in reversed(found.actions):
-                button = LinkLabel(action.label) if action.action in ("why", "show") else QPushButton(caption(action.label))
+                button = LinkLabel(action.label) if action.action in ("why", "show", "proof") else QPushButton(caption(action.label))
                 button.clicked.connect(partial(self._choose, action))
                 self._buttons.addWidget(button)
 

@@ -29,6 +29,7 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import (
     ClockKey,
     ConnectionKey,
+    FindingsKey,
     HeldKey,
     LinksKey,
     LogsKey,
@@ -46,7 +47,9 @@ if TYPE_CHECKING:
 
 _log = logging.getLogger(__name__)
 
-_OF_ONE_LIFE: Final = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey | LinksKey | ClockKey | RulesKey | HeldKey
+_OF_ONE_LIFE: Final = (
+    NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey | LinksKey | ClockKey | RulesKey | HeldKey | FindingsKey
+)
 KILL_WAIT_S: Final = 5.0
 """A process that has not killed its nodes in this time is killed itself."""
 

@@ -9,8 +9,9 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.client_entries import ClientEntry, newest_error
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.error_rules import advice_of, error_words
+from kafkalab.ui.model.findings import of_client
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.shell.page_head import Diagnosis, Heading, gravest
 from kafkalab.ui.theme.formats import format_ago, join_names
 
 ERROR_IS_NEW_MS: Final = 60_000.0
@@ -34,14 +35,16 @@ def client_heading(cluster: ClusterModel, entry: ClientEntry | None) -> Heading:
     if entry is None:
         return Heading(tr("Client"))
     state = tr("connected") if entry.connections else tr("left {ago}").format(ago=format_ago(cluster.now_ms - entry.gone_ms))
-    found = _of_error(entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms)
+    finding = Diagnosis.of_finding(of_client(cluster, [entry.key.client_id], entry.group_id))
+    found = gravest(finding, _of_error(entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms))
     return Heading(entry.title, (state, activity_words(entry), entry.software), found)
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
-    """The error that a broker has given to a client in the last minute."""
-    keys = cluster.clients[link.name].connections
-    return _of_error(newest_error(cluster.connections[key].level for key in keys if key in cluster.connections), cluster.now_ms)
+    """A client's finding, or else the error that a broker has given to it in the last minute."""
+    client = cluster.clients[link.name]
+    given = newest_error(cluster.connections[key].level for key in client.connections if key in cluster.connections)
+    return gravest(Diagnosis.of_finding(of_client(cluster, client.client_ids, client.group_id)), _of_error(given, cluster.now_ms))
 
 
 def _of_error(given: GivenError | None, now_ms: float) -> Diagnosis | None:

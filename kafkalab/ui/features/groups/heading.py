@@ -7,11 +7,12 @@ from typing import Final
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.findings import of_group
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.shell.page_head import Diagnosis, Heading, gravest
 from kafkalab.ui.theme.formats import format_clock_second, format_ms, format_offset, format_span, join_names
 
 LONG_REBALANCE_MS: Final = 10_000
@@ -25,22 +26,33 @@ def group_heading(context: WindowContext, group: Group | None) -> Heading:
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
-    """Why a group does not read on."""
+    """Why a group does not read on. A fault of the cluster goes before a finding, and that before what the group's state shows."""
     group, why = cluster.groups[link.name], NoticeAction(tr("Why?"), "why", link)
+    return gravest(_of_fault(cluster, group, why), Diagnosis.of_finding(of_group(cluster, link.name)), _of_state(cluster, group, why))
+
+
+def _of_fault(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnosis | None:
     name = group.group_id
     if group.is_orphaned:
         whole = Diagnosis.of_notice(cluster.notice) or Diagnosis("", actions=(why,))
         return Diagnosis(tr("{group} has no coordinator: it cannot commit or rebalance.").format(group=name), whole.headline, whole.actions)
+    read = (one for tp in group.partitions if (one := cluster.partition(*tp)) is not None)
+    if group.members and (offline := [str(one.topic_partition) for one in read if one.is_leaderless]):
+        headline = tr("{group} cannot read {partitions}: there is no leader.").format(group=name, partitions=join_names(offline))
+        whole = Diagnosis.of_notice(cluster.notice) or Diagnosis("")
+        return Diagnosis(headline, whole.headline, whole.actions)
+    return None
+
+
+def _of_state(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnosis | None:
+    """What can be said without requests, as for an attached cluster."""
+    name = group.group_id
     if group.is_rebalancing and 0 <= group.rebalance_began_ms <= cluster.now_ms - LONG_REBALANCE_MS:
         span = format_span(cluster.now_ms - group.rebalance_began_ms)
         return Diagnosis(tr("{group} has been rebalancing for {span}.").format(group=name, span=span), tr_message(group.cause), (why,))
     if not group.members:
         return _without_members(cluster, group)
     read = [(place, one) for tp, place in group.partitions.items() if (one := cluster.partition(*tp)) is not None]
-    if offline := [str(one.topic_partition) for _, one in read if one.is_leaderless]:
-        headline = tr("{group} cannot read {partitions}: there is no leader.").format(group=name, partitions=join_names(offline))
-        whole = Diagnosis.of_notice(cluster.notice) or Diagnosis("")
-        return Diagnosis(headline, whole.headline, whole.actions)
     for place, one in read:
         if one.is_held_long and place.committed == one.last_stable_offset:
             holder = next((found for found in cluster.transactions.values() if found.producer_id == one.open_producer_id), None)

@@ -1,0 +1,91 @@
+"""Adds the page Findings, the most urgent warning above the list of requests, and the handlers of a finding's buttons."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Final
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.model.findings import link_of, standing
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.shell.requests_focus import REQUESTS, Picked, show_requests
+from kafkalab.ui.shell.stage import Page
+from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.widgets.actions import Action
+
+HELP_PAGE: Final = "findings.md"
+FINDINGS: Final = "Findings"
+"""The key of the page. Settings files contain it."""
+
+
+def install(context: WindowContext) -> None:
+    """An attached cluster gets no page, and refuses the action."""
+    cluster = context.cluster
+    context.registry.add(
+        Action(
+            "findings.clear",
+            tr("Clear findings"),
+            context.gateway.clear_findings,
+            menu="Clients",
+            on=[FINDINGS],
+            tip=tr("Forgets the findings. What is still wrong is found again."),
+            why_not=lambda: "" if cluster.findings else tr("There are no findings."),
+        )
+    )
+    if cluster.attachment is not None:
+        return
+
+    proven: list[tuple[str, str, str]] = []
+    context.stage.page_changed.connect(proven.clear)
+
+    def table() -> QWidget:
+        from kafkalab.ui.features.findings.view import FindingsView
+
+        return FindingsView(context)
+
+    def heading() -> Heading:
+        now = standing(cluster)
+        warnings, over = sum(one.is_warning for one in now), len(cluster.findings) - len(now)
+        facts = [trn("{n} warning", "{n} warnings", warnings), trn("{n} hint", "{n} hints", len(now) - warnings)]
+        return Heading(tr("Findings"), [*facts, tr("{count} over").format(count=format_count(over)) if over else ""])
+
+    def count() -> str:
+        return format_count(len(now)) if (now := standing(cluster)) else ""
+
+    def diagnose(link: Link) -> Diagnosis | None:
+        if link.name not in (REQUESTS, FINDINGS):
+            return None
+        # Above its own requests, a finding must not give way to that of another client.
+        first = [one for one in cluster.findings if link.name == REQUESTS and one.id in proven]
+        return Diagnosis.of_finding(next(iter(first or [one for one in standing(cluster) if one.is_warning]), None))
+
+    def show_proof(finding: Finding) -> None:
+        ids = frozenset(finding.request_ids)
+        show_requests(context, picked=Picked(tr_message(finding.title), lambda rows: [row for row in rows if row.id in ids]))
+        proven[:] = [finding.id]
+        context.stage.show_diagnosis(Diagnosis.of_finding(finding))
+
+    context.add_page(
+        Page(FINDINGS, tr("Findings"), heading, order=43, place=REQUESTS, buttons=["findings.clear"], remark=count, help_page=HELP_PAGE)
+    )
+    context.add_tab(FINDINGS, "all", tr("Findings"), table, order=10).has_own_notice = True
+    context.add_diagnosis(LinkKind.PLACE, diagnose)
+    for name, handle in (("proof", show_proof), ("deed", partial(_do_deed, context))):
+        context.notice_handlers[name] = partial(_with_finding, context, handle)
+
+
+def _with_finding(context: WindowContext, handle: Callable[[Finding], None], link: Link) -> None:
+    if (finding := next((one for one in context.cluster.findings if link_of(one) == link), None)) is not None:
+        handle(finding)
+
+
+def _do_deed(context: WindowContext, finding: Finding) -> None:
+    if finding.deed is not None and not finding.is_over:
+        context.order(call(finding.deed.command, **dict(finding.deed.arguments)))

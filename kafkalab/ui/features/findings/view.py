@@ -1,0 +1,65 @@
+"""The table of findings, and the whole text of the chosen one."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.changes.parts import stage_column
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.page_head import Diagnosis, DiagnosisBox
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.shell.table_panel import TablePanel
+from kafkalab.ui.theme.formats import format_clock_second
+from kafkalab.ui.widgets.basic import EmptyState
+
+
+def _state(finding: Finding) -> str:
+    return "✓ " + tr("over") if finding.is_over else "▲ " + tr("warning") if finding.is_warning else "○ " + tr("hint")
+
+
+def _tone(finding: Finding) -> Tone:
+    return Tone.MUTED if finding.is_over else Tone.TEXT
+
+
+COLUMNS: Final[tuple[Column[Finding], ...]] = (
+    Column(translatable("State"), _state, tone=lambda one: Tone.WARN if one.is_warning and not one.is_over else Tone.MUTED),
+    Column(translatable("Finding"), lambda one: tr_message(one.title), tone=_tone, detail=lambda one: tr_message(one.text)),
+    Column(translatable("Client"), lambda one: one.client_id, name=True, tone=_tone),
+    Column(translatable("Concerns"), lambda one: " · ".join(filter(None, (one.group, one.topic))), tone=_tone),
+    Column(translatable("Setting"), lambda one: one.setting, mono=True, tone=_tone),
+    Column(translatable("Since"), lambda one: format_clock_second(one.first_ms), lambda one: one.first_ms, mono=True, tone=_tone),
+)
+WIDTHS: Final = (110, 290, 170, 180, 230, 90)
+
+
+class FindingsView(StageView):
+    """The most urgent finding is chosen until the user chooses another."""
+
+    PARTS = (Part.FINDINGS,)
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        empty = EmptyState(tr("No findings. KafkaLab reads your clients' requests, and lists here what is wrong and what to change."))
+        self.panel = TablePanel(context, "findings", tr("Findings"), COLUMNS, lambda one: one.id, widths=WIDTHS, empty=empty)
+        self.panel.current_changed.connect(self._show_chosen)
+        self.box = DiagnosisBox()
+        self.box.action_requested.connect(context.take_notice_action)
+        column = stage_column(self)
+        column.addWidget(self.panel, 1)
+        column.addWidget(self.box)
+
+    def refresh(self) -> None:
+        super().refresh()
+        self.panel.set_rows(self._context.cluster.findings)
+        if self.panel.current is None:
+            self.panel.table.setCurrentIndex(self.panel.model.index(0, 0))
+        self._show_chosen()
+
+    def _show_chosen(self) -> None:
+        self.box.show_diagnosis(Diagnosis.of_finding(self.panel.current))

@@ -1,0 +1,41 @@
+"""Which of the cluster's findings concern a client or a group."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.programs import is_default_id
+
+if TYPE_CHECKING:
+    from kafkalab.ui.model.cluster import ClusterModel
+
+
+def link_of(finding: Finding) -> Link:
+    """The link that a finding's buttons carry."""
+    return Link(LinkKind.FINDING, name=repr(finding.id))
+
+
+def standing(cluster: ClusterModel) -> list[Finding]:
+    """The findings that are not over, the most urgent first."""
+    return [one for one in cluster.findings if not one.is_over]
+
+
+def of_client(cluster: ClusterModel, client_ids: Collection[str], group_id: str) -> Finding | None:
+    """The most urgent finding of a program, also about a group that it has left. A library's default id alone is no proof of that."""
+
+    def is_own(finding: Finding) -> bool:
+        return finding.group in ("", group_id) or not (group_id or is_default_id(finding.client_id))
+
+    return next((one for one in standing(cluster) if one.client_id in client_ids and is_own(one)), None)
+
+
+def of_group(cluster: ClusterModel, group_id: str) -> Finding | None:
+    """The most urgent finding of a group or of a member. One without a group counts only if no other program has that client id."""
+    if not (findings := standing(cluster)):
+        return None
+    others = {name for client in cluster.clients.values() if client.group_id != group_id for name in client.client_ids}
+    members = {member.client_id for member in cluster.groups[group_id].members} - others
+    return next((one for one in findings if one.group == group_id or (not one.group and one.client_id in members)), None)

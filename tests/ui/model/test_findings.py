@@ -1,0 +1,40 @@
+"""Which findings belong to a client or a group, where programs share a client id."""
+
+from __future__ import annotations
+
+from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
+from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.findings import of_client, of_group
+
+
+def finding(kind: str, group: str = "", *, is_over: bool = False) -> Finding:
+    texts = dict.fromkeys(("text", "advice", "title", "setting", "library", "topic", "subject"), "")
+    return Finding(
+        kind=kind,
+        client_id="rdkafka",
+        group=group,
+        severity="warning",
+        first_ms=0,
+        last_ms=0,
+        is_over=is_over,
+        request_ids=(),
+        deed=None,
+        **texts,
+    )
+
+
+def test_a_finding_is_not_shown_for_a_namesake_nor_when_it_is_over() -> None:
+    model = ClusterModel()
+    slow, tiny = finding("max-poll-interval", "billing"), finding("tiny-batches")
+    model.apply([], {FindingsKey(): FindingsLevel(findings=(slow, tiny, finding("same-offset", "audit", is_over=True)))}, 0, 1.0)
+    model.groups.update(billing=Group("billing"), audit=Group("audit"))
+    assert (of_group(model, "billing"), of_group(model, "audit")) == (slow, None)
+    assert (of_client(model, ["rdkafka"], "billing"), of_client(model, ["rdkafka"], ""), of_client(model, ["shop"], "")) == (
+        slow,
+        tiny,
+        None,
+    )
+    model.apply([], {FindingsKey(): None}, 0, 2.0)
+    assert not model.findings
