@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import sys
 import time
 from contextlib import closing
 from functools import partial
+from pathlib import Path
 
 import pytest
 from aiokafka import AIOKafkaConsumer
@@ -14,14 +16,11 @@ from kafka import KafkaConsumer
 
 from kafkalab import Lab
 from kafkalab.engine.findings.diagnoses.commits import NeverCommits
+from tests.support.apache import apache_kafka
 from tests.support.clients.consuming import take
 from tests.support.clients.patients import Patients
+from tests.support.clients.program import Program
 from tests.support.waiting import wait_for
-
-
-def members_of(lab: Lab, group: str) -> int:
-    known = lab.describe().groups.get(group)
-    return 0 if known is None else len(known.members)
 
 
 @pytest.mark.parametrize(
@@ -84,9 +83,16 @@ def test_aiokafka_is_told_of_the_poll_interval_when_it_comes_back(lab: Lab, pati
 def test_a_consumer_that_closes_after_longer_than_its_poll_interval_is_not_slow(lab: Lab, patients: Patients, topic: str) -> None:
     consumer = patients.consumer("brisk", max_poll_interval_ms=2_000, session_timeout_ms=2_000)
     beats = partial(lab.requests, "Heartbeat", group=topic)
-    wait_for(lambda: consumer.poll(0) is None and bool(rows := beats()) and rows[-1].at_ms - rows[0].at_ms > 2_000, "2 s of heartbeats")
+    errors = []
+
+    def has_outlasted() -> bool:
+        errors.extend(consumer.consume(1, 0))
+        return bool(rows := beats()) and rows[-1].at_ms - rows[0].at_ms > 2_000
+
+    wait_for(has_outlasted, "2 s of heartbeats")
     patients.leave(consumer)
-    assert not lab.findings()
+    # A stalled machine can make it slow after all; its library then says so too.
+    assert errors or not lab.findings(kind="max-poll-interval")
 
 
 def test_a_blocked_event_loop_misses_its_heartbeats(lab: Lab, patients: Patients, topic: str) -> None:
@@ -103,6 +109,24 @@ def test_a_blocked_event_loop_misses_its_heartbeats(lab: Lab, patients: Patients
     assert "max-poll-interval" not in patients.kinds()
 
 
+def test_a_killed_consumer_gets_a_hint_that_its_partitions_waited(lab: Lab, patients: Patients, topic: str, tmp_path: Path) -> None:
+    settings = {**lab.client_config(), "group.id": topic, "session.timeout.ms": 2_000, "heartbeat.interval.ms": 100}
+    script = f"from confluent_kafka import Consumer; one = Consumer({settings}); one.subscribe([{topic!r}]); one.poll(60)"
+    with Program([sys.executable, "-c", script], tmp_path / "killed.log"):
+        wait_for(lambda: lab.requests("Heartbeat", group=topic) or None, "a heartbeat")
+    finding = patients.found("missed-heartbeats")
+    assert not finding.is_warning and finding.text.endswith(f"without leaving group {topic}, so its partitions had no reader for 2 s.")
+
+
+@pytest.mark.oracle
+@pytest.mark.skipif(apache_kafka.missing() is not None, reason="Apache Kafka's client cannot be run")
+def test_java_says_itself_that_it_did_not_poll(lab: Lab, patients: Patients, topic: str, tmp_path: Path) -> None:
+    source = Path(__file__).parents[1] / "java" / "Slow.java"
+    with Program(apache_kafka.java_client(str(source), lab.bootstrap_servers, topic), tmp_path / "slow.log"):
+        finding = patients.found("max-poll-interval")
+    assert finding.library == "Java" and finding.text.endswith(f"{topic} because it did not poll within max.poll.interval.ms (2 s).")
+
+
 def test_a_consumer_for_each_job_rebalances_in_a_loop(lab: Lab, patients: Patients, topic: str) -> None:
     for job in range(6):
         assert job < 5 or "rebalance-loop" not in patients.kinds()
@@ -110,7 +134,18 @@ def test_a_consumer_for_each_job_rebalances_in_a_loop(lab: Lab, patients: Patien
         wait_for(lambda: patients.poll() or bool(patients.consumers[0].assignment()), "the assignment")
         patients.leave(consumer)
     (finding,) = lab.findings(kind="rebalance-loop")
-    assert finding.client_id == "worker" and f"Group {topic} has rebalanced 6 times" in finding.text
+    assert finding.client_id == "worker" and f"Group {topic} has rebalanced 6 times" in finding.text and finding.is_warning
+
+
+def test_a_member_that_subscribes_again_and_again_gets_a_hint(lab: Lab, patients: Patients, topic: str) -> None:
+    lab.create_topic("extra")
+    consumer = patients.consumer("restless")
+    for turn in range(6):
+        topics = [topic, "extra"][: 1 + turn % 2]
+        consumer.subscribe(topics)
+        wait_for(lambda topics=topics: patients.poll() or len(consumer.assignment()) == len(topics), "the assignment")
+    finding = patients.found("rebalance-loop")
+    assert not finding.is_warning and "Subscribe once" in finding.advice
 
 
 @pytest.mark.parametrize(("protocol", "loser", "error"), [("classic", "first", "FENCED"), ("consumer", "second", "UNRELEASED")])

@@ -211,7 +211,17 @@ class RebalanceLoop(Diagnosis):
         members = [one for one in self.cluster.members.values() if one.group == name and one.heard_ms >= now_ms - self.WINDOW_MS]
         for most, _ in Counter(one.client_id for one in reversed(members)).most_common(1):
             client_id = next((one.client_id for one in self.findings.values() if one.group == name and not one.is_over), most)
-            self.report(client_id, text, subject=name, group=name, proof=[one.join for one in members if one.client_id == client_id])
+            proof = [one.join for one in members if one.client_id == client_id]
+            if sum(one.gone_ms <= now_ms for one in members) >= self.RETURNS_MIN // 2:
+                self.report(client_id, text, subject=name, group=name, proof=proof)
+                continue
+            # kafka-python 3.0 does this by itself for a while, so it is no warning.
+            advice = (
+                translatable("kafka-python joins again if a rebalance ends between two polls. Give poll() a longer timeout.")
+                if self.cluster.library(client_id) == KAFKA_PYTHON
+                else translatable("The members stay, but ask for rebalances. Subscribe once, and not again before each poll.")
+            )
+            self.report(client_id, text, subject=name, group=name, proof=proof, severity="hint", advice=advice, setting="")
 
 
 class SameInstanceId(Diagnosis):
