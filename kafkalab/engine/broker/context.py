@@ -12,7 +12,7 @@ from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.security.principal import ANONYMOUS, Principal
 from kafkalab.engine.security.protocols import SecurityProtocol
 from kafkalab.engine.telemetry.levels import NEVER_THROTTLED, AppliedQuota, ConnectionThrottle, PushedMetrics
-from kafkalab.engine.telemetry.requests import RequestTrail
+from kafkalab.engine.telemetry.requests import ErrorTrail
 from kafkalab.engine.telemetry.rules import AppliedRule
 
 if TYPE_CHECKING:
@@ -40,7 +40,7 @@ class ConnectionStats:
 
     Responses to Produce and Fetch are searched for errors only if it is set.
     """
-    trail: RequestTrail = field(default_factory=RequestTrail)
+    trail: ErrorTrail = field(default_factory=ErrorTrail)
     group_id: str = ""
     """The group in which the client is a member or for which it commits offsets."""
     member_id: str = ""

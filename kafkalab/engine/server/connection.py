@@ -94,7 +94,6 @@ class ServerConnection(asyncio.Protocol):
         self._max_bytes = listener.max_request_bytes
         self._request: RequestContext | None = None
         """The request in progress."""
-        self._request_began_ms = 0.0
         self._request_bytes = 0
         self._pieces: list[bytes | bytearray] = []
         """Received and not handled yet: part of a frame, or what waits for the request in progress."""
@@ -399,8 +398,6 @@ class ServerConnection(asyncio.Protocol):
                 return
             self.client_id = ctx.client_id
             self._request = ctx
-            # The clock was just read, as the request arrived or as the one before it was answered.
-            self._request_began_ms = self.last_active_ms
             if self.tap is None:
                 self._router.run(ctx)
             else:
@@ -478,9 +475,6 @@ class ServerConnection(asyncio.Protocol):
                 error_code = self._router.errors.responded(ctx, response)
         if self.tap is not None:
             self.tap.answered(ctx, chunks, response, error_code, size > 0)
-        stats.trail.fresh.append(
-            (ctx.api_key, ctx.version, self._request_began_ms, self.last_active_ms, self._request_bytes, size, error_code)
-        )
         self._go_on_soon()
 
     def _write(self, transport: asyncio.Transport, chunks: Sequence[Any]) -> None:

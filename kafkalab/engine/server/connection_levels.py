@@ -169,7 +169,6 @@ class LevelSampler:
             pushed=stats.pushed,
             producer_epoch=stats.producer_epoch,
             held_ms=connection.held_ms,
-            last_requests=stats.trail.packed(self._clock.wall_ms() - self._clock.now_ms()),
             errors=errors,
             principal=str(info.principal),
             security=", ".join(filter(None, (info.security_protocol.name, info.sasl_mechanism))),

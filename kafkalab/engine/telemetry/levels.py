@@ -360,7 +360,6 @@ class ConnectionLevel(ByFields):
     pushed: PushedMetrics | None = None
     producer_epoch: int = -1  # of the last batch
     held_ms: float = 0.0  # how long the connection quotas made its first request wait
-    last_requests: bytes = b""  # read with kafkalab.engine.telemetry.requests.unpack_requests
     errors: tuple[GivenError, ...] = ()  # the newest last
     principal: str = ""  # such as "User:alice"
     security: str = ""  # the protocol, and the mechanism of the login: "SASL_SSL, SCRAM-SHA-256"

@@ -1,12 +1,9 @@
-"""The last requests of a connection, and the errors that its client was given."""
+"""The errors that a connection's client was given in answer to its requests."""
 
 from __future__ import annotations
 
-import struct
-from collections import deque
 from typing import Final, NamedTuple
 
-REQUESTS_KEPT_MAX: Final = 32
 ERRORS_KEPT_MAX: Final = 16
 TEXT_KEPT_MAX: Final = 400
 """The most characters that are kept of a name or message, whose length a client may choose."""
@@ -15,22 +12,9 @@ RULE_NUMBER: Final = "rule"
 CONNECTION_CLOSED: Final = "CONNECTION_CLOSED"
 """In place of an error's name: the broker closed the connection instead of responding."""
 _ROUTINE: Final = frozenset({"MEMBER_ID_REQUIRED", "REBALANCE_IN_PROGRESS", "COORDINATOR_LOAD_IN_PROGRESS", "CONCURRENT_TRANSACTIONS"})
-_PACKED: Final = struct.Struct("<hhdfIIh")
 
 Number = int | str | tuple[int, ...]
 """A fact behind an error: a count, an offset, a state, or broker ids."""
-
-
-class AnsweredRequest(NamedTuple):
-    """One request that a node has finished."""
-
-    api_key: int
-    version: int
-    began_ms: float  # wall-clock time at which the node began to handle it
-    latency_ms: float  # until the response was handed to the socket; meaningless without a response
-    request_bytes: int
-    response_bytes: int  # 0: no response was sent
-    error_code: int  # the first one in the response
 
 
 class GivenError(NamedTuple):
@@ -59,18 +43,12 @@ def is_routine_error(api: str, error: str) -> bool:
     return error in _ROUTINE or (api, error) == ("ApiVersions", "UNSUPPORTED_VERSION")
 
 
-class RequestTrail:
-    """Keeps the newest requests and errors of one connection."""
+class ErrorTrail:
+    """Keeps the newest errors of one connection."""
 
-    __slots__ = ("_errors", "_packed", "fresh")
+    __slots__ = ("_errors",)
 
     def __init__(self) -> None:
-        self.fresh: deque[tuple[int, int, float, float, int, int, int]] = deque(maxlen=REQUESTS_KEPT_MAX)
-        """Requests since the last sample: API key, version, monotonic begin and end in ms, bytes in and out, error code.
-
-        The connection appends plain tuples itself, because a method call would double the cost for each request.
-        """
-        self._packed = b""
         self._errors: dict[tuple[str, str, str], GivenError] = {}
 
     @property
@@ -85,21 +63,3 @@ class RequestTrail:
         self._errors[key] = given if earlier is None else given._replace(first_ms=earlier.first_ms, times=earlier.times + 1)
         if len(self._errors) > ERRORS_KEPT_MAX:
             del self._errors[next(iter(self._errors))]
-
-    def packed(self, wall_offset_ms: float) -> bytes:
-        """The requests for :func:`unpack_requests`. As bytes they cost almost nothing on their way to another process.
-
-        :param wall_offset_ms: wall-clock time minus monotonic time.
-        """
-        added = [
-            _PACKED.pack(api_key, version, began_ms + wall_offset_ms, ended_ms - began_ms, bytes_in, bytes_out, error_code)
-            for api_key, version, began_ms, ended_ms, bytes_in, bytes_out, error_code in self.fresh
-        ]
-        self.fresh.clear()
-        self._packed = (self._packed + b"".join(added))[-REQUESTS_KEPT_MAX * _PACKED.size :]
-        return self._packed
-
-
-def unpack_requests(packed: bytes) -> list[AnsweredRequest]:
-    """The requests in a connection's level, the newest last."""
-    return [AnsweredRequest(*fields) for fields in _PACKED.iter_unpack(packed)]

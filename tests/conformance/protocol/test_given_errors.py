@@ -8,12 +8,13 @@ from typing import Any
 import pytest
 
 from kafkalab import Lab
+from kafkalab.engine.capture.row import Row
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.levels import ClosedConnectionLevel, ConnectionLevel
-from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, ERRORS_KEPT_MAX, REQUESTS_KEPT_MAX, unpack_requests
+from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, ERRORS_KEPT_MAX
 from tests.support.clients.raw_client import RawClient, exchange
 from tests.support.waiting import wait_for
 
@@ -52,20 +53,24 @@ def after(lab: Lab, *requests: Request) -> ConnectionLevel:
     return wait_for(lambda: next((level for number, level in closed(lab).items() if number not in before), None), "the report")
 
 
+def requests_of(lab: Lab, level: ConnectionLevel) -> list[Row]:
+    return [row for row in lab.requests() if row.connection.address == level.address]
+
+
 def test_each_request_has_its_size_and_answer(small_lab: Lab) -> None:
     level = after(small_lab, produce(10), produce(600), produce(700), produce(10))
-    requests = unpack_requests(level.last_requests)
+    requests = requests_of(small_lab, level)
     assert [one.error_code for one in requests] == [0, Errors.MESSAGE_TOO_LARGE, Errors.MESSAGE_TOO_LARGE, 0]
     assert {(one.api_key, one.version) for one in requests} == {(ApiKey.PRODUCE, 9)}
-    assert sum(one.request_bytes for one in requests) == level.bytes_in
-    assert sum(one.response_bytes for one in requests) == level.bytes_out
+    assert sum(one.request_size for one in requests) == level.bytes_in
+    assert sum(one.response_size for one in requests) == level.bytes_out
     (error,) = level.errors
     assert (error.error, error.subject, error.times, level.last_error) == ("MESSAGE_TOO_LARGE", "small-0", 2, "MESSAGE_TOO_LARGE")
     assert {("batch_bytes", 770), ("max_message_bytes", 500)} <= set(error.numbers)
 
 
 def test_the_latency_includes_the_wait_for_records(small_lab: Lab) -> None:
-    (request,) = unpack_requests(after(small_lab, fetch(0, max_wait=60, min_bytes=1_000_000)).last_requests)
+    (request,) = requests_of(small_lab, after(small_lab, fetch(0, max_wait=60, min_bytes=1_000_000)))
     assert request.latency_ms >= 30
 
 
@@ -90,9 +95,9 @@ def test_a_refused_member_has_the_limits(small_lab: Lab) -> None:
     assert numbers["min_session_timeout_ms"] > 1
 
 
-def test_only_the_newest_are_kept(small_lab: Lab) -> None:
+def test_only_the_newest_errors_are_kept(small_lab: Lab) -> None:
     level = after(small_lab, *(produce(1, partition) for partition in range(1, 101)))
-    assert (len(unpack_requests(level.last_requests)), len(level.errors)) == (REQUESTS_KEPT_MAX, ERRORS_KEPT_MAX)
+    assert (len(requests_of(small_lab, level)), len(level.errors)) == (100, ERRORS_KEPT_MAX)
     assert level.errors[-1].subject == "small-100"
 
 
