@@ -16,6 +16,7 @@ from typing import Annotated, Final
 import typer
 
 from kafkalab import __version__
+from kafkalab.cli.audit import audit
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_attachment, read_options, takes_cluster_options
 from kafkalab.cli.exec import execute
 from kafkalab.cli.imports import modules_that_stay
@@ -122,6 +123,7 @@ def serve(
 
 
 commands.command(name="exec", context_settings={"allow_interspersed_args": False})(execute)
+commands.command(context_settings={"allow_interspersed_args": False})(audit)
 
 
 @commands.command(name="dump-log", add_help_option=False, context_settings={"allow_extra_args": True, "ignore_unknown_options": True})

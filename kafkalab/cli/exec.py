@@ -1,65 +1,84 @@
-"""``kafkalab exec``: its options and exit statuses. The work is in :mod:`kafkalab.testing.execution`."""
+"""``kafkalab exec``: its options and exit statuses, which ``audit`` shares. The work is in :mod:`kafkalab.testing.execution`."""
 
 from __future__ import annotations
 
 import os
 import shutil
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import Annotated, Final, NoReturn
+from typing import TYPE_CHECKING, Annotated, Final, NoReturn
 
 import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_options, takes_cluster_options
+
+if TYPE_CHECKING:
+    from kafkalab.engine.cluster.options import ClusterOptions
 
 # As env, timeout and docker run have them.
 EXIT_NO_CLUSTER: Final = 125
 EXIT_CANNOT_RUN: Final = 126
 EXIT_NOT_FOUND: Final = 127
 
+Command = Annotated[list[str], typer.Argument(metavar="-- COMMAND…", help="{bootstrap} in an argument becomes the brokers' addresses.")]
+Variables = Annotated[
+    list[str] | None, typer.Option("--env", "-e", metavar="NAME[=TEMPLATE]", help="A variable for the addresses; may be repeated.")
+]
+
 
 @takes_cluster_options
-def execute(
-    given: Given,
-    command: Annotated[list[str], typer.Argument(metavar="-- COMMAND…", help="{bootstrap} in an argument becomes the brokers' addresses.")],
-    env: Annotated[
-        list[str] | None, typer.Option("--env", "-e", metavar="NAME[=TEMPLATE]", help="A variable for the addresses; may be repeated.")
-    ] = None,
-) -> None:
+def execute(given: Given, command: Command, env: Variables = None) -> None:
     """Run a command with a cluster of its own in KAFKA_BOOTSTRAP_SERVERS, and end with its exit status.
 
     Here the defaults are one broker, one controller, free ports and a temporary folder.
     """
     from kafkalab.engine.cluster.errors import HostError
-    from kafkalab.engine.cluster.plan.listeners import LISTENERS
     from kafkalab.engine.cluster.processes.collector import collect_rarely
+
+    options, templates = prepare("exec", given, command, env, brokers=1, controllers=1)
+    from kafkalab.testing.execution import Execution
+
+    collect_rarely()
+    try:
+        status = Execution(options).run(command, templates)
+    except HostError as e:
+        fail("exec", str(e), EXIT_NO_CLUSTER)
+    except OSError as e:
+        fail("exec", cannot_run(command, e), EXIT_CANNOT_RUN)
+    # Windows reports crashes as unsigned 32-bit numbers, and Python exits with a signed one.
+    raise typer.Exit(status - 2**32 if status >= 2**31 else status)
+
+
+def prepare(name: str, given: Given, command: list[str], env: list[str] | None, **defaults: int) -> tuple[ClusterOptions, dict[str, str]]:
+    """Set up the log, and return the cluster's options and the templates of the variables. A mistake ends the process.
+
+    :param defaults: for options that are not given.
+    """
+    from kafkalab.engine.cluster.plan.listeners import LISTENERS
     from kafkalab.engine.cluster.processes.log_format import log_to_stderr
     from kafkalab.testing.defaults import TEST_SETTINGS
     from kafkalab.testing.environment import parse_variables
 
-    log_to_stderr("kafkalab exec: %(message)s")
-    options = read_options("exec", {**given, **{name: 1 for name in ("brokers", "controllers") if given[name] is None}})
+    log_to_stderr(f"kafkalab {name}: %(message)s")
+    options = read_options(name, {**given, **{option: value for option, value in defaults.items() if given[option] is None}})
     if given["port"] is None and LISTENERS not in options.config:
         options = replace(options, port=0)
     try:
         templates = parse_variables(env or ())
     except ValueError as e:
-        _fail(str(e), EXIT_USAGE)
+        fail(name, str(e), EXIT_USAGE)
     if shutil.which(command[0]) is None and not os.path.exists(command[0]):
         hint = " No shell reads the command: give its words one by one, or use sh -c or cmd /c." if " " in command[0] else ""
-        _fail(f"There is no command {command[0]!r}.{hint}", EXIT_NOT_FOUND)
-    from kafkalab.testing.execution import Execution
-
-    collect_rarely()
-    try:
-        status = Execution(replace(options, config={**TEST_SETTINGS, **options.config})).run(command, templates)
-    except HostError as e:
-        _fail(str(e), EXIT_NO_CLUSTER)
-    except OSError as e:
-        _fail(f"{command[0]} cannot be run: {e.strerror or e}.", EXIT_CANNOT_RUN)
-    # Windows reports crashes as unsigned 32-bit numbers, and Python exits with a signed one.
-    raise typer.Exit(status - 2**32 if status >= 2**31 else status)
+        fail(name, f"There is no command {command[0]!r}.{hint}", EXIT_NOT_FOUND)
+    return replace(options, config={**TEST_SETTINGS, **options.config}), templates
 
 
-def _fail(message: str, status: int) -> NoReturn:
-    typer.echo(f"kafkalab exec: {message}", err=True)
+def cannot_run(command: Sequence[str], error: OSError) -> str:
+    """Why a command that exists did not start."""
+    return f"{command[0]} cannot be run: {error.strerror or error}."
+
+
+def fail(name: str, message: str, status: int) -> NoReturn:
+    """End ``kafkalab NAME`` with a message."""
+    typer.echo(f"kafkalab {name}: {message}", err=True)
     raise typer.Exit(status)

@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-import os
 import sys
 import threading
 from collections.abc import Mapping, Sequence
 from contextlib import closing, suppress
 from typing import Final
 
-from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
-from kafkalab.testing.environment import BOOTSTRAP, variables_of
+from kafkalab.testing.command_cluster import CommandCluster
 from kafkalab.testing.process_tree import ProcessTree
 from kafkalab.testing.report import finding_lines
 
@@ -24,8 +21,7 @@ class Execution:
     """One run. The cluster stays up until the command has ended, also after a signal, so that clients can close in order."""
 
     def __init__(self, options: ClusterOptions) -> None:
-        self._host = ClusterHost(options, has_own_process=True)
-        self._is_temporary = options.data_dir is None
+        self._options = options
         self._lock = threading.Lock()
         self._signals: list[int] = []
         self._tree: ProcessTree | None = None
@@ -36,24 +32,17 @@ class Execution:
         :raises HostError: when the cluster does not start.
         :raises OSError: when the command does not.
         """
-        host = self._host
-        with heard_signals(end_signals(), self._heard), closing(ChildProcess("kafkalab.testing.reaper")) as reaper, closing(host):
-            host.capture()
-            host.start()
-            if self._is_temporary:
-                reaper.call("watch", folder=host.data_dir)
-            host.wait_until_ready()
-            words = [word.replace(BOOTSTRAP, host.bootstrap_servers) for word in command]
+        with heard_signals(end_signals(), self._heard), closing(CommandCluster(self._options)) as cluster:
+            cluster.start()
             with self._lock:
                 if self._signals:
                     return 128 + self._signals[0]
-                tree = self._tree = ProcessTree(words, {**os.environ, **variables_of(host, templates)})
+                tree = self._tree = cluster.launch(command, templates)
             try:
-                reaper.call("watch", target=tree.target)
                 status = tree.wait()
             finally:
                 tree.kill()
-            lines = finding_lines(host.findings())
+            lines = finding_lines(cluster.host.findings())
             # The command's status counts, also if standard error is closed.
             with suppress(OSError):
                 for line in lines:

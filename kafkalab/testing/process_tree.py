@@ -12,18 +12,23 @@ from contextlib import suppress
 
 
 class ProcessTree:
-    """Starts the command at once, with the standard streams of this process.
+    """Starts the command at once.
 
+    :param output: a file descriptor for the output and the errors of a command that runs in the background, without input.
+        None gives it the standard streams of this process.
     :raises OSError: when it cannot be started.
     """
 
-    def __init__(self, command: Sequence[str], environment: Mapping[str, str]) -> None:
+    def __init__(self, command: Sequence[str], environment: Mapping[str, str], output: int | None = None) -> None:
         # Only the terminal's foreground group can read from it, and gets Ctrl+C and Ctrl+Z.
-        self._shares_terminal = _is_in_foreground()
+        self._shares_terminal = (output is None or sys.platform == "win32") and _is_in_foreground()
         self._process = subprocess.Popen(
             # Windows itself would not find mvn.cmd or gradlew.bat.
             [shutil.which(command[0]) or command[0], *command[1:]],
             env=environment,
+            stdin=None if output is None else subprocess.DEVNULL,
+            stdout=output,
+            stderr=output,
             process_group=None if self._shares_terminal else 0,
         )
         self.target = self._process.pid if self._shares_terminal else -self._process.pid
@@ -34,6 +39,19 @@ class ProcessTree:
         """Wait for the command, and return its exit status as a shell reports it."""
         status = self._process.wait()
         return 128 - status if status < 0 else status
+
+    def poll(self) -> int | None:
+        """The exit status as :meth:`wait` returns it; None while the command runs."""
+        return None if self._process.poll() is None else self.wait()
+
+    def end(self, grace_s: float) -> None:
+        """Ask the command to end, where the system can, and after this time end what still runs."""
+        if sys.platform != "win32" and self.poll() is None:
+            self._signal(signal.SIGTERM)
+            with suppress(subprocess.TimeoutExpired):
+                self._process.wait(grace_s)
+        self.kill()
+        self._process.wait()
 
     def forward(self, number: int) -> None:
         """Pass on a signal, unless the terminal has sent it to the command too."""

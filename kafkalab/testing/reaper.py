@@ -1,4 +1,4 @@
-"""The process that cleans up when ``kafkalab exec`` is killed: it ends the command and deletes the cluster's temporary folder.
+"""The process that cleans up when ``kafkalab exec`` or ``audit`` is killed: it ends the command and deletes the cluster's temporary folder.
 
 After a normal end, the parent has done both itself, and kills this process.
 """

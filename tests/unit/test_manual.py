@@ -26,6 +26,7 @@ PAGE_OF = {
     "files.md": ("dump-log", "format", "random-uuid", "serve"),
     "simulator.md": ("simulate",),
     "testing.md": ("exec",),
+    "audit.md": ("audit",),
     "scenarios.md": ("scenario",),
     "troubleshooting.md": ("serve", "app"),
     "writing.md": ("import", "export"),

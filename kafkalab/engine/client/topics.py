@@ -104,13 +104,13 @@ def retry_on_new(client: KafkaClient, attempt: Callable[[], T]) -> T:
     return client.retry(once)
 
 
-def write_first(client: KafkaClient, topic: str, batch: bytes) -> None:
-    """Write a batch with acks=all to partition 0 of a new topic. It may be written twice."""
-    data: ProduceRequest.TopicData.Body = {"name": topic, "partition_data": [{"index": 0, "records": batch}]}
+def write_first(client: KafkaClient, topic: str, batch: bytes, partition: int = 0) -> None:
+    """Write a batch with acks=all to a partition of a topic that may be new. It may be written twice."""
+    data: ProduceRequest.TopicData.Body = {"name": topic, "partition_data": [{"index": partition, "records": batch}]}
     body: ProduceRequest.Body = {"acks": -1, "timeout": client.broker_timeout_ms, "topic_data": [data]}
 
     def attempt() -> None:
-        checked(client.send(client.leader(TopicPartition(topic, 0)), ApiKey.PRODUCE, body).responses[0].partition_responses[0])
+        checked(client.send(client.leader(TopicPartition(topic, partition)), ApiKey.PRODUCE, body).responses[0].partition_responses[0])
 
     retry_on_new(client, attempt)
 

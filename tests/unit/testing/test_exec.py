@@ -11,11 +11,11 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-import psutil
 import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
+from tests.support.processes import has_ended
 from tests.support.waiting import WAIT_S, wait_for
 
 REPORTS = """
@@ -52,13 +52,6 @@ def executing(folder: Path, script: str, *options: str) -> Iterator[subprocess.P
             yield process
         finally:
             process.kill()
-
-
-def has_ended(pid: int) -> bool:
-    try:
-        return psutil.Process(pid).status() == psutil.STATUS_ZOMBIE
-    except psutil.NoSuchProcess:
-        return True
 
 
 def test_the_command_has_a_cluster_and_leaves_nothing(tmp_path: Path) -> None:

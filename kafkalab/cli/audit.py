@@ -1,0 +1,136 @@
+"""``kafkalab audit``: its options, its files and its exit statuses. The work is in :mod:`kafkalab.testing.audit`."""
+
+from __future__ import annotations
+
+import logging
+import shlex
+import threading
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Final
+
+import typer
+
+from kafkalab.cli.cluster_options import EXIT_USAGE, Given, takes_cluster_options
+from kafkalab.cli.exec import EXIT_CANNOT_RUN, EXIT_NO_CLUSTER, Command, Variables, cannot_run, fail, prepare
+
+if TYPE_CHECKING:
+    from kafkalab.testing.audit.faults import Fault
+    from kafkalab.testing.audit.reports import Report
+    from kafkalab.testing.audit.trial import Setup
+
+EXIT_FAILED: Final = 1
+EXIT_NOT_AUDITED: Final = 3
+SECONDS_MAX: Final = 86_400
+STANDARD_OUTPUT: Final = Path("-")
+
+
+@takes_cluster_options
+def audit(
+    given: Given,
+    command: Command,
+    env: Variables = None,
+    fault: Annotated[
+        list[str] | None, typer.Option("--fault", metavar="NAME,…", help="Only these faults, such as lost-answer; may be repeated.")
+    ] = None,
+    feed: Annotated[
+        list[str] | None,
+        typer.Option("--feed", metavar="TOPIC[=FILE]", help="Keep writing numbers, or the file's lines, for a consumer; may be repeated."),
+    ] = None,
+    time_limit: Annotated[float, typer.Option(metavar="SECONDS", help="How long the program may take to begin, and to recover.")] = 90,
+    watch: Annotated[float, typer.Option(metavar="SECONDS", help="How long a program that does not end runs without a fault.")] = 15,
+    strict: Annotated[bool, typer.Option("--strict", help="A warning among the findings fails a case.")] = False,
+    json: Annotated[Path | None, typer.Option("--json", metavar="FILE", help="Write the report as JSON; - is standard output.")] = None,
+    junit: Annotated[Path | None, typer.Option("--junit", metavar="FILE", help="Write it as JUnit XML; - is standard output.")] = None,
+) -> None:
+    """Run a command under each standard fault in turn, and report whether it recovers. It finds its cluster as under exec.
+
+    Here the defaults are three brokers, one controller and free ports. The exit status is 1 if a case has failed, and 3 if the
+    command does not work without a fault or no fault applied.
+    """
+    if given["data_dir"] is not None:
+        fail("audit", "Each run gets a new cluster in a temporary folder: leave out --data-dir.", EXIT_USAGE)
+    for option, seconds in (("--time-limit", time_limit), ("--watch", watch)):
+        if not 0 < seconds <= SECONDS_MAX:
+            fail("audit", f"{option} was {seconds:g}; it must be more than 0 and at most {SECONDS_MAX:,} seconds.", EXIT_USAGE)
+    if json is not None and json == junit:
+        fail("audit", "--json and --junit cannot write to the same place.", EXIT_USAGE)
+    # A single combined controller would go down with its broker, and take the whole cluster along.
+    options, templates = prepare("audit", given, command, env, controllers=3 if given["combined"] else 1)
+    from kafkalab.engine.cluster.processes.collector import collect_rarely
+    from kafkalab.testing.audit.faults import faults_named
+    from kafkalab.testing.audit.feed import parse_feed
+    from kafkalab.testing.audit.reports import Report, as_json, as_junit
+    from kafkalab.testing.audit.trial import Setup
+
+    try:
+        faults, feeds = faults_named(fault or ()), [parse_feed(text) for text in feed or ()]
+    except ValueError as e:
+        fail("audit", str(e), EXIT_USAGE)
+    files = {path: form for path, form in ((json, as_json), (junit, as_junit)) if path is not None}
+    # A wrong path shows before minutes of work, and no report of an earlier audit outlives a kill of this one.
+    for path in files.keys() - {STANDARD_OUTPUT}:
+        _write(path, "")
+    collect_rarely()
+    setup = Setup(options=options, command=command, templates=templates, feeds=feeds, watch_s=watch, time_limit_s=time_limit)
+    report = Report(command)
+    status = _run(setup, faults, report, lambda line: typer.echo(line, err=STANDARD_OUTPUT in files), is_strict=strict)
+    for path, form in files.items():
+        _write(path, form(report))
+    if report.error:
+        fail("audit", report.error, status)
+    raise typer.Exit(status)
+
+
+def _run(setup: Setup, faults: Sequence[Fault], report: Report, say: Callable[[str], None], *, is_strict: bool) -> int:
+    """Fill the report and print each case. Returns the exit status."""
+    from kafkalab.engine.cluster.errors import HostError
+    from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
+    from kafkalab.engine.common.texts import one_line
+    from kafkalab.testing.audit.auditor import audit_cases
+    from kafkalab.testing.audit.reports import case_lines
+    from kafkalab.testing.audit.trial import Interrupted
+    from kafkalab.testing.audit.verdicts import Verdict
+
+    signals: list[int] = []
+    interrupted = threading.Event()
+
+    def heard(number: int) -> None:
+        signals.append(number)
+        interrupted.set()
+
+    # The nodes' warnings would only repeat the faults.
+    logging.getLogger("kafkalab.engine.events").setLevel(logging.ERROR)
+    say(one_line(f"Audit of {shlex.join(setup.command)}") + "\n")
+    try:
+        with heard_signals(end_signals(), heard):
+            for case in audit_cases(setup, faults, interrupted, is_strict=is_strict):
+                say("\n".join(case_lines(case, report.cases)))
+                report.cases.append(case)
+    except Interrupted:
+        report.error = "The audit was interrupted."
+        return 128 + signals[0]
+    except HostError as e:
+        report.error = str(e)
+        return EXIT_NO_CLUSTER
+    except BrokenPipeError:
+        raise  # Typer ends quietly when the reader of the text has gone.
+    except OSError as e:
+        report.error = cannot_run(setup.command, e)
+        return EXIT_CANNOT_RUN
+    say(f"\n{report.summary}")
+    if not any(case.run and case.run.strike for case in report.cases):
+        report.error = "No fault was applied, so nothing is known about how the program recovers."
+        return EXIT_NOT_AUDITED
+    return EXIT_FAILED if report.count(Verdict.FAILED) else 0
+
+
+def _write(path: Path, text: str) -> None:
+    if path == STANDARD_OUTPUT:
+        typer.echo(text.encode(), nl=False)
+        return
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text, encoding="utf-8")
+    except OSError as e:
+        fail("audit", f"{path} cannot be written: {e.strerror or e}.", EXIT_USAGE)

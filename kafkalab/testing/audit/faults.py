@@ -1,0 +1,114 @@
+"""The standard faults. Each begins with a rule that hits one request, so it reaches even a program that sends only one."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Final
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.host import READY_TIMEOUT_S, ClusterHost
+from kafkalab.engine.faults.classics import classic_rule
+from kafkalab.engine.protocol.names import nearest
+from kafkalab.engine.telemetry.rules import Rule
+
+FENCING_WAIT_S: Final = 30.0
+"""A killed broker that was also the only controller is not fenced until it is back."""
+
+Steps = Iterator[str]
+"""Does a part of a fault at each step, and yields a sentence on how far it has come. The caller watches the program in between."""
+
+
+@dataclass(frozen=True, slots=True)
+class Fault:
+    """One case of the audit."""
+
+    name: str
+    rule: Rule
+    apis: tuple[str, ...]
+    """The rule is narrowed to the first of these that the program has used without a fault."""
+    lack: str
+    """What a program that uses none of them did not do."""
+    strike: str
+    """What was done, with the ``request`` that the rule has hit and its ``broker``."""
+    steps: Callable[[ClusterHost, int], Steps] | None = None
+    """What happens to the broker at which the request is held."""
+    may_stop: bool = False
+    """Whether ending with an error is a right response."""
+    repeats: bool = False
+    """Whether it interrupts the program several times, of which the longest counts."""
+
+    def rule_for(self, api: str) -> Rule:
+        """The rule for one of :attr:`apis`."""
+        return replace(self.rule, api=api)
+
+
+def _kill(host: ClusterHost, broker_id: int) -> Steps:
+    host.kill(broker_id)
+    killed_at = time.monotonic()
+    while not host.describe().node(broker_id).fenced and time.monotonic() < killed_at + FENCING_WAIT_S:
+        yield "The run ended before its partitions had a new leader."
+    note = f"Its partitions were without a leader for {time.monotonic() - killed_at:.1f} s."
+    host.restart(broker_id)
+    yield from _until_healthy(host, note)
+
+
+def _restart_all(host: ClusterHost, first_id: int) -> Steps:
+    broker_ids = sorted(host.broker_ids, key=lambda broker_id: broker_id != first_id)
+    for number, broker_id in enumerate(broker_ids, 1):
+        host.restart(broker_id)
+        yield from _until_healthy(host, f"Brokers restarted: {number} of {len(broker_ids)}.")
+
+
+def _until_healthy(host: ClusterHost, note: str) -> Steps:
+    deadline = time.monotonic() + READY_TIMEOUT_S
+    while time.monotonic() < deadline:
+        yield note
+        with suppress(HostError):
+            host.wait_until_healthy(timeout=0)
+            return
+    host.wait_until_healthy(timeout=0)
+
+
+def _classic(name: str, apis: tuple[str, ...], lack: str, strike: str, *, may_stop: bool = False) -> Fault:
+    return Fault(name, classic_rule(name), apis, lack, strike, may_stop=may_stop)
+
+
+_HEARTBEATS: Final = ("Heartbeat", "ConsumerGroupHeartbeat")
+_OF_LEADERS: Final = ("Produce", "Fetch")
+_NO_RECORDS: Final = "neither produced nor fetched"
+_HOLD: Final = Rule(hold=True, times=1)
+
+FAULTS: Final = (
+    _classic("lost-answer", ("Produce",), "did not produce with acks=1 or acks=all", "The answer to {request} was lost."),
+    _classic("failed-commit", ("OffsetCommit",), "committed no offsets outside a transaction", "{request} got {error}."),
+    _classic("expired-session", _HEARTBEATS, "sent no heartbeat to a group", "The member was removed at {request}."),
+    _classic("fenced-producer", ("EndTxn",), "committed no transaction", "The producer was fenced before {request}.", may_stop=True),
+    _classic("moved-leader", _OF_LEADERS, _NO_RECORDS, "{request} got {error}."),
+    _classic("moved-coordinator", ("OffsetCommit", "EndTxn", *_HEARTBEATS), "sent no commit or heartbeat", "{request} got {error}."),
+    Fault("killed-leader", _HOLD, _OF_LEADERS, _NO_RECORDS, "Broker {broker} was killed during {request}.", _kill),
+    Fault(
+        "rolling-restart",
+        _HOLD,
+        _OF_LEADERS,
+        _NO_RECORDS,
+        "Broker {broker} was stopped first, during {request}.",
+        _restart_all,
+        repeats=True,
+    ),
+)
+
+
+def faults_named(texts: Iterable[str]) -> tuple[Fault, ...]:
+    """The faults in texts such as ``lost-answer,killed-leader``, in the standard order; all without a text.
+
+    :raises ValueError: for an unknown name.
+    """
+    known = [fault.name for fault in FAULTS]
+    names = [name.strip() for text in texts for name in text.split(",")]
+    for name in names:
+        if name not in known:
+            raise ValueError(f"There is no fault {name!r}. The nearest is {nearest(name, known)}; all are: {', '.join(known)}.")
+    return tuple(fault for fault in FAULTS if fault.name in (names or known))

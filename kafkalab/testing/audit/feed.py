@@ -1,0 +1,81 @@
+"""Writes records for a program that consumes: each run has a new, empty cluster."""
+
+from __future__ import annotations
+
+import itertools
+import threading
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.engine.client.topics import write_first
+from kafkalab.engine.cluster.admin import CLIENT_ID
+from kafkalab.engine.cluster.host import ClusterHost
+from kafkalab.engine.cluster.new_topics import NewTopic, create_missing
+from kafkalab.engine.common.topic_names import invalid_topic_name
+from kafkalab.engine.record.batch import Record, build_batch
+
+INTERVAL_S: Final = 0.05
+VALUE_BYTES_MAX: Final = 1_000_000
+"""Just below Kafka's default for the size of a batch."""
+
+
+class Feed(NamedTuple):
+    """A topic and the values for it, which are repeated; without values it gets 0, 1, 2 and so on."""
+
+    topic: str
+    values: Sequence[bytes] = ()
+
+
+def parse_feed(text: str) -> Feed:
+    """Read ``TOPIC`` or ``TOPIC=FILE``, where each line of the file is a value.
+
+    :raises ValueError: when the topic's name or the file is not usable.
+    """
+    topic, has_file, name = text.partition("=")
+    if reason := invalid_topic_name(topic):
+        raise ValueError(reason)
+    if not has_file:
+        return Feed(topic)
+    try:
+        values = [line for line in Path(name).read_bytes().splitlines() if line]
+    except OSError as e:
+        raise ValueError(f"The file {name!r} cannot be read: {e.strerror or e}.") from None
+    if not values or max(map(len, values)) > VALUE_BYTES_MAX:
+        raise ValueError(f"The file {name!r} must have a value in each line, of at most {VALUE_BYTES_MAX:,} bytes.")
+    return Feed(topic, values)
+
+
+@contextmanager
+def feeding(host: ClusterHost, feeds: Sequence[Feed]) -> Iterator[None]:
+    """Write to the topics while the block runs. Rules and the capture ignore the host's client id.
+
+    :raises HostError: when a topic cannot be created.
+    """
+    create_missing(host, [NewTopic(feed.topic) for feed in feeds])
+    stopping = threading.Event()
+    with KafkaClient(host.own_bootstrap_servers, CLIENT_ID, timeout_s=INTERVAL_S, cancel=stopping, security=host.access.security) as client:
+        threads = [threading.Thread(target=_write, args=(client, feed, stopping), name="kafkalab-feed", daemon=True) for feed in feeds]
+        for thread in threads:
+            thread.start()
+        try:
+            yield
+        finally:
+            stopping.set()
+            for thread in threads:
+                thread.join()
+
+
+def _write(client: KafkaClient, feed: Feed, stopping: threading.Event) -> None:
+    for number in itertools.count():
+        value = feed.values[number % len(feed.values)] if feed.values else b"%d" % number
+        batch = build_batch([Record(offset=0, timestamp=int(time.time() * 1000), key=None, value=value, headers=())])
+        # The record for a partition without a leader is left out, so that the other partitions still get theirs.
+        with suppress(ClientError):
+            write_first(client, feed.topic, batch, number % len(client.topic(feed.topic).partitions))
+        if stopping.wait(INTERVAL_S):
+            return

@@ -1,0 +1,103 @@
+"""Reads from captured requests which work a program gets done, and whether it takes that up again after a fault."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from typing import Final
+
+from kafkalab.engine.capture.partitions import partitions_of
+from kafkalab.engine.capture.row import Row
+from kafkalab.engine.telemetry.ring import Cause, Delivery
+
+
+class Work(StrEnum):
+    """What programs do with Kafka. The values complete "The program did not …"."""
+
+    PRODUCE = "produce"
+    FETCH = "fetch"
+    COMMIT = "commit offsets"
+    TRANSACTION = "commit a transaction"
+    MEMBERSHIP = "take part in its group"
+
+
+WRITING: Final = frozenset({Work.PRODUCE, Work.COMMIT, Work.TRANSACTION})
+"""Work whose failure loses something unless the program repeats it."""
+WORK_OF: Final = {
+    "Produce": Work.PRODUCE,
+    "Fetch": Work.FETCH,
+    "OffsetCommit": Work.COMMIT,
+    "EndTxn": Work.TRANSACTION,
+    "SyncGroup": Work.MEMBERSHIP,
+    "Heartbeat": Work.MEMBERSHIP,
+    "ConsumerGroupHeartbeat": Work.MEMBERSHIP,
+}
+
+
+def work_done_by(row: Row) -> Work | None:
+    """The work of a request that has succeeded; None for any other row."""
+    work = WORK_OF.get(row.api)
+    if work is None or row.error_code or row.rule is not None:
+        return None
+    # A program that exits at once resets its connections, after which a broker cannot tell whether its last answers were read.
+    is_last_answer = row.delivery is Delivery.LOST and row.cause is Cause.CLIENT
+    if row.delivery not in (Delivery.DELIVERED, Delivery.NOT_EXPECTED) and not is_last_answer:
+        return None
+    if row.api == "EndTxn" and not row.decoded_request.committed:
+        return None
+    if row.api == "ConsumerGroupHeartbeat" and getattr(row.decoded_request, "member_epoch", 0) < 0:
+        return None  # The member leaves.
+    return work
+
+
+def subjects_of(row: Row) -> list[str]:
+    """The partitions of a Produce or a Fetch, or else the groups."""
+    return [str(partition) for partition in partitions_of(row)] if row.api in ("Produce", "Fetch") else list(row.groups)
+
+
+class Progress:
+    """Takes the rows of one run. Times are on the monotonic clock, as those of rows."""
+
+    def __init__(self) -> None:
+        self.has_connected = False
+        self.apis: set[str] = set()
+        """Those that have done work."""
+        self.has_acknowledged_produce = False
+        self.first_ms: dict[Work, float] = {}
+        self.last_ms: dict[Work, float] = {}
+        self.struck: Row | None = None
+        self.struck_ms = 0.0
+        self.resumed_ms: float | None = None
+        """When the work of the struck request succeeded again, for one of its partitions or its group."""
+        self.longest_pause_ms = 0.0
+        """Of that kind of work, since the fault."""
+        self._subjects: set[str] = set()
+
+    @property
+    def began_ms(self) -> float | None:
+        """When the first work was done."""
+        return min(self.first_ms.values(), default=None)
+
+    def strike(self, row: Row, at_ms: float) -> None:
+        """A fault has interrupted this request."""
+        self.struck, self.struck_ms, self._subjects = row, at_ms, set(subjects_of(row))
+
+    def take(self, row: Row) -> None:
+        """Take a row that has ended."""
+        self.has_connected = True
+        if (work := work_done_by(row)) is None:
+            return
+        # An empty fetch ends only after its wait for records.
+        at_ms = row.arrived_ms if row.is_idle else row.ended_ms
+        if self.struck is not None and work is WORK_OF[self.struck.api] and row.arrived_ms > self.struck_ms:
+            self.longest_pause_ms = max(self.longest_pause_ms, at_ms - max(self.last_ms.get(work, 0.0), self.struck_ms))
+            if self.resumed_ms is None and (not self._subjects or not self._subjects.isdisjoint(subjects_of(row))):
+                self.resumed_ms = at_ms
+        self.apis.add(row.api)
+        self.has_acknowledged_produce |= work is Work.PRODUCE and row.delivery is not Delivery.NOT_EXPECTED
+        self.first_ms.setdefault(work, at_ms)
+        self.last_ms[work] = max(at_ms, self.last_ms.get(work, 0.0))
+
+    def steady_work(self, until_ms: float) -> frozenset[Work]:
+        """What was done in both halves of the time since the first work."""
+        middle_ms = ((self.began_ms or until_ms) + until_ms) / 2
+        return frozenset(work for work, first_ms in self.first_ms.items() if first_ms < middle_ms <= self.last_ms[work])

@@ -1,0 +1,117 @@
+"""The report of an audit as text, JSON and JUnit XML."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Any, Final
+from xml.etree import ElementTree
+
+from kafkalab.engine.common.texts import one_line
+from kafkalab.testing.audit.verdicts import Case, Verdict
+from kafkalab.testing.report import finding_lines
+
+JSON_FORMAT: Final = 1
+OUTPUT_LINES_SHOWN: Final = 10
+OUTPUT_LINE_LENGTH_MAX: Final = 300
+FINDING_FIELDS: Final = ("kind", "severity", "client_id", "group", "topic", "text", "advice", "setting")
+SUITE: Final = "kafkalab.audit"
+
+
+@dataclass(slots=True)
+class Report:
+    """The cases so far."""
+
+    command: Sequence[str]
+    cases: list[Case] = field(default_factory=list)
+    error: str = ""
+    """Why the audit has no result: it was cut short, or no fault applied."""
+
+    def count(self, verdict: Verdict) -> int:
+        return sum(case.verdict is verdict for case in self.cases)
+
+    @property
+    def summary(self) -> str:
+        """Such as ``1 passed, 5 recovered, 3 not applicable``."""
+        counts = Counter(case.verdict for case in self.cases)
+        return ", ".join(f"{counts[verdict]} {verdict}" for verdict in Verdict if counts[verdict])
+
+
+def case_lines(case: Case, earlier: Sequence[Case]) -> Iterator[str]:
+    """The text of a case. Kinds of findings that an earlier case has shown are only named."""
+    yield f"{case.name:<19}{_headline(case)}"
+    yield f"    {one_line(case.text)}"
+    shown = {finding.kind for other in earlier for finding in other.findings}
+    yield from (f"    {line}" for line in finding_lines([finding for finding in case.findings if finding.kind not in shown]))
+    if again := sorted(shown & {finding.kind for finding in case.findings}):
+        yield f"    found again: {', '.join(again)}"
+    yield from (f"    | {line[:OUTPUT_LINE_LENGTH_MAX]}".rstrip() for line in _printable(case.output)[-OUTPUT_LINES_SHOWN:])
+
+
+def as_json(report: Report) -> str:
+    """The whole report."""
+    whole = {
+        "format": JSON_FORMAT,
+        "command": list(report.command),
+        "passed": not report.error and not report.count(Verdict.FAILED),
+        "error": report.error or None,
+        "cases": [_case_fields(case) for case in report.cases],
+    }
+    return json.dumps(whole, indent=2) + "\n"
+
+
+def as_junit(report: Report) -> str:
+    """A test case for each case, and one with an error if the audit has no result."""
+    counts = {
+        "tests": str(len(report.cases) + bool(report.error)),
+        "failures": str(report.count(Verdict.FAILED)),
+        "errors": str(int(bool(report.error))),
+        "skipped": str(report.count(Verdict.NOT_APPLICABLE)),
+        "time": f"{sum(map(_duration_s, report.cases)):.3f}",
+    }
+    root = ElementTree.Element("testsuites")
+    suite = ElementTree.SubElement(root, "testsuite", {"name": one_line(f"kafkalab audit -- {shlex.join(report.command)}"), **counts})
+    for case in report.cases:
+        test = ElementTree.SubElement(suite, "testcase", classname=SUITE, name=case.name, time=f"{_duration_s(case):.3f}")
+        if case.verdict in (Verdict.FAILED, Verdict.NOT_APPLICABLE):
+            ElementTree.SubElement(test, "failure" if case.verdict is Verdict.FAILED else "skipped", message=one_line(case.text))
+        lines = [_headline(case), one_line(case.text), *map(str, case.findings)]
+        ElementTree.SubElement(test, "system-out").text = "\n".join(lines)
+        if case.output:
+            ElementTree.SubElement(test, "system-err").text = "\n".join(_printable(case.output))
+    if report.error:
+        test = ElementTree.SubElement(suite, "testcase", classname=SUITE, name="audit", time="0")
+        ElementTree.SubElement(test, "error", message=one_line(report.error))
+    ElementTree.indent(root)
+    return f'<?xml version="1.0" encoding="utf-8"?>\n{ElementTree.tostring(root, encoding="unicode")}\n'
+
+
+def _case_fields(case: Case) -> dict[str, Any]:
+    return {
+        "fault": case.name,
+        "verdict": case.verdict,
+        "text": case.text,
+        "recovery_s": None if case.recovery_s is None else round(case.recovery_s, 3),
+        "duration_s": round(_duration_s(case), 3),
+        "exit_status": case.run.status if case.run else None,
+        "findings": [{name: getattr(finding, name) for name in FINDING_FIELDS} for finding in case.findings],
+        "output": case.output,
+    }
+
+
+def _headline(case: Case) -> str:
+    if case.recovery_s is not None:
+        return f"{case.verdict} after {case.recovery_s:.1f} s"
+    return case.verdict.upper() if case.verdict is Verdict.FAILED else case.verdict
+
+
+def _duration_s(case: Case) -> float:
+    return case.run.duration_s if case.run else 0.0
+
+
+def _printable(output: str) -> list[str]:
+    """The lines with escapes for control characters, which XML cannot hold and a terminal would obey."""
+    return [one_line(line.expandtabs()) for line in output.splitlines()]

@@ -1,0 +1,153 @@
+"""What was seen in a run, and what follows from it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import Final
+
+from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.rules import Effect
+from kafkalab.testing.audit.faults import Fault
+from kafkalab.testing.audit.progress import WRITING, Work
+
+NO_FAULT: Final = "no-fault"
+EARLY_SHARE: Final = 0.8
+"""A program that outlasted the run without a fault has quit early if it ends within this part of that time."""
+
+
+class Verdict(StrEnum):
+    """The result of a case."""
+
+    PASSED = "passed"
+    RECOVERED = "recovered"
+    STOPPED = "stopped"
+    FAILED = "failed"
+    NOT_APPLICABLE = "not applicable"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Strike:
+    """A fault that has reached the program."""
+
+    text: str
+    work: Work
+    watched_s: float
+    """From the fault to the end of the run."""
+    recovery_s: float | None
+    """None if the work did not succeed again."""
+    missing: frozenset[Work] = frozenset()
+    """Steady work that the program did not go on with."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Run:
+    """One run of the program."""
+
+    status: int | None
+    """None if the audit has ended the program."""
+    duration_s: float
+    worked_s: float = 0.0
+    """From its first work to the end."""
+    has_connected: bool = True
+    apis: frozenset[str] = frozenset()
+    has_acknowledged_produce: bool = False
+    steady_work: frozenset[Work] = frozenset()
+    strike: Strike | None = None
+    findings: tuple[Finding, ...] = ()
+    output: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Case:
+    """A fault, or none, and what came of it."""
+
+    name: str
+    verdict: Verdict
+    text: str
+    run: Run | None = None
+    """None if the program was not started for it."""
+
+    @property
+    def recovery_s(self) -> float | None:
+        return self.run.strike.recovery_s if self.verdict is Verdict.RECOVERED and self.run and self.run.strike else None
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        return self.run.findings if self.run else ()
+
+    @property
+    def output(self) -> str:
+        """What the program printed, if it has failed or stopped."""
+        return self.run.output if self.run and self.verdict in (Verdict.FAILED, Verdict.STOPPED) else ""
+
+
+def judge_baseline(run: Run) -> Case:
+    """Whether the program works without a fault."""
+    ending = f"was still running after {run.duration_s:.1f} s" if run.status is None else _exited(run)
+    if not run.has_connected:
+        text = (
+            f"The program never connected, and {ending}. It has to take the address from KAFKA_BOOTSTRAP_SERVERS, "
+            "from a variable named with --env, or from {bootstrap} in its arguments."
+        )
+    elif run.status:
+        text = f"The program fails without any fault: it {ending}."
+    elif not run.apis:
+        text = f"The program connected, but did not produce, fetch or join a group, and {ending}."
+    else:
+        return Case(NO_FAULT, Verdict.PASSED, f"The program {ending}.", run)
+    return Case(NO_FAULT, Verdict.FAILED, text, run)
+
+
+def api_to_strike(fault: Fault, baseline: Run) -> str | None:
+    """The API whose first request the fault hits; None if the program has nothing that it could hit."""
+    if fault.rule.effect is Effect.DROP_RESPONSE and not baseline.has_acknowledged_produce:
+        return None
+    return next((api for api in fault.apis if api in baseline.apis), None)
+
+
+def not_applicable(fault: Fault) -> Case:
+    """The case of a fault without an API to strike."""
+    return Case(fault.name, Verdict.NOT_APPLICABLE, f"The program {fault.lack}.")
+
+
+def judge(fault: Fault, run: Run, baseline: Run) -> Case:
+    """Whether the program has recovered from a fault."""
+    verdict, text = _without_strike(run, baseline) if run.strike is None else _after_strike(fault, run, run.strike, baseline)
+    return Case(fault.name, verdict, text if run.strike is None else f"{run.strike.text} {text}".rstrip(), run)
+
+
+def _without_strike(run: Run, baseline: Run) -> tuple[Verdict, str]:
+    if run.status is not None:
+        return Verdict.FAILED if run.status else Verdict.NOT_APPLICABLE, f"The program {_exited(run)}, before the fault could strike."
+    if baseline.status is not None:
+        return Verdict.FAILED, f"Before the fault could strike, the program hung. It was ended after {run.duration_s:.1f} s."
+    return Verdict.NOT_APPLICABLE, f"In {run.duration_s:.1f} s the program sent no request that the fault could strike."
+
+
+def _after_strike(fault: Fault, run: Run, strike: Strike, baseline: Run) -> tuple[Verdict, str]:
+    later = f"{strike.watched_s:.1f} s after the fault"
+    if run.status is None:
+        if strike.recovery_s is None:
+            return Verdict.FAILED, f"The program did not {strike.work} again, and was ended {later}."
+        if baseline.status is not None:
+            return Verdict.FAILED, f"The program hung, and was ended {later}. Without a fault it ends after {baseline.duration_s:.1f} s."
+        if strike.missing:
+            return Verdict.FAILED, f"The program did not {' or '.join(sorted(strike.missing))} any more, and was ended {later}."
+        return Verdict.RECOVERED, ""
+    exited = f"The program exited with status {run.status}, {later}"
+    if run.status:
+        if fault.may_stop:
+            return Verdict.STOPPED, f"{exited}. A fenced producer may do that."
+        return Verdict.FAILED, f"{exited}."
+    if baseline.status is None and run.worked_s < EARLY_SHARE * baseline.worked_s:
+        return Verdict.FAILED, f"{exited}. Without a fault it keeps running."
+    if strike.recovery_s is not None:
+        return Verdict.RECOVERED, ""
+    if strike.work in WRITING:
+        return Verdict.FAILED, f"{exited}, although it did not {strike.work} again."
+    return Verdict.NOT_APPLICABLE, f"{exited}: too early to tell whether it would {strike.work} again."
+
+
+def _exited(run: Run) -> str:
+    return f"exited with status {run.status} after {run.duration_s:.1f} s"

@@ -1,0 +1,50 @@
+"""A cluster for one command, of which nothing stays even if this process is killed."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping, Sequence
+from contextlib import closing
+from typing import Final
+
+from kafkalab.engine.cluster.host import ClusterHost
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.processes.child_process import ChildProcess
+from kafkalab.testing.environment import BOOTSTRAP, variables_of
+from kafkalab.testing.process_tree import ProcessTree
+
+
+class CommandCluster:
+    """Call :meth:`start`, then :meth:`launch` once, and in any case :meth:`close`."""
+
+    def __init__(self, options: ClusterOptions) -> None:
+        self.host: Final = ClusterHost(options, has_own_process=True)
+        self._is_temporary = options.data_dir is None
+        self._reaper = ChildProcess("kafkalab.testing.reaper")
+
+    def start(self) -> None:
+        """Return when the cluster is ready. It captures requests.
+
+        :raises HostError: when it does not start.
+        """
+        self.host.capture()
+        self.host.start()
+        if self._is_temporary:
+            self._reaper.call("watch", folder=self.host.data_dir)
+        self.host.wait_until_ready()
+
+    def launch(self, command: Sequence[str], templates: Mapping[str, str], output: int | None = None) -> ProcessTree:
+        """Start the command with the cluster's addresses. The caller ends it.
+
+        :param output: as for :class:`ProcessTree`.
+        :raises OSError: when it cannot be started.
+        """
+        words = [word.replace(BOOTSTRAP, self.host.bootstrap_servers) for word in command]
+        tree = ProcessTree(words, {**os.environ, **variables_of(self.host, templates)}, output)
+        self._reaper.call("watch", target=tree.target)
+        return tree
+
+    def close(self) -> None:
+        """Stop the cluster and delete a temporary folder."""
+        with closing(self._reaper):
+            self.host.close()

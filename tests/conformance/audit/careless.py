@@ -1,0 +1,17 @@
+"""Copies orders to invoices for ever, and expects that nothing ever fails."""
+
+import os
+
+from confluent_kafka import Consumer, Producer
+
+COMMON = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "client.id": "billing"}
+
+consumer = Consumer({**COMMON, "group.id": "billing", "auto.offset.reset": "earliest", "enable.auto.commit": False})
+producer = Producer(COMMON)
+consumer.subscribe(["orders"])
+while True:
+    if (order := consumer.poll(1)) is not None:
+        producer.produce("invoices", order.value())
+        if producer.flush(3):
+            raise SystemExit("an invoice was not written")
+        consumer.commit(order, asynchronous=False)

@@ -1,0 +1,137 @@
+"""``kafkalab audit`` as a process, over programs with real clients."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+from xml.etree import ElementTree
+
+import pytest
+
+from tests.support.processes import has_ended
+from tests.support.waiting import WAIT_S, wait_for
+
+HERE = Path(__file__).parent
+SENDS_ONE = """
+import os, sys
+from confluent_kafka import Consumer, Producer, TopicPartition
+servers = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+producer = Producer({**servers, "socket.timeout.ms": 5000})
+producer.produce("orders", b"first")
+producer.flush()
+"""
+COMMITS_TOO = f"""{SENDS_ONE}
+sys.stdout.buffer.write(b"sent \\x00\\x1b[31m\\xff\\n")
+consumer = Consumer({{**servers, "group.id": "billing"}})
+consumer.commit(offsets=[TopicPartition("orders", 0, 1)], asynchronous=False)
+"""
+SLEEPS = """
+import os, pathlib, signal, subprocess, sys, time
+signal.signal(signal.SIGTERM, signal.SIG_IGN)
+child = subprocess.Popen([sys.executable, "-S", "-c", "import time; time.sleep(300)"])
+pathlib.Path("pids").write_text(f"{os.getpid()} {child.pid} ")
+time.sleep(300)
+"""
+SERVICE = ("--topic", "orders:3", "--topic", "invoices:3", "--feed", "orders")
+
+
+@contextmanager
+def auditing(folder: Path, *arguments: str) -> Iterator[subprocess.Popen[str]]:
+    (folder / "tmp").mkdir()
+    command = [sys.executable, "-m", "kafkalab", "audit", "--json", "audit.json", "--junit", "out/audit.xml", *arguments]
+    environment = {**os.environ, "TMPDIR": str(folder / "tmp"), "PYTHONPATH": str(HERE.parents[2])}
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, cwd=folder, env=environment) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+def audited(folder: Path, status: int, *arguments: str) -> tuple[str, dict[str, Any]]:
+    """The text, and the cases of the JSON report by their faults."""
+    with auditing(folder, *arguments) as process:
+        text = process.communicate()[0]
+    assert process.returncode == status, text
+    assert not list((folder / "tmp").iterdir())
+    return text, {case["fault"]: case for case in json.loads((folder / "audit.json").read_text())["cases"]}
+
+
+def verdicts(cases: dict[str, Any], verdict: str) -> set[str]:
+    return {name for name, case in cases.items() if case["verdict"] == verdict}
+
+
+def pids_in(folder: Path) -> list[int]:
+    wait_for(lambda: (folder / "pids").exists() and (folder / "pids").read_text().endswith(" "), "the program has started")
+    return [int(pid) for pid in (folder / "pids").read_text().split()]
+
+
+def test_a_quick_program_survives_a_moved_leader_and_not_a_failed_commit(tmp_path: Path) -> None:
+    options = ("--brokers", "1", "--topic", "orders", "--watch", "100", "--fault", "moved-leader,fenced-producer,failed-commit")
+    text, cases = audited(tmp_path, 1, *options, "--", sys.executable, "-c", COMMITS_TOO)
+    assert [case["verdict"] for case in cases.values()] == ["passed", "failed", "not applicable", "recovered"]
+    assert "OffsetCommit (billing) got REBALANCE_IN_PROGRESS. The program exited with status 1" in text
+    assert "| sent \\x00\\x1b[31m\\xff" in text
+    assert not cases["moved-leader"]["output"]
+    junit = ElementTree.parse(tmp_path / "out" / "audit.xml")
+    assert "sent \\x00" in junit.findtext(".//testcase[failure]/system-err")
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(600)
+def test_every_fault_that_can_apply_reaches_a_program_that_sends_one_record(tmp_path: Path) -> None:
+    _, cases = audited(tmp_path, 0, "--topic", "orders", "--watch", "100", "--", sys.executable, "-c", SENDS_ONE)
+    assert verdicts(cases, "recovered") == {"lost-answer", "moved-leader", "killed-leader", "rolling-restart"}
+    assert verdicts(cases, "not applicable") == {"failed-commit", "expired-session", "fenced-producer", "moved-coordinator"}
+    assert 0 < cases["killed-leader"]["recovery_s"] < cases["killed-leader"]["duration_s"]
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(900)
+def test_a_careful_service_recovers_from_every_fault(tmp_path: Path) -> None:
+    _, cases = audited(tmp_path, 0, *SERVICE, "--", sys.executable, str(HERE / "careful.py"))
+    assert verdicts(cases, "not applicable") == {"failed-commit"}
+    assert len(verdicts(cases, "recovered")) == 7
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(900)
+def test_a_careless_service_fails(tmp_path: Path) -> None:
+    _, cases = audited(tmp_path, 1, *SERVICE, "--", sys.executable, str(HERE / "careless.py"))
+    assert verdicts(cases, "failed") >= {"lost-answer", "failed-commit", "killed-leader"}
+    assert "REBALANCE_IN_PROGRESS" in cases["failed-commit"]["output"]
+    assert "commits-each-record" in {finding["kind"] for finding in cases["no-fault"]["findings"]}
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(300)
+def test_a_service_whose_library_lives_on_without_it_has_not_recovered(tmp_path: Path) -> None:
+    hangs = f"import runpy, time\ntry: runpy.run_path({str(HERE / 'careless.py')!r})\nexcept Exception: time.sleep(300)"
+    _, cases = audited(tmp_path, 1, *SERVICE, "--fault", "failed-commit", "--time-limit", "15", "--", sys.executable, "-c", hangs)
+    assert "did not commit offsets again, and was ended" in cases["failed-commit"]["text"]
+
+
+@pytest.mark.thorough
+def test_a_program_that_never_connects_is_ended_with_its_child(tmp_path: Path) -> None:
+    text, cases = audited(tmp_path, 3, "--brokers", "1", "--time-limit", "10", "--", sys.executable, "-c", SLEEPS)
+    assert "never connected" in text and list(cases) == ["no-fault"]
+    wait_for(lambda: all(map(has_ended, pids_in(tmp_path))), "the program and its child have ended")
+
+
+@pytest.mark.thorough
+@pytest.mark.skipif(sys.platform == "win32", reason="POSIX signals")
+@pytest.mark.parametrize(("name", "status"), [("SIGINT", 130), ("SIGKILL", -9)])
+def test_a_signal_leaves_nothing_behind(tmp_path: Path, name: str, status: int) -> None:
+    with auditing(tmp_path, "--brokers", "1", "--", sys.executable, "-c", SLEEPS) as process:
+        pids = pids_in(tmp_path)
+        process.send_signal(getattr(signal, name))
+        assert process.wait(WAIT_S) == status
+        wait_for(lambda: all(map(has_ended, pids)) and not list((tmp_path / "tmp").iterdir()), "the processes and the folder are gone")
+    if name == "SIGINT":
+        assert json.loads((tmp_path / "audit.json").read_text())["error"] == "The audit was interrupted."

@@ -1,0 +1,12 @@
+"""Questions about processes that are not children of the test."""
+
+from __future__ import annotations
+
+import psutil
+
+
+def has_ended(pid: int) -> bool:
+    try:
+        return psutil.Process(pid).status() == psutil.STATUS_ZOMBIE
+    except psutil.NoSuchProcess:
+        return True

@@ -1,0 +1,99 @@
+"""What follows from a run, and how it is reported."""
+
+from __future__ import annotations
+
+import json
+import os
+from dataclasses import replace
+from xml.etree import ElementTree
+
+import pytest
+
+from kafkalab.engine.faults.classics import CLASSICS
+from kafkalab.engine.faults.rule_checks import checked
+from kafkalab.testing.audit.faults import FAULTS, faults_named
+from kafkalab.testing.audit.output import KEPT_BYTES_MAX, OutputTail
+from kafkalab.testing.audit.progress import WORK_OF, Work
+from kafkalab.testing.audit.reports import Report, as_json, as_junit, case_lines
+from kafkalab.testing.audit.verdicts import Case, Run, Strike, Verdict, api_to_strike, judge, judge_baseline
+
+FAULT = {fault.name: fault for fault in FAULTS}
+ENDS = Run(status=0, duration_s=2, worked_s=1, apis=frozenset({"Produce", "Fetch"}), has_acknowledged_produce=True)
+RUNS_ON = replace(ENDS, status=None, duration_s=16, worked_s=15)
+RESUMED = Strike(text="Struck.", work=Work.PRODUCE, watched_s=5, recovery_s=1.5)
+NOT_RESUMED = replace(RESUMED, recovery_s=None)
+
+
+def test_the_faults_are_the_classics_and_two_of_nodes() -> None:
+    assert list(FAULT) == [*CLASSICS, "killed-leader", "rolling-restart"]
+    assert all(checked(fault.rule_for(api)).times == 1 and api in WORK_OF for fault in FAULTS for api in fault.apis)
+    assert faults_named(["killed-leader, lost-answer", "lost-answer"]) == (FAULT["lost-answer"], FAULT["killed-leader"])
+
+
+@pytest.mark.parametrize(
+    ("baseline", "status", "worked_s", "strike", "verdict", "words"),
+    [
+        (ENDS, 0, 3, RESUMED, Verdict.RECOVERED, "Struck."),
+        (ENDS, 1, 3, RESUMED, Verdict.FAILED, "status 1"),
+        (ENDS, None, 99, RESUMED, Verdict.FAILED, "hung"),
+        (ENDS, 0, 3, NOT_RESUMED, Verdict.FAILED, "although it did not produce again"),
+        (ENDS, 0, 3, replace(NOT_RESUMED, work=Work.FETCH), Verdict.NOT_APPLICABLE, "too early"),
+        (ENDS, 0, 1, None, Verdict.NOT_APPLICABLE, "before the fault"),
+        (ENDS, 2, 1, None, Verdict.FAILED, "before the fault"),
+        (ENDS, None, 99, None, Verdict.FAILED, "hung"),
+        (RUNS_ON, None, 9, RESUMED, Verdict.RECOVERED, "Struck."),
+        (RUNS_ON, 0, 40, RESUMED, Verdict.RECOVERED, "Struck."),
+        (RUNS_ON, 0, 3, RESUMED, Verdict.FAILED, "it keeps running"),
+        (RUNS_ON, None, 99, NOT_RESUMED, Verdict.FAILED, "did not produce again"),
+        (RUNS_ON, None, 99, replace(RESUMED, missing=frozenset({Work.COMMIT})), Verdict.FAILED, "did not commit offsets any more"),
+        (RUNS_ON, None, 99, None, Verdict.NOT_APPLICABLE, "no request"),
+    ],
+)
+def test_a_run_is_judged(baseline: Run, status: int | None, worked_s: float, strike: Strike | None, verdict: Verdict, words: str) -> None:
+    case = judge(FAULT["killed-leader"], Run(status=status, duration_s=worked_s + 1, worked_s=worked_s, strike=strike), baseline)
+    assert case.verdict is verdict and words in case.text
+    assert case.recovery_s == (1.5 if verdict is Verdict.RECOVERED else None)
+
+
+@pytest.mark.parametrize(("status", "verdict"), [(1, Verdict.STOPPED), (0, Verdict.FAILED)])
+def test_a_fenced_producer_may_stop_but_not_claim_success(status: int, verdict: Verdict) -> None:
+    run = replace(ENDS, status=status, strike=replace(NOT_RESUMED, work=Work.TRANSACTION))
+    assert judge(FAULT["fenced-producer"], run, ENDS).verdict is verdict
+
+
+@pytest.mark.parametrize(
+    ("run", "words"),
+    [
+        (replace(ENDS, has_connected=False, status=1), "never connected, and exited with status 1"),
+        (replace(ENDS, status=4), "fails without any fault"),
+        (replace(RUNS_ON, apis=frozenset()), "connected, but did not"),
+    ],
+)
+def test_a_program_has_to_work_without_a_fault(run: Run, words: str) -> None:
+    case = judge_baseline(run)
+    assert case.verdict is Verdict.FAILED and words in case.text
+
+
+def test_a_fault_strikes_only_what_the_program_does() -> None:
+    assert [api_to_strike(FAULT[name], ENDS) for name in ("lost-answer", "failed-commit", "moved-leader")] == ["Produce", None, "Produce"]
+    assert api_to_strike(FAULT["lost-answer"], replace(ENDS, has_acknowledged_produce=False)) is None
+
+
+def test_no_character_breaks_a_report() -> None:
+    odd = 'a\x00\x1b\ufffe\udc80]]><&"한'
+    case = Case("lost-answer", Verdict.FAILED, odd, replace(ENDS, output=f"{odd}\r\nsecond"))
+    report = Report(["run", odd], [case, Case("failed-commit", Verdict.NOT_APPLICABLE, odd)], error=odd)
+    shown = 'a\\x00\\x1b\\ufffe\\udc80]]><&"한'
+    suite = ElementTree.fromstring(as_junit(report).encode())[0]
+    assert [suite.get(name) for name in ("tests", "failures", "errors", "skipped")] == ["3", "1", "1", "1"]
+    assert suite.find(".//failure").get("message") == shown and suite.findtext(".//system-err") == f"{shown}\nsecond"
+    assert json.loads(as_json(report).encode())["cases"][0]["output"] == f"{odd}\r\nsecond"
+    assert all(line.isprintable() for line in case_lines(case, []))
+
+
+def test_the_end_of_a_long_output_is_kept() -> None:
+    tail = OutputTail()
+    with os.fdopen(tail.descriptor, "wb", closefd=False) as pipe:
+        pipe.write(b"x" * (KEPT_BYTES_MAX + 1_000) + b"last")
+    tail.close()
+    assert tail.text.startswith("[1,004 earlier bytes were left out]\nxx") and tail.text.endswith("xlast")
