@@ -58,6 +58,11 @@ class Diagnosis:
         """The diagnosis' setting, as a client's library spells it."""
         return self.cluster.setting(client_id, self.setting)
 
+    def graded(self, client_id: str, subject: str = "", *, is_warning: bool) -> Severity:
+        """The severity for a finding that can be either. One that stands as a warning stays one."""
+        before = self.findings.get((client_id, subject))
+        return "warning" if is_warning or (before is not None and before.is_warning and not before.is_over) else "hint"
+
     def report(
         self,
         client_id: str,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.engine.findings.diagnoses import commits, membership, reading, waiting
+from kafkalab.engine.findings.diagnoses import commits, connections, membership, producers, reading, records, waiting
 from kafkalab.engine.findings.diagnosis import Diagnosis
 
 DIAGNOSES: Final[tuple[type[Diagnosis], ...]] = (
@@ -12,4 +12,7 @@ DIAGNOSES: Final[tuple[type[Diagnosis], ...]] = (
     *reading.DIAGNOSES,
     *membership.DIAGNOSES,
     *commits.DIAGNOSES,
+    *producers.DIAGNOSES,
+    *records.DIAGNOSES,
+    *connections.DIAGNOSES,
 )

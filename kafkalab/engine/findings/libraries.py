@@ -82,6 +82,52 @@ SETTINGS: Final[Mapping[str, tuple[str, str, str, str, str, str]]] = {
         "Consumer.Group.Session.Timeout",
         "sessionTimeout",
     ),
+    "enable.idempotence": (
+        "enable.idempotence",
+        "enable_idempotence",
+        "enable_idempotence",
+        "kgo.DisableIdempotentWrite",
+        "Producer.Idempotent",
+        "idempotent",
+    ),
+    "linger.ms": ("linger.ms", "linger_ms", "linger_ms", "kgo.ProducerLinger", "Producer.Flush.Frequency", "sendBatch"),
+    "partitioner.class": (
+        "partitioner",
+        "partitioner",
+        "partitioner",
+        "kgo.RecordPartitioner",
+        "Producer.Partitioner",
+        "createPartitioner",
+    ),
+    "timestamp": ("timestamp", "timestamp_ms", "timestamp_ms", "Record.Timestamp", "ProducerMessage.Timestamp", "timestamp"),
+    "transactional.id": (
+        "transactional.id",
+        "transactional_id",
+        "transactional_id",
+        "kgo.TransactionalID",
+        "Producer.Transaction.ID",
+        "transactionalId",
+    ),
+    "metadata.max.age.ms": (
+        "topic.metadata.refresh.interval.ms",
+        "metadata_max_age_ms",
+        "metadata_max_age_ms",
+        "kgo.MetadataMaxAge",
+        "Metadata.RefreshFrequency",
+        "metadataMaxAge",
+    ),
+    "reconnect.backoff.ms": (
+        "reconnect.backoff.ms",
+        "reconnect_backoff_ms",
+        "retry_backoff_ms",
+        "kgo.RetryBackoffFn",
+        "Metadata.Retry.Backoff",
+        "retry.initialRetryTime",
+    ),
+    "sasl.jaas.config": ("sasl.password", "sasl_plain_password", "sasl_plain_password", "kgo.SASL", "Net.SASL.Password", "sasl"),
+    "sasl.mechanism": ("sasl.mechanism", "sasl_mechanism", "sasl_mechanism", "kgo.SASL", "Net.SASL.Mechanism", "sasl.mechanism"),
+    # Java has none: it always negotiates.
+    "api.version": ("api.version.request", "api_version", "api_version", "kgo.MaxVersions", "Version", ""),
 }
 """By Java's name, in the order of ``_COLUMNS``; empty where a library has nothing of the kind."""
 

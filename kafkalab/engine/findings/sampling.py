@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import cached_property
+from itertools import islice
 from typing import Any, Final
 
 from kafkalab.engine.capture.history import RequestHistory
@@ -24,6 +25,9 @@ ALL_ROWS_PER_SECOND: Final = 200
 """Shared by all busy clients."""
 BYTES_PER_ROW: Final = 32_768
 """A row counts once more for each such part of its messages, since decoding restores their full size."""
+KEYS_PER_ROW_MAX: Final = 32
+COMPRESSED_RECORDS_MAX: Final = 500
+"""A larger batch is not decompressed for its first keys."""
 
 ConnectionId = tuple[int, float, int]
 _Entry = tuple[int, int, Chunk]
@@ -59,6 +63,13 @@ class Seen:
     @cached_property
     def partitions(self) -> list[PartitionFacts]:
         return partitions_of(self.row)
+
+    @cached_property
+    def keys(self) -> list[tuple[PartitionFacts, bytes | None]]:
+        """The first keys that a Produce has appended to each of its partitions."""
+        headers = ((part, part.batches[0].header) for part in self.partitions if part.batches and not part.error_code)
+        parts = [part for part, header in headers if not header.codec or header.record_count <= COMPRESSED_RECORDS_MAX][:KEYS_PER_ROW_MAX]
+        return [(part, record.key) for part in parts for record in islice(part.records(), KEYS_PER_ROW_MAX // len(parts))]
 
 
 class Sampler:

@@ -20,8 +20,8 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import SEQUENCE_MAX, Record, build_batch
+from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.records.record import Headers
-from kafkalab.records.writing.partitioner import partition_of
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import ProduceRequest, ProduceResponse

@@ -14,7 +14,7 @@ import pytest
 from kafkalab import Lab
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.groups import committed_offsets
-from kafkalab.records.writing.partitioner import partition_of
+from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.testing.pool import discard, start_lab
 from tests.support.apache.apache_tools import Said
 from tests.support.clients.our_tools import json_lines, run_tool

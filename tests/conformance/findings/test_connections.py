@@ -1,0 +1,181 @@
+"""Real clients that ask too often, connect too often, or ask the wrong broker."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterator
+from contextlib import closing
+
+import pytest
+from aiokafka import AIOKafkaClient, AIOKafkaProducer
+from aiokafka.protocol.offset import OffsetRequest
+from kafka import KafkaProducer
+from kafka.errors import KafkaConnectionError
+
+from kafkalab import Lab
+from kafkalab.engine.findings.diagnoses.connections import FormerLeader, LeakedConnections, LoginStorm, MetadataStorm, ReconnectStorm
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.testing.pool import discard, start_lab
+from tests.support.clients.patients import Patients
+from tests.support.clients.wire import Wire
+from tests.support.clusters.secured_listeners import password_of, server_settings
+from tests.support.waiting import WAIT_S, wait_for
+
+HOUR_MS = 3_600_000
+
+
+@pytest.fixture(scope="module")
+def two_brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
+    listeners = server_settings(tmp_path_factory.mktemp("keys"), PLAINTEXT="PLAINTEXT", LOGIN="SASL_PLAINTEXT", CONTROLLER="PLAINTEXT")
+    config = {**listeners, "sasl.enabled.mechanisms": "PLAIN", "replica.lag.time.max.ms": 2_000}
+    lab = start_lab({"brokers": 2, "controllers": 1, "config": config})
+    yield lab
+    discard(lab)
+
+
+@pytest.fixture
+def lab(two_brokers: Lab, topic: str, monkeypatch: pytest.MonkeyPatch) -> Lab:
+    """Storms are counted however slow the machine is."""
+    for storm in (MetadataStorm, ReconnectStorm, LoginStorm):
+        monkeypatch.setattr(storm, "WINDOW_MS", HOUR_MS)
+    two_brokers.create_topic(topic, 1, 2, {"min.insync.replicas": 2})
+    two_brokers.clear_findings()
+    return two_brokers
+
+
+def login(lab: Lab, password: str, mechanism: str = "PLAIN") -> dict[str, object]:
+    secrets = {"sasl_mechanism": mechanism, "sasl_username": "alice", "sasl_password": password}
+    return {"bootstrap_servers": lab.listeners["LOGIN"], "security_protocol": "SASL_PLAINTEXT", **secrets}
+
+
+def test_a_look_at_the_topic_for_each_record_is_a_metadata_storm(
+    lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(MetadataStorm, "HINT_FROM", 20)
+    monkeypatch.setattr(MetadataStorm, "WARNING_FROM", 60)
+    producer = patients.producer("curious")
+    for _ in range(10):
+        producer.list_topics(topic, WAIT_S)
+    assert not lab.findings()
+    for _ in range(35):
+        producer.list_topics(topic, WAIT_S)
+    (finding,) = lab.findings()
+    assert (finding.kind, finding.setting, finding.is_warning) == ("metadata-storm", "topic.metadata.refresh.interval.ms", False)
+    for _ in range(85):
+        producer.list_topics(topic, WAIT_S)
+    assert lab.findings()[0].is_warning
+
+
+def test_a_client_for_each_task_is_a_storm_of_reconnects_and_logins(lab: Lab, patients: Patients, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(ReconnectStorm, "CONNECTIONS_MIN", 10)
+    monkeypatch.setattr(LoginStorm, "LOGINS_MIN", 10)
+
+    async def work() -> None:
+        secrets = {"security_protocol": "SASL_PLAINTEXT", "sasl_plain_username": "alice", "sasl_plain_password": password_of("alice")}
+        for _ in range(10):
+            async with AIOKafkaProducer(bootstrap_servers=lab.listeners["LOGIN"], **secrets):
+                pass
+
+    asyncio.run(work())
+    assert patients.found("reconnect-storm").text.startswith("aiokafka-producer-* closed ")
+    assert "logins on listener LOGIN" in patients.found("login-storm").text
+    assert [finding.is_warning for finding in lab.findings()] == [False, False]
+
+
+@pytest.mark.expects_warnings
+@pytest.mark.parametrize(
+    ("mechanism", "error", "setting"),
+    [("PLAIN", "SASL_AUTHENTICATION_FAILED", "sasl.password"), ("SCRAM-SHA-512", "UNSUPPORTED_SASL_MECHANISM", "sasl.mechanism")],
+)
+def test_a_wrong_login_is_tried_again_and_again(lab: Lab, patients: Patients, mechanism: str, error: str, setting: str) -> None:
+    patients.consumer("stubborn", reconnect_backoff_ms=10, reconnect_backoff_max_ms=10, **login(lab, "mistyped", mechanism))
+    finding = patients.found("login-storm", lambda one: one.is_warning, polls=False)
+    assert finding.text.endswith(f"last with {error}.") and finding.setting == setting and "mistyped" not in str(finding)
+
+
+def test_clients_that_are_not_closed_leak_connections(lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(LeakedConnections, "IDLE_MS", 300)
+    monkeypatch.setattr(LeakedConnections, "HINT_FROM", 4)
+    for _ in range(4):
+        producer = patients.producer("careless")
+        producer.produce(topic, b"order")
+        assert producer.flush(WAIT_S) == 0
+    finding = patients.found("leaked-connections")
+    assert finding.client_id == "careless" and "not used for 0.3 s" in finding.text
+    assert {row.kind for row in lab.requests_of(finding)} == {"opened"}
+
+
+def test_a_client_that_routes_by_hand_keeps_asking_the_former_leader(
+    lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(FormerLeader, "SPAN_MS_MIN", 200)
+    former, leader = lab.describe().partition(topic, 0).replicas
+
+    async def ask() -> None:
+        client = AIOKafkaClient(bootstrap_servers=lab.bootstrap_servers)
+        await client.bootstrap()
+        try:
+            await asyncio.to_thread(lab.reassign, topic, 0, [leader, former])
+            await asyncio.to_thread(lab.elect_leaders, topic)
+            while not await asyncio.to_thread(lab.findings, kind="former-leader"):
+                for _ in range(5):
+                    await client.send(former, OffsetRequest(-1, 0, [(topic, [(0, -1)])]))
+        finally:
+            await client.close()
+
+    asyncio.run(asyncio.wait_for(ask(), 60))
+    finding = patients.found("former-leader")
+    assert f"asked broker {former} for {topic}-0" in finding.text and finding.text.endswith(f"the leader is broker {leader}.")
+    assert finding.setting == "metadata_max_age_ms"
+
+
+@pytest.mark.expects_warnings
+def test_a_client_that_is_tied_to_an_old_kafka(lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(ReconnectStorm, "CONNECTIONS_MIN", 3)
+    old = {"api_version": (0, 10, 1), "enable_idempotence": False, "retries": 3, "retry_backoff_ms": 10}
+    producer = KafkaProducer(bootstrap_servers=lab.bootstrap_servers, client_id="kafka-python-legacy", **old)
+    with closing(producer), pytest.raises(KafkaConnectionError):
+        producer.send(topic, b"old").get(WAIT_S)
+    finding = patients.found("removed-version")
+    assert finding.text == "kafka-python-legacy sent Produce in version 2 and was disconnected: since Kafka 4.0 the lowest is 3."
+    assert finding.setting == "api_version"
+    assert "Produce version 2 is not served" in patients.found("reconnect-storm", lambda one: one.is_warning).text
+
+
+def test_a_producer_over_its_quota_is_throttled(lab: Lab, patients: Patients, topic: str) -> None:
+    entity = [{"entity_type": "client-id", "entity_name": "greedy"}]
+    with Wire(lab.bootstrap_servers, "admin") as wire:
+        wire.ask((ApiKey.ALTER_CLIENT_QUOTAS, 0, {"entries": [{"entity": entity, "ops": [{"key": "producer_byte_rate", "value": 1e4}]}]}))
+    producer = patients.producer("greedy")
+
+    def throttled() -> bool:
+        if not producer.flush(0):
+            producer.produce(topic, bytes(150_000))
+        return any(finding.is_warning for finding in lab.findings(kind="throttled"))
+
+    wait_for(throttled, "a throttle")
+    producer.purge()
+    (finding,) = lab.findings(kind="throttled")
+    assert (finding.client_id, finding.setting) == ("greedy", "producer_byte_rate") and "throttled greedy for up to" in finding.text
+
+
+def test_acks_all_with_min_insync_replicas_1(lab: Lab, patients: Patients, topic: str) -> None:
+    def write(client_id: str, name: str, acks: str = "all") -> None:
+        producer = patients.producer(client_id, acks=acks)
+        producer.produce(name, b"order")
+        assert producer.flush(WAIT_S) == 0
+
+    leader, follower = lab.create_topic("risky", 1, 2).partitions[0].replicas
+    write("safe", topic)
+    write("hasty", "risky", "1")
+    write("hopeful", "risky")
+    (finding,) = lab.findings()
+    assert (finding.kind, finding.client_id, finding.is_warning) == ("acks-all-one-replica", "hopeful", False)
+    lab.cut(follower, leader)
+    try:
+        write("hasty", "risky", "1")
+        wait_for(lambda: lab.describe().partition("risky", 0).isr == (leader,), "the follower's leaving the ISR")
+        write("hopeful", "risky")
+        assert f"only broker {leader} of its 2 replicas was in sync" in lab.findings(client="hopeful")[0].text
+    finally:
+        lab.heal()

@@ -1,0 +1,185 @@
+"""Real producers that waste requests, double records or misplace them; and ordinary ones, which hear nothing."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import closing
+
+import pytest
+from aiokafka import AIOKafkaProducer
+from confluent_kafka import Producer
+from kafka import KafkaProducer
+
+from kafkalab import Lab
+from kafkalab.engine.findings.diagnoses.producers import ProducerPerRecord, TinyBatches
+from tests.support.clients.consuming import take
+from tests.support.clients.patients import Patients
+from tests.support.waiting import WAIT_S
+
+HOUR_MS = 3_600_000
+KEYS = [b"user-%d" % number for number in range(24)]
+
+
+def send(producer: Producer, topic: str, keys: list[bytes] | list[None], **more: int) -> None:
+    for number, key in enumerate(keys):
+        producer.produce(topic, b"%d" % number, key, **more)
+    assert producer.flush(WAIT_S) == 0
+
+
+@pytest.fixture
+def wide(lab: Lab, topic: str) -> str:
+    """A topic of six partitions."""
+    return lab.create_topic(f"wide-{topic}", 6).name
+
+
+@pytest.mark.parametrize("records", [1, 3])
+def test_a_producer_for_each_record_is_recognised_under_its_numbered_ids(
+    lab: Lab, patients: Patients, topic: str, records: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(ProducerPerRecord, "WINDOW_MS", HOUR_MS)
+    monkeypatch.setattr(ProducerPerRecord, "WARNING_FROM", 12)
+
+    async def write() -> None:
+        for _ in range(12):
+            async with AIOKafkaProducer(bootstrap_servers=lab.bootstrap_servers) as producer:
+                for _ in range(records):
+                    await producer.send_and_wait(topic, b"order")
+
+    asyncio.run(write())
+    if records == 1:
+        finding = patients.found("producer-per-record", lambda one: one.is_warning)
+        assert finding.text.startswith("aiokafka-producer-* closed 12 connections") and finding.topic == topic
+    assert len(lab.findings()) == (records == 1)
+
+
+@pytest.mark.parametrize("records", [1, 5])
+def test_a_flush_for_each_record_makes_tiny_batches(lab: Lab, topic: str, records: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(TinyBatches, "WINDOW_MS", HOUR_MS)
+    monkeypatch.setattr(TinyBatches, "REQUESTS_MIN", 40)
+    with closing(KafkaProducer(bootstrap_servers=lab.bootstrap_servers, client_id="eager", linger_ms=60_000)) as producer:
+        for _ in range(40):
+            for _ in range(records):
+                producer.send(topic, b"order")
+            producer.flush(WAIT_S)
+    if records == 1:
+        (finding,) = lab.findings()
+        assert (finding.kind, finding.setting, finding.is_warning) == ("tiny-batches", "linger_ms", False)
+        assert "sent 40 Produce requests" in finding.text and "1.0 records" in finding.text
+    else:
+        assert not lab.findings()
+
+
+@pytest.mark.parametrize(
+    ("rule", "values"),
+    [
+        ({"close": True, "after_work": True}, [b"a", b"b", b"c"]),
+        ({"error": "REQUEST_TIMED_OUT", "after_work": True}, [bytes(100_000)]),
+        ({"drop": "response"}, [b"a", b"a", b"a"]),
+    ],
+    ids=["closed", "large", "lost"],
+)
+def test_the_duplicates_that_are_told_are_those_in_the_log(
+    lab: Lab, patients: Patients, topic: str, rule: dict[str, object], values: list[bytes]
+) -> None:
+    producer = patients.producer("payer", socket_timeout_ms=1_000 if "drop" in rule else 60_000)
+    with lab.add_rule("Produce", topic=topic, times=1, **rule):
+        for value in values:
+            producer.produce(topic, value)
+        assert producer.flush(WAIT_S) == 0
+    finding = patients.found(
+        "retries-without-idempotence",
+        lambda one: f"Records written twice: {lab.describe().partition(topic, 0).high_watermark - len(values)}." in one.text,
+    )
+    assert (finding.is_warning, finding.setting) == (True, "enable.idempotence")
+    assert {row.api for row in lab.requests_of(finding)} == {"Produce"}
+
+
+@pytest.mark.parametrize("is_appended", [False, True], ids=["not-appended", "idempotent"])
+def test_a_retry_that_doubles_nothing_is_no_mistake(lab: Lab, patients: Patients, topic: str, is_appended: bool) -> None:
+    with lab.add_rule("Produce", topic=topic, times=1, error="REQUEST_TIMED_OUT", after_work=is_appended):
+        send(patients.producer(enable_idempotence=is_appended), topic, [None])
+    assert len(lab.requests("Produce", topic=topic)) == 2 and not lab.findings()
+
+
+def test_the_same_record_sent_twice_on_purpose_is_no_retry(lab: Lab, patients: Patients, topic: str) -> None:
+    producer = patients.producer()
+    for _ in range(2):
+        send(producer, topic, [None], timestamp=1_700_000_000_000)
+    assert not lab.findings()
+
+
+@pytest.mark.parametrize("is_open", [True, False], ids=["in-a-transaction", "between"])
+def test_a_producer_is_fenced_by_its_twin_but_not_by_its_own_restart(lab: Lab, patients: Patients, topic: str, is_open: bool) -> None:
+    patients.producer("earlier", transactional_id=topic).init_transactions(WAIT_S)
+    # Not closed: that would try to abort its transaction, and fail.
+    first = Producer({"bootstrap.servers": lab.bootstrap_servers, "client.id": "first", "transactional.id": topic, "log_level": 0})
+    first.init_transactions(WAIT_S)
+    first.begin_transaction()
+    if is_open:
+        send(first, topic, [None])
+    patients.producer("second", transactional_id=topic).init_transactions(WAIT_S)
+    assert not lab.findings()
+    first.produce(topic, b"late")
+    finding = patients.found("fenced-by-twin")
+    assert finding.client_id == "first" and f"(second) has started with the same transactional id, {topic}," in finding.text
+    assert [row.api for row in lab.requests_of(finding)][:2] == ["InitProducerId", "Produce" if is_open else "AddPartitionsToTxn"]
+
+
+def test_one_key_makes_a_hot_partition(lab: Lab, patients: Patients, wide: str) -> None:
+    send(patients.producer(batch_num_messages=100), wide, [b"big-customer"] * 1_176 + KEYS)
+    finding = patients.found("hot-partition", lambda one: "1,200 records" in one.text)
+    assert "6 partitions" in finding.text and finding.text.endswith("is 'big-customer'.")
+    assert (finding.setting, finding.is_warning) == ("partitioner", False)
+
+
+def test_a_sticky_burst_without_keys_is_no_hot_partition(lab: Lab, patients: Patients, wide: str) -> None:
+    send(patients.producer(sticky_partitioning_linger_ms=60_000), wide, [None] * 1_200)
+    assert not lab.findings()
+
+
+@pytest.mark.parametrize("partitioner", ["consistent_random", "fnv1a_random", "murmur2_random"])
+def test_two_libraries_disagree_on_the_partition_of_a_key(lab: Lab, patients: Patients, wide: str, partitioner: str) -> None:
+    with closing(KafkaProducer(bootstrap_servers=lab.bootstrap_servers, client_id="shop")) as python:
+        for key in KEYS:
+            python.send(wide, b"", key)
+        python.flush(WAIT_S)
+    send(patients.producer("mobile", partitioner=partitioner), wide, KEYS)
+    if partitioner == "murmur2_random":
+        assert not lab.findings()
+        return
+    (finding,) = lab.findings()
+    assert (finding.kind, finding.client_id, finding.setting) == ("key-in-two-partitions", "mobile", "partitioner")
+    name = "CRC32" if partitioner == "consistent_random" else "FNV-1a"
+    assert finding.text.endswith(f"with {name}, and the second with murmur2.") and ", and shop to partition" in finding.text
+
+
+def test_partitions_that_are_chosen_by_hand_or_added_split_no_key(lab: Lab, patients: Patients, topic: str, wide: str) -> None:
+    producer = patients.producer()
+    for partition in range(6):
+        send(producer, wide, KEYS, partition=partition)
+    for total in (2, 5):
+        lab.add_partitions(topic, total)
+        send(patients.producer(), topic, KEYS)
+    assert not lab.findings()
+
+
+def test_a_topic_that_a_typing_error_has_created(lab: Lab, patients: Patients) -> None:
+    lab.create_topic("invoices")
+    producer = patients.producer("clerk")
+    send(producer, "invoices", [None])
+    take(patients.consumer("reader", "invoices"), 1)
+    for name in ("invoices-2", "invoices.dlq", "invocies"):
+        producer.list_topics(name, WAIT_S)
+    finding = patients.found("topic-by-typo")
+    assert (finding.client_id, finding.topic, finding.is_warning) == ("clerk", "invocies", True)
+    assert "There already was invoices:" in finding.text and len(lab.findings(kind="topic-by-typo")) == 1
+
+
+def test_timestamps_in_seconds(lab: Lab, topic: str) -> None:
+    with closing(KafkaProducer(bootstrap_servers=lab.bootstrap_servers, client_id="meter")) as producer:
+        for timestamp in (1_000, 1_700_000_000_000):
+            producer.send(topic, b"reading", timestamp_ms=timestamp).get(WAIT_S)
+        assert not lab.findings()
+        producer.send(topic, b"reading", timestamp_ms=1_700_000_000).get(WAIT_S)
+    (finding,) = lab.findings()
+    assert "reads as 1970-01-20. It probably means 2023-11-14" in finding.text and finding.setting == "timestamp_ms"
