@@ -188,7 +188,7 @@ class QuorumController:
         if broker.fenced:
             self.sessions.remove(broker_id)
             return Plan()
-        timeout = f"{self._session_timeout_ms:,}".replace(",", " ")
+        timeout = f"{self._session_timeout_ms:,}"
         plan = brokers.fence(
             self.elections, broker, translatable("no heartbeat for {ms} ms (broker.session.timeout.ms)").format(ms=timeout), silent_ms
         )

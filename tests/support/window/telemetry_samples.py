@@ -505,7 +505,7 @@ class SampleCluster:
                     if due_ms <= self.now_ms + step_ms:
                         step_ms = max(due_ms - self.now_ms, 0.0)
                         self.now_ms += step_ms
-                        silence = f"{self.session_timeout_ms:,.0f}".replace(",", " ")
+                        silence = f"{self.session_timeout_ms:,.0f}"
                         self._fence(broker_id, f"no heartbeat for {silence} ms (broker.session.timeout.ms)", self.session_timeout_ms)
                         step_ms = 0.0
                         break

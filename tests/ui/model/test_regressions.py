@@ -227,7 +227,7 @@ def test_a_coordinator_that_was_paused_and_replaced_does_not_change_its_group() 
     model.apply([], {lv.GroupKey("billing"): replace(group_level(2, "Stable", "a", "b"), coordinator_epoch=5)}, 0, cluster.now_ms)
     expired = ev.GroupStateChanged(
         at_ms=cluster.now_ms, node_id=1, group_id="billing", old_state="Stable", new_state="Empty", generation=9, members=0,
-        cause="member a: no heartbeat for 9 000 ms", coordinator_epoch=4,
+        cause="member a: no heartbeat for 9,000 ms", coordinator_epoch=4,
     )  # fmt: skip
     model.apply([expired], {}, 0, cluster.now_ms)
     assert (model.groups["billing"].state, len(model.groups["billing"].members)) == ("Stable", 2)

@@ -19,7 +19,7 @@ def test_a_failover_in_words() -> None:
     samples.picture(model)
     said = [(row.headline, row.detail) for row in model.timeline[-6:]]
     assert said[0] == ("broker 2 killed", "by you · 9 replicas offline")
-    assert said[1] == ("broker 2 fenced", "by controller 102 · no heartbeat for 1 527 ms (broker.session.timeout.ms)")
+    assert said[1] == ("broker 2 fenced", "by controller 102 · no heartbeat for 1,527 ms (broker.session.timeout.ms)")
     assert (
         "orders-1 leader 2 → 3, epoch 4 → 5, in sync 2, 3, 1 → 3, 1",
         "broker 2 was fenced · leaderless for 1,540 ms · elected from the ISR",

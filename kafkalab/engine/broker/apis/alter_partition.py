@@ -147,7 +147,7 @@ def _cause(before: tuple[int, ...], isr: tuple[int, ...], lag_ms: int, is_reassi
     if added := [member for member in isr if member not in before]:
         parts.append(translatable("{replicas} caught up").format(replicas=_replicas(added)))
     if left := [member for member in before if member not in isr]:
-        lag = f"{lag_ms:,}".replace(",", " ")
+        lag = f"{lag_ms:,}"
         parts.append(translatable("{replicas} fell behind for {ms} ms").format(replicas=_replicas(left), ms=lag))
     if is_reassigned:
         parts.append(translatable("the reassignment is complete"))

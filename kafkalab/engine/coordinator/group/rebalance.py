@@ -65,7 +65,7 @@ def _with_note(cause: str, note: str | None) -> str:
 
 def milliseconds(ms: int) -> str:
     """A duration for messages, with a thousands separator."""
-    return f"{ms:,} ms".replace(",", " ")
+    return f"{ms:,} ms"
 
 
 class ClassicGroups:

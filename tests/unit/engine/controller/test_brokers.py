@@ -115,7 +115,7 @@ def test_a_silent_broker_is_fenced_when_its_session_expires() -> None:
     lab.check_invariants()
 
     (fenced,) = lab.sink.of(BrokerFenced)
-    assert fenced.cause == "no heartbeat for 9 000 ms (broker.session.timeout.ms)" and fenced.silent_ms == 9_000
+    assert fenced.cause == "no heartbeat for 9,000 ms (broker.session.timeout.ms)" and fenced.silent_ms == 9_000
     changes = lab.sink.of(PartitionChanged)
     assert {change.cause for change in changes} == {"broker 1 was fenced"}
     assert [(change.old_leader, change.new_leader, change.old_isr, change.new_isr) for change in changes] == [
@@ -216,7 +216,7 @@ def test_fencing_is_logged_with_its_reason(caplog: pytest.LogCaptureFixture) -> 
     lab.clock.advance(5_000)
     lab.heartbeat(2)
     lab.clock.advance(4_000)
-    assert told() == ["[BrokerFenced node=1] node 1 fenced: by node 1; no heartbeat for 9 000 ms (broker.session.timeout.ms)"]
+    assert told() == ["[BrokerFenced node=1] node 1 fenced: by node 1; no heartbeat for 9,000 ms (broker.session.timeout.ms)"]
     lab.heartbeat(1)
     lab.heartbeat(1, want_fence=True)
     assert told()[1:] == ["[BrokerFenced node=1] node 1 fenced: by node 1; broker 1 requested it"]

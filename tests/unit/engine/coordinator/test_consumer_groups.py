@@ -74,7 +74,7 @@ def test_a_silent_member_loses_its_partitions() -> None:
     one.beat()
     assert one.owned == partitions(0, 1, 2, 3)
     assert two.beat().error_code == Errors.UNKNOWN_MEMBER_ID
-    assert ("Assigning", "member two: no heartbeat for 45 000 ms") in lab.sink.states()
+    assert ("Assigning", "member two: no heartbeat for 45,000 ms") in lab.sink.states()
 
 
 def test_a_member_that_does_not_give_up_its_partitions_in_time_is_removed() -> None:

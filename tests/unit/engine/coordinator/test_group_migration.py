@@ -168,7 +168,7 @@ def test_silent_classic_members_are_removed() -> None:
         new.beat()
     new.beat()
     assert len(new.owned) == 4
-    assert any("no heartbeat for 10 000 ms" in cause for _, cause in lab.sink.states())
+    assert any("no heartbeat for 10,000 ms" in cause for _, cause in lab.sink.states())
 
 
 def test_a_static_member_changes_its_protocol() -> None:

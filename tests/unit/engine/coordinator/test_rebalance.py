@@ -44,7 +44,7 @@ def test_causes_of_state_changes_name_the_member() -> None:
     lab.clock.advance(9_000)
     assert lab.beat("g", generation, first) is Errors.NONE
     lab.clock.advance(1_000)
-    assert lab.sink.states()[-1] == ("PreparingRebalance", f"member {second}: no heartbeat for 10 000 ms")
+    assert lab.sink.states()[-1] == ("PreparingRebalance", f"member {second}: no heartbeat for 10,000 ms")
     assert lab.beat("g", generation, first) is Errors.REBALANCE_IN_PROGRESS
     again = lab.join(member=first)
     assert again.generation_id == generation + 1
@@ -141,7 +141,7 @@ def test_members_that_do_not_sync_in_time_are_removed() -> None:
     sync = lab.sync("g", 1, second)
     lab.clock.advance(60_000)
     assert sync.error_code == Errors.REBALANCE_IN_PROGRESS
-    assert lab.sink.states()[-1] == ("PreparingRebalance", f"{first} sent no SyncGroup for 60 000 ms")
+    assert lab.sink.states()[-1] == ("PreparingRebalance", f"{first} sent no SyncGroup for 60,000 ms")
     assert lab.join(member=second, session_ms=300_000).leader == second
 
 
