@@ -204,10 +204,6 @@
       <translation>요약</translation>
     </message>
     <message>
-      <source>Requests</source>
-      <translation>요청</translation>
-    </message>
-    <message>
       <source>Copy as a program…</source>
       <translation>프로그램으로 복사…</translation>
     </message>
@@ -349,57 +345,6 @@
     <message>
       <source>left {ago}</source>
       <translation>{ago} 종료</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/clients/requests.py</name>
-    <message>
-      <source>no error</source>
-      <translation>오류 없음</translation>
-    </message>
-    <message>
-      <source>no response</source>
-      <translation>응답 없음</translation>
-    </message>
-    <message>
-      <source>Time</source>
-      <translation>시각</translation>
-    </message>
-    <message>
-      <source>Broker</source>
-      <translation>브로커</translation>
-    </message>
-    <message>
-      <source>Latency</source>
-      <translation>지연 시간</translation>
-    </message>
-    <message>
-      <source>The time in the broker, including the wait for replicas, records or other members</source>
-      <translation>복제본, 레코드, 다른 멤버를 기다린 시간을 포함한 브로커 내 처리 시간</translation>
-    </message>
-    <message>
-      <source>Request</source>
-      <translation>요청</translation>
-    </message>
-    <message>
-      <source>Response</source>
-      <translation>응답</translation>
-    </message>
-    <message>
-      <source>Result</source>
-      <translation>결과</translation>
-    </message>
-    <message>
-      <source>Select a program to see its last requests.</source>
-      <translation>최근 요청을 보려면 프로그램을 선택하세요.</translation>
-    </message>
-    <message>
-      <source>Requests</source>
-      <translation>요청</translation>
-    </message>
-    <message>
-      <source>Follow new requests</source>
-      <translation>새 요청 따라가기</translation>
     </message>
   </context>
   <context>

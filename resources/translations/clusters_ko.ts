@@ -16,6 +16,10 @@
       <translation>브로커는 클라이언트에게 다른 클라이언트의 정보를 알려 주지 않습니다. 컨슈머 그룹의 멤버는 그룹 보기에 있습니다.</translation>
     </message>
     <message>
+      <source>Only a broker sees the requests of clients. Connect your client to a cluster that KafkaLab runs.</source>
+      <translation>클라이언트의 요청은 브로커만 볼 수 있습니다. KafkaLab이 실행하는 클러스터에 클라이언트를 연결하세요.</translation>
+    </message>
+    <message>
       <source>The sample traffic runs only in KafkaLab's own clusters.</source>
       <translation>샘플 트래픽은 KafkaLab 자체 클러스터에서만 실행됩니다.</translation>
     </message>
@@ -167,6 +171,18 @@
     <message>
       <source>The other brokers take the next ports. 0 takes any free ports.</source>
       <translation>나머지 브로커는 그다음 포트를 사용합니다. 0이면 임의의 빈 포트를 사용합니다.</translation>
+    </message>
+    <message>
+      <source>Kafka version</source>
+      <translation>Kafka 버전</translation>
+    </message>
+    <message>
+      <source>not limited</source>
+      <translation>제한 없음</translation>
+    </message>
+    <message>
+      <source>Clients are offered only the APIs and versions of this release.</source>
+      <translation>클라이언트에 이 릴리스의 API와 버전만 제공합니다.</translation>
     </message>
     <message>
       <source>Secure: TLS, users and ACLs</source>

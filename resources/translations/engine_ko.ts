@@ -749,6 +749,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/client/transactions.py</name>
+    <message>
+      <source>{name} has no open transaction.</source>
+      <translation>{name}에는 열린 트랜잭션이 없습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/client/transport.py</name>
     <message>
       <source>The request was cancelled.</source>
@@ -877,12 +884,19 @@
       <translation>캡처 크기가 {size}입니다. 0에서 {most} MB까지 가능합니다.</translation>
     </message>
     <message>
+      <source>{path} cannot be written: {reason}.</source>
+      <translation>{path}에 쓸 수 없습니다: {reason}.</translation>
+    </message>
+    <message>
       <source>Requests are not captured. Call capture() first.</source>
       <translation>요청을 캡처하고 있지 않습니다. 먼저 capture()를 호출하세요.</translation>
     </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/client_findings.py</name>
     <message>
-      <source>{path} cannot be written: {reason}.</source>
-      <translation>{path}에 쓸 수 없습니다: {reason}.</translation>
+      <source>There is no kind of finding '{name}'. The nearest is {nearest}.</source>
+      <translation>'{name}' 종류의 진단 결과는 없습니다. 가장 비슷한 것: {nearest}.</translation>
     </message>
   </context>
   <context>
@@ -1980,10 +1994,6 @@
   <context>
     <name>kafkalab/engine/cluster/rule_commands.py</name>
     <message>
-      <source>Rules</source>
-      <translation>규칙</translation>
-    </message>
-    <message>
       <source>Add a rule</source>
       <translation>규칙 추가</translation>
     </message>
@@ -2374,6 +2384,22 @@
     <message>
       <source>Deletes a group without members, with its committed offsets.</source>
       <translation>멤버가 없는 그룹을 커밋된 오프셋과 함께 삭제합니다.</translation>
+    </message>
+    <message>
+      <source>Aborting transaction {name!r}</source>
+      <translation>{name!r} 트랜잭션 중단</translation>
+    </message>
+    <message>
+      <source>Abort transaction {transactional_id}</source>
+      <translation>{transactional_id} 트랜잭션 중단</translation>
+    </message>
+    <message>
+      <source>Abort transaction</source>
+      <translation>트랜잭션 중단</translation>
+    </message>
+    <message>
+      <source>Discards its records, and fences its producer.</source>
+      <translation>트랜잭션의 레코드를 버리고 프로듀서를 펜싱합니다.</translation>
     </message>
     <message>
       <source>{name}={value} cannot be read. Write it like orders-0={example}.</source>
@@ -2785,6 +2811,510 @@
     <message>
       <source>{api} requests have no {name}. They can be chosen by: {choices}.</source>
       <translation>{api} 요청에는 {name}이(가) 없습니다. 쓸 수 있는 조건: {choices}.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnoses/commits.py</name>
+    <message>
+      <source>Never commits</source>
+      <translation>커밋하지 않음</translation>
+    </message>
+    <message>
+      <source>Commit after processing, or have the library do it: see {setting}. Otherwise a restart repeats or skips records.</source>
+      <translation>처리한 뒤 커밋하거나 라이브러리에 맡기세요({setting} 참고). 그러지 않으면 재시작할 때 레코드를 다시 읽거나 건너뜁니다.</translation>
+    </message>
+    <message>
+      <source>{client} was sent records of {topic}, and left group {group} without a commit.</source>
+      <translation>{client} 클라이언트가 {topic} 토픽의 레코드를 받고도 커밋하지 않은 채 {group} 그룹을 떠났습니다.</translation>
+    </message>
+    <message>
+      <source>{client} was sent records of {topic} {span} ago, and group {group} has not committed since.</source>
+      <translation>{client} 클라이언트가 {span} 전에 {topic} 토픽의 레코드를 받았지만, 그 뒤로 {group} 그룹은 커밋하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>Commits each record</source>
+      <translation>레코드마다 커밋</translation>
+    </message>
+    <message>
+      <source>Each commit is a replicated write. Commit once for each poll, or have the library do it: see {setting}.</source>
+      <translation>커밋은 매번 복제되는 쓰기입니다. poll마다 한 번 커밋하거나 라이브러리에 맡기세요({setting} 참고).</translation>
+    </message>
+    <message>
+      <source>{client} committed {count} times in {span} for group {group}, each time one record further.</source>
+      <translation>{client} 클라이언트가 {group} 그룹에 {span} 동안 {count}번, 매번 레코드 하나씩 커밋했습니다.</translation>
+    </message>
+    <message>
+      <source>Commits backwards</source>
+      <translation>이전 오프셋을 커밋</translation>
+    </message>
+    <message>
+      <source>Unless it seeks back on purpose, look for commits from several threads, or by hand in addition to {setting}.</source>
+      <translation>일부러 되돌아간 것이 아니라면, 여러 스레드에서 커밋하거나 {setting} 설정과 수동 커밋을 함께 쓰는지 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{client} committed offset {offset} of {partition} for group {group}, which had committed {before}: after a restart, the records between are read again.</source>
+      <translation>{client} 클라이언트가 {partition} 파티션의 오프셋 {offset}을(를) 커밋했지만 {group} 그룹은 이미 {before}까지 커밋했습니다. 재시작하면 그 사이의 레코드를 다시 읽습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnoses/connections.py</name>
+    <message>
+      <source>Storm of metadata requests</source>
+      <translation>메타데이터 요청 폭주</translation>
+    </message>
+    <message>
+      <source>Do not look up topics or partitions for each record, and check {setting}. The library notices changes itself.</source>
+      <translation>레코드마다 토픽이나 파티션을 조회하지 말고 {setting} 설정을 확인하세요. 변경은 라이브러리가 스스로 알아챕니다.</translation>
+    </message>
+    <message>
+      <source>{client} asked broker {node} for the same metadata {count:,} times within {span}, and got no error.</source>
+      <translation>{client} 클라이언트가 {span} 안에 브로커 {node}에 같은 메타데이터를 {count:,}번 요청했으며, 오류는 받지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>Storm of reconnects</source>
+      <translation>재연결 폭주</translation>
+    </message>
+    <message>
+      <source>Create a client once and keep it. If the library itself reconnects, remove the cause or raise {setting}.</source>
+      <translation>클라이언트를 한 번 만들어 계속 사용하세요. 라이브러리가 스스로 재연결한다면 원인을 없애거나 {setting} 값을 늘리세요.</translation>
+    </message>
+    <message>
+      <source>Brokers closed {count:,} new connections of {client} within {span}. The last reason: {reason}</source>
+      <translation>브로커가 {span} 안에 {client} 클라이언트의 새 연결 {count:,}개를 닫았습니다. 마지막 이유: {reason}</translation>
+    </message>
+    <message>
+      <source>{client} closed {count:,} new connections within {span}: it probably creates a client for each task.</source>
+      <translation>{client} 클라이언트가 {span} 안에 새 연결 {count:,}개를 닫았습니다. 작업마다 클라이언트를 만드는 것으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>Storm of logins</source>
+      <translation>로그인 폭주</translation>
+    </message>
+    <message>
+      <source>Correct the credentials in {setting}. The same ones will be refused again.</source>
+      <translation>{setting} 설정의 자격 증명을 고치세요. 같은 자격 증명은 다시 거부됩니다.</translation>
+    </message>
+    <message>
+      <source>{client} failed to log in on listener {listener} {count:,} times within {span}, last with {error}.</source>
+      <translation>{client} 클라이언트가 {span} 안에 {listener} 리스너에서 로그인에 {count:,}번 실패했습니다. 마지막 오류는 {error}입니다.</translation>
+    </message>
+    <message>
+      <source>Choose a {setting} that the listener offers.</source>
+      <translation>리스너가 제공하는 {setting} 값을 고르세요.</translation>
+    </message>
+    <message>
+      <source>{client} began {count:,} logins on listener {listener} within {span}.</source>
+      <translation>{client} 클라이언트가 {span} 안에 {listener} 리스너에서 로그인을 {count:,}번 시작했습니다.</translation>
+    </message>
+    <message>
+      <source>Create a client once and keep it, and check the broker setting {setting}.</source>
+      <translation>클라이언트를 한 번 만들어 계속 사용하고, 브로커의 {setting} 설정을 확인하세요.</translation>
+    </message>
+    <message>
+      <source>Leaked connections</source>
+      <translation>연결 누수</translation>
+    </message>
+    <message>
+      <source>Close each client that is no longer needed, or create one and keep it.</source>
+      <translation>더는 필요 없는 클라이언트를 닫거나, 하나만 만들어 계속 사용하세요.</translation>
+    </message>
+    <message>
+      <source>{client} keeps {count:,} connections to broker {node} open that it has not used for {span}: it probably creates clients and does not close them.</source>
+      <translation>{client} 클라이언트가 {span} 동안 쓰지 않은 연결 {count:,}개를 브로커 {node}에 열어 두고 있습니다. 클라이언트를 만들고 닫지 않는 것으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>Keeps asking a former leader</source>
+      <translation>이전 리더에 계속 요청</translation>
+    </message>
+    <message>
+      <source>A client must ask for metadata after this error, and go to the leader that it names. Check {setting}.</source>
+      <translation>클라이언트는 이 오류를 받으면 메타데이터를 요청하고 거기에 나온 리더에게 가야 합니다. {setting} 설정을 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{client} asked broker {node} for {partition} {count:,} times in {span} and got NOT_LEADER_OR_FOLLOWER: the leader is broker {leader}.</source>
+      <translation>{client} 클라이언트가 {span} 동안 브로커 {node}에 {partition} 파티션을 {count:,}번 요청해 NOT_LEADER_OR_FOLLOWER를 받았습니다. 리더는 브로커 {leader}입니다.</translation>
+    </message>
+    <message>
+      <source>Version removed in Kafka 4</source>
+      <translation>Kafka 4에서 제거된 버전</translation>
+    </message>
+    <message>
+      <source>Upgrade the client's library: Kafka 4 needs the protocol of Kafka 2.1 or later.</source>
+      <translation>클라이언트 라이브러리를 업그레이드하세요. Kafka 4에는 Kafka 2.1 이상의 프로토콜이 필요합니다.</translation>
+    </message>
+    <message>
+      <source>{client} sent {api} in version {version} and was disconnected: since Kafka 4.0 the lowest is {lowest}.</source>
+      <translation>{client} 클라이언트가 {api} 요청을 버전 {version}(으)로 보내 연결이 끊겼습니다. Kafka 4.0부터 가장 낮은 버전은 {lowest}입니다.</translation>
+    </message>
+    <message>
+      <source>Do not tie the client to an old Kafka with {setting}, or upgrade its library.</source>
+      <translation>{setting} 설정으로 클라이언트를 오래된 Kafka에 고정하지 말거나 라이브러리를 업그레이드하세요.</translation>
+    </message>
+    <message>
+      <source>Throttled by a quota</source>
+      <translation>쿼터로 속도 제한됨</translation>
+    </message>
+    <message>
+      <source>Have the client do less, or raise its quota {setting} with kafka-configs.sh.</source>
+      <translation>클라이언트의 작업량을 줄이거나 kafka-configs.sh로 {setting} 쿼터를 늘리세요.</translation>
+    </message>
+    <message>
+      <source>Broker {node} throttled {client} for up to {longest:,} ms at a time. Throttled requests within {span}: {count:,}.</source>
+      <translation>브로커 {node}이(가) {client} 클라이언트의 속도를 한 번에 최대 {longest:,} ms 제한했습니다. {span} 안에 제한된 요청: {count:,}개.</translation>
+    </message>
+    <message>
+      <source>Its {quota} is {limit:,.12g}.</source>
+      <translation>{quota} 쿼터는 {limit:,.12g}입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnoses/membership.py</name>
+    <message>
+      <source>Too long between polls</source>
+      <translation>poll 간격 초과</translation>
+    </message>
+    <message>
+      <source>Raise {setting}, or do less work between two polls. Records that it had not committed are read again.</source>
+      <translation>{setting} 값을 늘리거나 poll 사이의 작업을 줄이세요. 커밋하지 않은 레코드는 다시 읽게 됩니다.</translation>
+    </message>
+    <message>
+      <source>{client} stopped its heartbeats and was removed from group {group}, probably because it did not poll within {setting} ({limit}).</source>
+      <translation>{client} 클라이언트가 하트비트를 멈춰 {group} 그룹에서 제거되었습니다. {setting}({limit}) 안에 poll하지 않은 것으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>{client} was removed from group {group}: it did not follow a rebalance within its rebalance timeout ({limit}), probably because it was busy with records.</source>
+      <translation>{client} 클라이언트가 리밸런스 제한 시간({limit}) 안에 리밸런스를 따르지 않아 {group} 그룹에서 제거되었습니다. 레코드를 처리하느라 바빴던 것으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>{client} left group {group} because it did not poll within {setting} ({limit}).</source>
+      <translation>{client} 클라이언트가 {setting}({limit}) 안에 poll하지 않아 {group} 그룹을 떠났습니다.</translation>
+    </message>
+    <message>
+      <source>{client} left group {group} but kept running, probably because it did not poll within {setting} ({limit}).</source>
+      <translation>{client} 클라이언트가 {group} 그룹을 떠난 뒤에도 계속 실행되었습니다. {setting}({limit}) 안에 poll하지 않은 것으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>{client} left group {group} but kept running, probably because it did not poll within {setting}.</source>
+      <translation>{client} 클라이언트가 {group} 그룹을 떠난 뒤에도 계속 실행되었습니다. {setting} 안에 poll하지 않은 것으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>Missed its heartbeats</source>
+      <translation>하트비트 누락</translation>
+    </message>
+    <message>
+      <source>Look for a breakpoint, a blocked event loop or a long pause of the whole process, or raise {setting}.</source>
+      <translation>중단점, 막힌 이벤트 루프, 프로세스 전체의 긴 멈춤이 있는지 확인하거나 {setting} 값을 늘리세요.</translation>
+    </message>
+    <message>
+      <source>{client} was removed from group {group}: the coordinator got no heartbeat for {span}.</source>
+      <translation>코디네이터가 {span} 동안 하트비트를 받지 못해 {client} 클라이언트가 {group} 그룹에서 제거되었습니다.</translation>
+    </message>
+    <message>
+      <source>{client} disconnected without leaving group {group}, so its partitions had no reader for {span}.</source>
+      <translation>{client} 클라이언트가 {group} 그룹을 떠나지 않고 연결을 끊어, {span} 동안 그 파티션을 읽는 컨슈머가 없었습니다.</translation>
+    </message>
+    <message>
+      <source>Close the consumer before the program ends. After a crash, the group waits for {setting}.</source>
+      <translation>프로그램이 끝나기 전에 컨슈머를 닫으세요. 비정상 종료 뒤에는 그룹이 {setting} 동안 기다립니다.</translation>
+    </message>
+    <message>
+      <source>A fault of the cluster came before. A longer {setting} would outlast it.</source>
+      <translation>그 전에 클러스터에 장애가 있었습니다. {setting} 값이 더 길면 장애를 넘길 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Rebalances in a loop</source>
+      <translation>리밸런스 반복</translation>
+    </message>
+    <message>
+      <source>Keep one consumer open and subscribe once. With {setting}, a consumer that restarts causes no rebalance.</source>
+      <translation>컨슈머 하나를 열어 두고 한 번만 구독하세요. {setting} 설정을 쓰면 컨슈머가 재시작해도 리밸런스가 일어나지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Group {group} has rebalanced {times} times in {span}; the last cause: {cause}.</source>
+      <translation>{group} 그룹이 {span} 동안 {times}번 리밸런스했습니다. 마지막 원인: {cause}.</translation>
+    </message>
+    <message>
+      <source>kafka-python joins again if a rebalance ends between two polls. Give poll() a longer timeout.</source>
+      <translation>kafka-python은 리밸런스가 poll 사이에 끝나면 다시 참여합니다. poll()의 제한 시간을 늘리세요.</translation>
+    </message>
+    <message>
+      <source>The members stay, but ask for rebalances. Subscribe once, and not again before each poll.</source>
+      <translation>멤버는 그대로인데 리밸런스를 요청합니다. poll할 때마다 구독하지 말고 한 번만 구독하세요.</translation>
+    </message>
+    <message>
+      <source>Two members with one instance id</source>
+      <translation>인스턴스 ID가 같은 두 멤버</translation>
+    </message>
+    <message>
+      <source>Give each running consumer its own {setting}.</source>
+      <translation>실행 중인 컨슈머마다 다른 {setting} 값을 주세요.</translation>
+    </message>
+    <message>
+      <source>{client} got {error} from group {group}: {other} has joined with the same instance id, {instance}.</source>
+      <translation>{client} 클라이언트가 {group} 그룹에서 {error} 오류를 받았습니다. {other} 클라이언트가 같은 인스턴스 ID({instance})로 참여했습니다.</translation>
+    </message>
+    <message>
+      <source>Different subscriptions</source>
+      <translation>서로 다른 구독</translation>
+    </message>
+    <message>
+      <source>Programs that do different work need their own {setting}; otherwise each restart rebalances the others.</source>
+      <translation>하는 일이 다른 프로그램에는 각자의 {setting} 값이 필요합니다. 그러지 않으면 하나가 재시작할 때마다 나머지도 리밸런스합니다.</translation>
+    </message>
+    <message>
+      <source>In group {group}, {client} subscribes to {topics}, but {other} to {other_topics}.</source>
+      <translation>{group} 그룹에서 {client} 클라이언트는 {topics} 토픽을, {other} 클라이언트는 {other_topics} 토픽을 구독합니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnoses/producers.py</name>
+    <message>
+      <source>A producer for each record</source>
+      <translation>레코드마다 새 프로듀서</translation>
+    </message>
+    <message>
+      <source>Create one producer and keep it. Each new one connects and asks for metadata before it can send.</source>
+      <translation>프로듀서를 하나 만들어 계속 사용하세요. 새 프로듀서는 전송하기 전에 매번 연결하고 메타데이터를 요청합니다.</translation>
+    </message>
+    <message>
+      <source>{client} closed {count} connections within {span}, each after one record for {topic}: it probably creates a producer for each record.</source>
+      <translation>{client} 클라이언트가 {span} 안에 연결 {count}개를 각각 {topic} 토픽에 레코드 하나만 보낸 뒤 닫았습니다. 레코드마다 프로듀서를 만드는 것으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>Tiny batches</source>
+      <translation>너무 작은 배치</translation>
+    </message>
+    <message>
+      <source>Do not flush or wait after each record, and let batches fill: see {setting}.</source>
+      <translation>레코드마다 flush하거나 기다리지 말고 배치가 차도록 하세요. {setting} 설정을 참고하세요.</translation>
+    </message>
+    <message>
+      <source>{client} sent {count:,} Produce requests within {span}, with an average of {records:.1f} records in {size} bytes.</source>
+      <translation>{client} 클라이언트가 {span} 안에 Produce 요청 {count:,}개를 전송했으며, 요청당 평균은 레코드 {records:.1f}개, {size}바이트입니다.</translation>
+    </message>
+    <message>
+      <source>Retries without idempotence</source>
+      <translation>멱등성 없는 재시도</translation>
+    </message>
+    <message>
+      <source>Switch idempotence on, so that the leader recognises a retry: see {setting}.</source>
+      <translation>리더가 재시도를 알아보도록 멱등성을 켜세요. {setting} 설정을 참고하세요.</translation>
+    </message>
+    <message>
+      <source>{client} got no confirmation for records of {partition}, and sent them again without idempotence.</source>
+      <translation>{client} 클라이언트가 {partition} 파티션의 레코드에 대한 확인을 받지 못해 멱등성 없이 다시 전송했습니다.</translation>
+    </message>
+    <message>
+      <source>Records written twice: {count}.</source>
+      <translation>두 번 기록된 레코드: {count}개.</translation>
+    </message>
+    <message>
+      <source>Records that may be written twice: {count}.</source>
+      <translation>두 번 기록되었을 수 있는 레코드: {count}개.</translation>
+    </message>
+    <message>
+      <source>acks=all with one replica</source>
+      <translation>복제본 하나로 충족되는 acks=all</translation>
+    </message>
+    <message>
+      <source>Set {setting} of the topic to 2, with 3 replicas: then a write fails instead of depending on one broker.</source>
+      <translation>복제본을 3개로 하고 토픽의 {setting} 값을 2로 설정하세요. 그러면 쓰기가 브로커 하나에 의존하는 대신 실패합니다.</translation>
+    </message>
+    <message>
+      <source>{client} wrote to {partition} with acks=all while only broker {node} of its {replicas} replicas was in sync: with min.insync.replicas=1 that is enough.</source>
+      <translation>{client} 클라이언트가 복제본 {replicas}개 중 브로커 {node}만 동기화된 상태에서 {partition} 파티션에 acks=all로 썼습니다. min.insync.replicas=1에서는 그것으로 충분합니다.</translation>
+    </message>
+    <message>
+      <source>{client} wrote to {topic} with acks=all, but min.insync.replicas is 1: if the followers among its {replicas} replicas fail, the leader alone acknowledges.</source>
+      <translation>{client} 클라이언트가 {topic} 토픽에 acks=all로 썼지만 min.insync.replicas가 1입니다. 복제본 {replicas}개 중 팔로워에 장애가 나면 리더 혼자 확인 응답을 합니다.</translation>
+    </message>
+    <message>
+      <source>Fenced by its twin</source>
+      <translation>같은 ID의 프로듀서에 펜싱됨</translation>
+    </message>
+    <message>
+      <source>Give each running producer its own {setting}.</source>
+      <translation>실행 중인 프로듀서마다 서로 다른 {setting} 값을 지정하세요.</translation>
+    </message>
+    <message>
+      <source>{client} got {error} with epoch {epoch}, because another producer ({twin}) has started with the same transactional id, {name}, and was given epoch {newer}.</source>
+      <translation>{client} 클라이언트가 에포크 {epoch}에서 {error} 오류를 받았습니다. 다른 프로듀서({twin})가 같은 트랜잭션 ID({name})로 시작해 에포크 {newer}을(를) 받았기 때문입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnoses/reading.py</name>
+    <message>
+      <source>Waits for a transaction</source>
+      <translation>트랜잭션 대기</translation>
+    </message>
+    <message>
+      <source>Have the producer commit or abort. To read records before they are committed, change {setting}.</source>
+      <translation>프로듀서가 커밋하거나 중단하게 하세요. 커밋 전의 레코드를 읽으려면 {setting} 설정을 바꾸세요.</translation>
+    </message>
+    <message>
+      <source>{client} waits at offset {offset} of {partition}, which ends at {end}: it reads only committed records, and transaction {transaction} has been open for {span} (it times out after {timeout}).</source>
+      <translation>{client} 클라이언트가 {partition} 파티션의 오프셋 {offset}에서 기다립니다(끝은 {end}). 커밋된 레코드만 읽는데, {transaction} 트랜잭션이 {span} 동안 열려 있습니다(제한 시간 {timeout}).</translation>
+    </message>
+    <message>
+      <source>Abort it</source>
+      <translation>트랜잭션 중단</translation>
+    </message>
+    <message>
+      <source>Began at the end</source>
+      <translation>끝에서 시작함</translation>
+    </message>
+    <message>
+      <source>To read older records too, have {setting} choose the earliest offset. It applies only where a group has no commit.</source>
+      <translation>이전 레코드도 읽으려면 {setting} 설정으로 가장 이른 오프셋을 선택하세요. 그룹의 커밋이 없는 곳에만 적용됩니다.</translation>
+    </message>
+    <message>
+      <source>{client} found no committed offset of group {group} and began at the end of {topic}, probably because of {setting}. Offsets skipped: {count}.</source>
+      <translation>{client} 클라이언트가 {group} 그룹의 커밋된 오프셋을 찾지 못해 {topic} 토픽의 끝에서 시작했습니다. {setting} 설정 때문으로 보입니다. 건너뛴 오프셋: {count}개.</translation>
+    </message>
+    <message>
+      <source>Fetches the same offset</source>
+      <translation>같은 오프셋 반복 페치</translation>
+    </message>
+    <message>
+      <source>Look at that record. Limit the retries, then skip it or move it to a dead-letter topic.</source>
+      <translation>그 레코드를 확인하세요. 재시도 횟수를 제한하고, 그다음에는 건너뛰거나 데드 레터 토픽으로 옮기세요.</translation>
+    </message>
+    <message>
+      <source>{client} was sent offset {offset} of {partition} at least {times} times in {span}: it probably fails on that record and seeks back.</source>
+      <translation>{client} 클라이언트가 {partition} 파티션의 오프셋 {offset}을(를) {span} 동안 {times}번 이상 받았습니다. 그 레코드에서 실패해 되돌아가는 것으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>Offset out of range</source>
+      <translation>범위를 벗어난 오프셋</translation>
+    </message>
+    <message>
+      <source>{setting} decides where it goes on. Retention may have deleted the records, or the topic was created again.</source>
+      <translation>어디서 이어 읽을지는 {setting} 설정이 정합니다. 보존 정책으로 레코드가 삭제되었거나 토픽이 다시 만들어졌을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>{client} asked for offset {offset} of {partition}, which begins at {start} and ends at {end}.</source>
+      <translation>{client} 클라이언트가 {partition} 파티션의 오프셋 {offset}을(를) 요청했지만, 이 파티션은 {start}에서 시작해 {end}에서 끝납니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnoses/records.py</name>
+    <message>
+      <source>A hot partition</source>
+      <translation>핫 파티션</translation>
+    </message>
+    <message>
+      <source>One broker and one consumer do most of the work. Choose keys with more values, or check {setting}.</source>
+      <translation>브로커 하나와 컨슈머 하나가 대부분의 일을 합니다. 값이 더 다양한 키를 고르거나 {setting} 설정을 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{client} writes to {topic}, of whose {partitions} partitions number {hot} got {share:.0%} of {total:,} records.</source>
+      <translation>{client} 클라이언트가 쓰는 {topic} 토픽의 파티션 {partitions}개 중 {hot}번이 레코드 {total:,}개의 {share:.0%}를 받았습니다.</translation>
+    </message>
+    <message>
+      <source>The most frequent key in a sample of them is {key}.</source>
+      <translation>그 표본에서 가장 많은 키는 {key}입니다.</translation>
+    </message>
+    <message>
+      <source>One key in two partitions</source>
+      <translation>두 파티션에 나뉜 키</translation>
+    </message>
+    <message>
+      <source>The records of such a key lose their order. Give all producers one hash with {setting}: Java's is murmur2_random in librdkafka, and NewMurmur2Partitioner in sarama.</source>
+      <translation>이런 키의 레코드는 순서를 잃습니다. {setting} 설정으로 모든 프로듀서가 같은 해시를 쓰게 하세요. Java의 해시는 librdkafka에서 murmur2_random, sarama에서 NewMurmur2Partitioner입니다.</translation>
+    </message>
+    <message>
+      <source>{client} wrote key {key} to partition {partition} of {topic}, and {other} to partition {other_partition}: probably because the first hashes keys with {hash}, and the second with {other_hash}.</source>
+      <translation>{key} 키를 {client} 클라이언트는 {topic} 토픽의 파티션 {partition}에, {other} 클라이언트는 파티션 {other_partition}에 썼습니다. 앞쪽은 {hash} 해시를, 뒤쪽은 {other_hash} 해시를 쓰기 때문으로 보입니다.</translation>
+    </message>
+    <message>
+      <source>Topic created by a typo</source>
+      <translation>오타로 생성된 토픽</translation>
+    </message>
+    <message>
+      <source>Correct the name and delete the topic. To get an error instead of a new topic, switch off {setting}.</source>
+      <translation>이름을 고치고 토픽을 삭제하세요. 새 토픽 대신 오류를 받으려면 {setting} 설정을 끄세요.</translation>
+    </message>
+    <message>
+      <source>{client} asked for topic {topic}, which did not exist and was created. There already was {near}: one of the names is probably a typing error.</source>
+      <translation>{client} 클라이언트가 요청한 {topic} 토픽이 없어서 생성되었습니다. 이미 {near} 토픽이 있었으므로 둘 중 하나는 오타로 보입니다.</translation>
+    </message>
+    <message>
+      <source>Timestamps in seconds</source>
+      <translation>초 단위 타임스탬프</translation>
+    </message>
+    <message>
+      <source>Give {setting} in milliseconds, or leave it out. Retention deletes records of 1970 at its next check.</source>
+      <translation>{setting} 값을 밀리초로 지정하거나 생략하세요. 1970년의 레코드는 다음 보존 검사에서 삭제됩니다.</translation>
+    </message>
+    <message>
+      <source>{client} wrote the timestamp {timestamp} to {topic}, which Kafka reads as {read}. It probably means {meant}, in seconds.</source>
+      <translation>{client} 클라이언트가 {topic} 토픽에 쓴 타임스탬프 {timestamp}을(를) Kafka는 {read} 날짜로 읽습니다. 초 단위로 {meant} 날짜를 뜻한 것으로 보입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnoses/waiting.py</name>
+    <message>
+      <source>No partitions</source>
+      <translation>파티션 없음</translation>
+    </message>
+    <message>
+      <source>A partition has one reader in a group. Add partitions, run fewer consumers, or give this one its own {setting}.</source>
+      <translation>그룹에서 파티션 하나는 컨슈머 하나만 읽습니다. 파티션을 늘리거나, 컨슈머를 줄이거나, 이 컨슈머에 별도의 {setting} 값을 주세요.</translation>
+    </message>
+    <message>
+      <source>{client} has no partition in group {group}: {members} members share {topics}, whose partition count is {count}.</source>
+      <translation>{client} 클라이언트는 {group} 그룹에서 파티션을 받지 못했습니다. 멤버 {members}개가 {topics} 토픽의 파티션 {count}개를 나눕니다.</translation>
+    </message>
+    <message>
+      <source>The assignor divides each topic by itself. Choose a round-robin or sticky one with {setting}.</source>
+      <translation>이 할당 전략은 토픽마다 따로 나눕니다. {setting} 설정으로 라운드 로빈이나 스티키 전략을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Topic does not exist</source>
+      <translation>존재하지 않는 토픽</translation>
+    </message>
+    <message>
+      <source>Correct the name in the subscription, or create the topic.</source>
+      <translation>구독의 이름을 고치거나 토픽을 만드세요.</translation>
+    </message>
+    <message>
+      <source>{client} of group {group} asks for topic {topic}, which does not exist.</source>
+      <translation>{group} 그룹의 {client} 클라이언트가 존재하지 않는 {topic} 토픽을 요청합니다.</translation>
+    </message>
+    <message>
+      <source>The nearest name is {topic}.</source>
+      <translation>가장 비슷한 이름은 {topic}입니다.</translation>
+    </message>
+    <message>
+      <source>Address not reached</source>
+      <translation>주소에 닿지 못함</translation>
+    </message>
+    <message>
+      <source>Brokers must advertise an address that the client can reach: see --advertised-host, or the broker setting {setting}.</source>
+      <translation>브로커는 클라이언트가 닿을 수 있는 주소를 알려야 합니다. --advertised-host 옵션이나 브로커의 {setting} 설정을 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{client} reached the cluster at {bootstrap} and was told that broker {node} is at {address}, but has not worked with any broker in the {span} since: it probably cannot reach that address.</source>
+      <translation>{client} 클라이언트가 {bootstrap} 주소로 클러스터에 접속해 브로커 {node}의 주소가 {address}임을 안내받았지만, 그 뒤 {span} 동안 어느 브로커와도 작업하지 않았습니다. 그 주소에 닿지 못하는 것으로 보입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnosis.py</name>
+    <message>
+      <source>This has ended.</source>
+      <translation>지금은 해소되었습니다.</translation>
+    </message>
+    <message>
+      <source>So it was when the client was last seen.</source>
+      <translation>클라이언트를 마지막으로 보았을 때의 상태입니다.</translation>
+    </message>
+    <message>
+      <source>{seconds:g} s</source>
+      <translation>{seconds:g}초</translation>
+    </message>
+    <message>
+      <source>{names} and {count} more</source>
+      <translation>{names} 외 {count}개</translation>
     </message>
   </context>
   <context>

@@ -187,12 +187,12 @@
       <translation>{group} 그룹에 코디네이터가 없어 커밋과 리밸런스를 할 수 없습니다.</translation>
     </message>
     <message>
-      <source>{group} has been rebalancing for {span}.</source>
-      <translation>{group} 그룹이 {span}째 리밸런스 중입니다.</translation>
-    </message>
-    <message>
       <source>{group} cannot read {partitions}: there is no leader.</source>
       <translation>{group} 그룹이 {partitions} 파티션을 읽을 수 없습니다. 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>{group} has been rebalancing for {span}.</source>
+      <translation>{group} 그룹이 {span}째 리밸런스 중입니다.</translation>
     </message>
     <message>
       <source>{transaction} has held {partition} at offset {offset} since {time}; read_committed consumers stop there.</source>

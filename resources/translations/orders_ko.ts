@@ -36,6 +36,34 @@
       <translation>설정</translation>
     </message>
     <message>
+      <source>rule id</source>
+      <translation>규칙 ID</translation>
+    </message>
+    <message>
+      <source>request id</source>
+      <translation>요청 ID</translation>
+    </message>
+    <message>
+      <source>transactional id</source>
+      <translation>트랜잭션 ID</translation>
+    </message>
+    <message>
+      <source>from nodes</source>
+      <translation>노드가 보낸 요청</translation>
+    </message>
+    <message>
+      <source>delay in ms</source>
+      <translation>지연 시간(ms)</translation>
+    </message>
+    <message>
+      <source>throttle time in ms</source>
+      <translation>속도 제한 시간(ms)</translation>
+    </message>
+    <message>
+      <source>after it was handled</source>
+      <translation>처리 후</translation>
+    </message>
+    <message>
       <source>{text} does not have the form key=value.</source>
       <translation>{text} 줄은 key=value 형식이 아닙니다.</translation>
     </message>

@@ -1283,13 +1283,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/records/hex_view.py</name>
-    <message>
-      <source>Bytes</source>
-      <translation>바이트</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/records/model.py</name>
     <message>
       <source>Partition</source>

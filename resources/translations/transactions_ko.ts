@@ -4,6 +4,10 @@
   <context>
     <name>kafkalab/ui/features/transactions/feature.py</name>
     <message>
+      <source>Abort transaction</source>
+      <translation>트랜잭션 중단</translation>
+    </message>
+    <message>
       <source>Transactions</source>
       <translation>트랜잭션</translation>
     </message>

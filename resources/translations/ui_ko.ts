@@ -60,6 +60,10 @@
       <translation>클러스터 시작</translation>
     </message>
     <message>
+      <source>Clear findings</source>
+      <translation>진단 결과 지우기</translation>
+    </message>
+    <message>
       <source>Start the sample traffic</source>
       <translation>샘플 트래픽 시작</translation>
     </message>
@@ -1751,8 +1755,8 @@
       <translation>코디네이터가 {group} 그룹을 모름</translation>
     </message>
     <message>
-      <source>A member is removed after session.timeout.ms without a heartbeat. While a group has members, only they can commit offsets.</source>
-      <translation>session.timeout.ms 동안 하트비트가 없는 멤버는 제거됩니다. 멤버가 있는 그룹에는 멤버만 커밋할 수 있습니다.</translation>
+      <source>It has left the group or was removed; the timeline says which. While a group has members, only they can commit offsets.</source>
+      <translation>그룹을 떠났거나 제거되었습니다. 어느 쪽인지는 타임라인에 나옵니다. 그룹에 멤버가 있는 동안에는 멤버만 오프셋을 커밋할 수 있습니다.</translation>
     </message>
     <message>
       <source>another member has joined with the same group.instance.id</source>
@@ -3465,6 +3469,10 @@
   <context>
     <name>kafkalab/ui/shell/page_head.py</name>
     <message>
+      <source>Show requests</source>
+      <translation>요청 보기</translation>
+    </message>
+    <message>
       <source>More actions</source>
       <translation>더 많은 작업</translation>
     </message>
@@ -3637,7 +3645,7 @@
     <message numerus="yes">
       <source>{n} rows</source>
       <translation>
-        <numerusform>{n}행</numerusform>
+        <numerusform>행 {n}개</numerusform>
       </translation>
     </message>
     <message>
@@ -4037,6 +4045,13 @@
     <message>
       <source>Registry</source>
       <translation>레지스트리</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/hex_view.py</name>
+    <message>
+      <source>Bytes</source>
+      <translation>바이트</translation>
     </message>
   </context>
   <context>

@@ -1,0 +1,86 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/findings/feature.py</name>
+    <message>
+      <source>Clear findings</source>
+      <translation>진단 결과 지우기</translation>
+    </message>
+    <message>
+      <source>Forgets the findings. What is still wrong is found again.</source>
+      <translation>진단 결과를 지웁니다. 여전히 잘못된 것은 다시 발견됩니다.</translation>
+    </message>
+    <message>
+      <source>There are no findings.</source>
+      <translation>진단 결과가 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} warnings</source>
+      <translation>
+        <numerusform>경고 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} hints</source>
+      <translation>
+        <numerusform>힌트 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Findings</source>
+      <translation>진단 결과</translation>
+    </message>
+    <message>
+      <source>{count} over</source>
+      <translation>{count}개 종료됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/findings/view.py</name>
+    <message>
+      <source>over</source>
+      <translation>종료됨</translation>
+    </message>
+    <message>
+      <source>warning</source>
+      <translation>경고</translation>
+    </message>
+    <message>
+      <source>hint</source>
+      <translation>힌트</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Finding</source>
+      <translation>진단 결과</translation>
+    </message>
+    <message>
+      <source>Client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>Concerns</source>
+      <translation>대상</translation>
+    </message>
+    <message>
+      <source>Setting</source>
+      <translation>설정</translation>
+    </message>
+    <message>
+      <source>Since</source>
+      <translation>시작</translation>
+    </message>
+    <message>
+      <source>No findings. KafkaLab reads your clients' requests, and lists here what is wrong and what to change.</source>
+      <translation>진단 결과가 없습니다. KafkaLab이 클라이언트의 요청을 읽고, 무엇이 잘못되었고 무엇을 바꿔야 하는지 여기에 표시합니다.</translation>
+    </message>
+    <message>
+      <source>Findings</source>
+      <translation>진단 결과</translation>
+    </message>
+  </context>
+</TS>

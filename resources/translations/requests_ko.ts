@@ -1,0 +1,392 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/requests/detail.py</name>
+    <message>
+      <source>Request</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>Response</source>
+      <translation>응답</translation>
+    </message>
+    <message>
+      <source>Bytes</source>
+      <translation>바이트</translation>
+    </message>
+    <message>
+      <source>delivered</source>
+      <translation>전달됨</translation>
+    </message>
+    <message>
+      <source>Select one above to see its fields.</source>
+      <translation>위에서 하나를 선택하면 필드가 보입니다.</translation>
+    </message>
+    <message>
+      <source>of the request</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>of the response</source>
+      <translation>응답</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/exporting.py</name>
+    <message>
+      <source>Saving {path}</source>
+      <translation>{path} 저장 중</translation>
+    </message>
+    <message numerus="yes">
+      <source>Saved {n} rows to {path}</source>
+      <translation>
+        <numerusform>행 {n}개를 {path}에 저장했습니다</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Requests</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>Saved to {path}</source>
+      <translation>{path}에 저장했습니다</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/feature.py</name>
+    <message>
+      <source>Requests</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>{used} of {size} captured</source>
+      <translation>{size} 중 {used} 캡처됨</translation>
+    </message>
+    <message>
+      <source>with requests between nodes</source>
+      <translation>노드 간 요청 포함</translation>
+    </message>
+    <message>
+      <source>Export…</source>
+      <translation>내보내기…</translation>
+    </message>
+    <message>
+      <source>Saves the requests that the list shows as JSON Lines, or for Wireshark</source>
+      <translation>목록에 표시된 요청을 JSON Lines 또는 Wireshark용 파일로 저장합니다</translation>
+    </message>
+    <message>
+      <source>The list is empty.</source>
+      <translation>목록이 비어 있습니다.</translation>
+    </message>
+    <message>
+      <source>Export lanes as image…</source>
+      <translation>레인을 이미지로 내보내기…</translation>
+    </message>
+    <message>
+      <source>Show the requests as lanes first.</source>
+      <translation>먼저 요청을 레인으로 표시하세요.</translation>
+    </message>
+    <message>
+      <source>Capture requests between nodes</source>
+      <translation>노드 간 요청 캡처</translation>
+    </message>
+    <message>
+      <source>From now on: replication, the quorum, heartbeats and transaction markers</source>
+      <translation>지금부터 복제, 쿼럼, 하트비트, 트랜잭션 마커를 캡처합니다</translation>
+    </message>
+    <message>
+      <source>Capture size…</source>
+      <translation>캡처 크기…</translation>
+    </message>
+    <message>
+      <source>Forget all captured requests</source>
+      <translation>캡처한 요청 모두 지우기</translation>
+    </message>
+    <message>
+      <source>Show requests</source>
+      <translation>요청 보기</translation>
+    </message>
+    <message>
+      <source>Follow record</source>
+      <translation>레코드 추적</translation>
+    </message>
+    <message>
+      <source>From its Produce through replication to each Fetch and commit</source>
+      <translation>Produce에서 복제를 거쳐 각 Fetch와 커밋까지</translation>
+    </message>
+    <message>
+      <source>Select a request that has written, fetched or committed a record.</source>
+      <translation>레코드를 쓰거나 페치하거나 커밋한 요청을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Follow rebalance</source>
+      <translation>리밸런스 추적</translation>
+    </message>
+    <message>
+      <source>The steps of all members in this rebalance, or in the last one before</source>
+      <translation>이 리밸런스 또는 직전 리밸런스에서 모든 멤버가 거친 단계</translation>
+    </message>
+    <message>
+      <source>Select a request of a group's member, such as JoinGroup or Heartbeat.</source>
+      <translation>JoinGroup이나 Heartbeat 같은 그룹 멤버의 요청을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Follow transaction</source>
+      <translation>트랜잭션 추적</translation>
+    </message>
+    <message>
+      <source>Its requests up to the commit or abort</source>
+      <translation>커밋 또는 중단까지의 요청</translation>
+    </message>
+    <message>
+      <source>Select a request with a transactional id.</source>
+      <translation>트랜잭션 ID가 있는 요청을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Open the requests first.</source>
+      <translation>먼저 요청 목록을 여세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/fields.py</name>
+    <message>
+      <source>{count} more</source>
+      <translation>외 {count}개</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/filter_bar.py</name>
+    <message>
+      <source>Without empty fetches and heartbeats</source>
+      <translation>빈 페치와 하트비트 제외</translation>
+    </message>
+    <message>
+      <source>Answers with an error</source>
+      <translation>오류가 있는 응답</translation>
+    </message>
+    <message>
+      <source>Answers that were not delivered</source>
+      <translation>전달되지 않은 응답</translation>
+    </message>
+    <message>
+      <source>Some APIs</source>
+      <translation>일부 API</translation>
+    </message>
+    <message>
+      <source>All but one API</source>
+      <translation>API 하나 제외</translation>
+    </message>
+    <message>
+      <source>Slower than 100 ms</source>
+      <translation>100 ms보다 느린 요청</translation>
+    </message>
+    <message>
+      <source>A client; * stands for any text</source>
+      <translation>클라이언트(*는 임의의 텍스트)</translation>
+    </message>
+    <message>
+      <source>A topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>A group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Any field of a request or response</source>
+      <translation>요청 또는 응답의 필드</translation>
+    </message>
+    <message>
+      <source>A text in a key or value</source>
+      <translation>키 또는 값에 있는 텍스트</translation>
+    </message>
+    <message>
+      <source>All terms must hold. ! negates a term, and a comma lists alternatives.</source>
+      <translation>모든 조건을 만족해야 합니다. !는 조건을 부정하고, 쉼표는 여러 값 중 하나를 뜻합니다.</translation>
+    </message>
+    <message>
+      <source>Filter: topic:payments !Fetch error:any latency&gt;100</source>
+      <translation>필터: topic:payments !Fetch error:any latency&gt;100</translation>
+    </message>
+    <message>
+      <source>Examples</source>
+      <translation>예시</translation>
+    </message>
+    <message>
+      <source>Back to all</source>
+      <translation>전체로 돌아가기</translation>
+    </message>
+    <message>
+      <source>List</source>
+      <translation>목록</translation>
+    </message>
+    <message>
+      <source>Lanes</source>
+      <translation>레인</translation>
+    </message>
+    <message>
+      <source>The same requests as a sequence diagram</source>
+      <translation>같은 요청을 시퀀스 다이어그램으로 표시</translation>
+    </message>
+    <message>
+      <source>All terms, in the manual</source>
+      <translation>설명서에서 모든 조건 보기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/following.py</name>
+    <message>
+      <source>The record at offset {offset} of {partition}</source>
+      <translation>{partition}의 오프셋 {offset} 레코드</translation>
+    </message>
+    <message>
+      <source>A rebalance of {group}</source>
+      <translation>{group}의 리밸런스</translation>
+    </message>
+    <message>
+      <source>A transaction of {name}</source>
+      <translation>{name}의 트랜잭션</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/message_tree.py</name>
+    <message>
+      <source>Copy value</source>
+      <translation>값 복사</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/model.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>Broker</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>Asked</source>
+      <translation>요청 내용</translation>
+    </message>
+    <message>
+      <source>Answered</source>
+      <translation>응답 내용</translation>
+    </message>
+    <message>
+      <source>The time in the broker, including the wait for replicas, records or other members</source>
+      <translation>복제본, 레코드, 다른 멤버를 기다린 시간을 포함한 브로커 내 처리 시간</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/size_dialog.py</name>
+    <message>
+      <source>When the capture is full, the busiest client loses its oldest requests. 0 turns capturing off and forgets all.</source>
+      <translation>캡처가 가득 차면 가장 바쁜 클라이언트의 오래된 요청부터 버립니다. 0은 캡처를 끄고 모두 지웁니다.</translation>
+    </message>
+    <message>
+      <source>Capture size</source>
+      <translation>캡처 크기</translation>
+    </message>
+    <message>
+      <source>Apply</source>
+      <translation>적용</translation>
+    </message>
+    <message>
+      <source>Memory</source>
+      <translation>메모리</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/table.py</name>
+    <message>
+      <source>Requests</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>Copy row</source>
+      <translation>행 복사</translation>
+    </message>
+    <message>
+      <source>Copy cell</source>
+      <translation>셀 복사</translation>
+    </message>
+    <message>
+      <source>Columns</source>
+      <translation>열</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/view.py</name>
+    <message numerus="yes">
+      <source>{n} rows</source>
+      <translation>
+        <numerusform>행 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>searching…</source>
+      <translation>검색 중…</translation>
+    </message>
+    <message>
+      <source>requests between nodes are not captured</source>
+      <translation>노드 간 요청은 캡처하지 않음</translation>
+    </message>
+    <message>
+      <source>{shown} of {total} shown</source>
+      <translation>{total}개 중 {shown}개 표시</translation>
+    </message>
+    <message>
+      <source>{count} older ones were dropped to make room</source>
+      <translation>공간 확보를 위해 오래된 {count}개를 버림</translation>
+    </message>
+    <message>
+      <source>Capturing is off. Give it memory with Capture size… in the menu ⋯ of Requests.</source>
+      <translation>캡처가 꺼져 있습니다. 요청 페이지의 ⋯ 메뉴에서 캡처 크기…로 메모리를 지정하세요.</translation>
+    </message>
+    <message>
+      <source>No captured request matches.</source>
+      <translation>일치하는 요청이 캡처에 없습니다.</translation>
+    </message>
+    <message>
+      <source>No request of this program is in the capture.</source>
+      <translation>이 프로그램의 요청이 캡처에 없습니다.</translation>
+    </message>
+    <message>
+      <source>No requests yet. Connect a client, and each of its requests appears here with the answer.</source>
+      <translation>아직 요청이 없습니다. 클라이언트를 연결하면 모든 요청이 응답과 함께 여기에 나타납니다.</translation>
+    </message>
+    <message>
+      <source>Filtering… {percent} %</source>
+      <translation>필터 적용 중… {percent} %</translation>
+    </message>
+    <message>
+      <source>{count} newer</source>
+      <translation>새 행 {count}개</translation>
+    </message>
+    <message>
+      <source>Show only</source>
+      <translation>이것만 표시</translation>
+    </message>
+    <message>
+      <source>Hide</source>
+      <translation>숨기기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/requests/wording.py</name>
+    <message>
+      <source>unnamed client</source>
+      <translation>이름 없는 클라이언트</translation>
+    </message>
+    <message>
+      <source>connection</source>
+      <translation>연결</translation>
+    </message>
+  </context>
+</TS>

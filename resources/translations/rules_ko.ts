@@ -1,0 +1,409 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/rules/breaking.py</name>
+    <message>
+      <source>Hold the next Produce</source>
+      <translation>다음 Produce 보류</translation>
+    </message>
+    <message>
+      <source>Hold the next commit</source>
+      <translation>다음 커밋 보류</translation>
+    </message>
+    <message>
+      <source>Hold the next Fetch</source>
+      <translation>다음 Fetch 보류</translation>
+    </message>
+    <message>
+      <source>Other rule…</source>
+      <translation>다른 규칙…</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/rules/cards.py</name>
+    <message>
+      <source>Rule {rule}</source>
+      <translation>규칙 {rule}</translation>
+    </message>
+    <message>
+      <source>Copy as a test</source>
+      <translation>테스트로 복사</translation>
+    </message>
+    <message>
+      <source>Copies a test for pytest that adds this rule.</source>
+      <translation>이 규칙을 추가하는 pytest 테스트를 복사합니다.</translation>
+    </message>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
+    </message>
+    <message>
+      <source>done</source>
+      <translation>완료</translation>
+    </message>
+    <message>
+      <source>off</source>
+      <translation>꺼짐</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} hits</source>
+      <translation>
+        <numerusform>{n}번 적용</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} requests have matched</source>
+      <translation>
+        <numerusform>조건에 맞은 요청 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Add again</source>
+      <translation>다시 추가</translation>
+    </message>
+    <message>
+      <source>Switch off</source>
+      <translation>끄기</translation>
+    </message>
+    <message>
+      <source>Switch on</source>
+      <translation>켜기</translation>
+    </message>
+    <message>
+      <source>Rule {rule} is copied as a test. Call your program in its run_client.</source>
+      <translation>규칙 {rule}을(를) 테스트로 복사했습니다. run_client에서 프로그램을 호출하세요.</translation>
+    </message>
+    <message>
+      <source>No rules. A rule fails, drops, delays or holds single requests. Right-click a request, or add one here.</source>
+      <translation>규칙이 없습니다. 규칙은 개별 요청을 실패시키거나 버리거나 지연하거나 보류합니다. 요청을 오른쪽 클릭하거나 여기서 추가하세요.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} more rules are on</source>
+      <translation>
+        <numerusform>켜진 규칙 {n}개 더 있음</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/rules/dialog.py</name>
+    <message>
+      <source>Answer with an error</source>
+      <translation>오류로 응답</translation>
+    </message>
+    <message>
+      <source>Drop the response</source>
+      <translation>응답 버리기</translation>
+    </message>
+    <message>
+      <source>Drop the request</source>
+      <translation>요청 버리기</translation>
+    </message>
+    <message>
+      <source>Delay it</source>
+      <translation>지연</translation>
+    </message>
+    <message>
+      <source>Throttle the connection</source>
+      <translation>연결 속도 제한</translation>
+    </message>
+    <message>
+      <source>Close the connection</source>
+      <translation>연결 닫기</translation>
+    </message>
+    <message>
+      <source>Hold it until it is released</source>
+      <translation>해제할 때까지 보류</translation>
+    </message>
+    <message>
+      <source>Corrupt a fetched batch</source>
+      <translation>페치한 배치 손상</translation>
+    </message>
+    <message>
+      <source>Expire the member's session</source>
+      <translation>멤버의 세션 만료</translation>
+    </message>
+    <message>
+      <source>Fence the producer</source>
+      <translation>프로듀서 펜싱</translation>
+    </message>
+    <message>
+      <source>Add rule</source>
+      <translation>규칙 추가</translation>
+    </message>
+    <message>
+      <source>Then</source>
+      <translation>동작</translation>
+    </message>
+    <message>
+      <source>Error</source>
+      <translation>오류</translation>
+    </message>
+    <message>
+      <source>Duration</source>
+      <translation>시간</translation>
+    </message>
+    <message>
+      <source>Handle the request first</source>
+      <translation>요청을 먼저 처리</translation>
+    </message>
+    <message>
+      <source>Times (0: always)</source>
+      <translation>횟수(0: 항상)</translation>
+    </message>
+    <message>
+      <source>Let pass first</source>
+      <translation>먼저 통과시킬 수</translation>
+    </message>
+    <message>
+      <source>Chance</source>
+      <translation>확률</translation>
+    </message>
+    <message>
+      <source>Seed</source>
+      <translation>시드</translation>
+    </message>
+    <message>
+      <source>random</source>
+      <translation>무작위</translation>
+    </message>
+    <message>
+      <source>API</source>
+      <translation>API</translation>
+    </message>
+    <message>
+      <source>any API</source>
+      <translation>모든 API</translation>
+    </message>
+    <message>
+      <source>Client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>Topic</source>
+      <translation>토픽</translation>
+    </message>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>any</source>
+      <translation>모두</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>Transactional id</source>
+      <translation>트랜잭션 ID</translation>
+    </message>
+    <message>
+      <source>Node</source>
+      <translation>노드</translation>
+    </message>
+    <message>
+      <source>Requests of nodes, not of clients</source>
+      <translation>클라이언트가 아닌 노드의 요청</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/rules/feature.py</name>
+    <message>
+      <source>{count} on</source>
+      <translation>{count}개 켜짐</translation>
+    </message>
+    <message>
+      <source>the first that hits wins</source>
+      <translation>먼저 적용되는 규칙이 우선</translation>
+    </message>
+    <message>
+      <source>Rules</source>
+      <translation>규칙</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} rules</source>
+      <translation>
+        <numerusform>규칙 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>later requests of the same connection wait too</source>
+      <translation>같은 연결의 이후 요청도 대기</translation>
+    </message>
+    <message>
+      <source>Held</source>
+      <translation>보류</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} requests</source>
+      <translation>
+        <numerusform>요청 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Add rule…</source>
+      <translation>규칙 추가…</translation>
+    </message>
+    <message>
+      <source>Show held requests</source>
+      <translation>보류된 요청 보기</translation>
+    </message>
+    <message>
+      <source>No request is held.</source>
+      <translation>보류된 요청이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Remove all rules</source>
+      <translation>모든 규칙 제거</translation>
+    </message>
+    <message>
+      <source>There are no rules.</source>
+      <translation>규칙이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Break…</source>
+      <translation>장애 주입…</translation>
+    </message>
+    <message>
+      <source>Select a client or a group first.</source>
+      <translation>먼저 클라이언트나 그룹을 선택하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/rules/held.py</name>
+    <message>
+      <source>in about {span} ({setting})</source>
+      <translation>약 {span} 후({setting})</translation>
+    </message>
+    <message>
+      <source>any time now ({setting})</source>
+      <translation>곧({setting})</translation>
+    </message>
+    <message>
+      <source>Client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>API</source>
+      <translation>API</translation>
+    </message>
+    <message>
+      <source>Concerns</source>
+      <translation>대상</translation>
+    </message>
+    <message>
+      <source>Node</source>
+      <translation>노드</translation>
+    </message>
+    <message>
+      <source>Rule</source>
+      <translation>규칙</translation>
+    </message>
+    <message>
+      <source>Held for</source>
+      <translation>보류 시간</translation>
+    </message>
+    <message>
+      <source>Client gives up</source>
+      <translation>클라이언트 포기 시점</translation>
+    </message>
+    <message>
+      <source>An estimate: most clients do not send their timeout, so their library's default is assumed.</source>
+      <translation>추정치입니다. 대부분의 클라이언트는 제한 시간을 보내지 않으므로 라이브러리의 기본값을 가정합니다.</translation>
+    </message>
+    <message>
+      <source>Release</source>
+      <translation>해제</translation>
+    </message>
+    <message>
+      <source>Answer with an error</source>
+      <translation>오류로 응답</translation>
+    </message>
+    <message>
+      <source>Change any field, then release the request.</source>
+      <translation>필요한 필드를 바꾼 뒤 요청을 해제하세요.</translation>
+    </message>
+    <message>
+      <source>The request has no field that can be edited.</source>
+      <translation>요청에 편집할 수 있는 필드가 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Release with {n} changes</source>
+      <translation>
+        <numerusform>{n}개 변경하여 해제</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Held requests</source>
+      <translation>보류된 요청</translation>
+    </message>
+    <message>
+      <source>No request is held. Right-click a request to hold the next one like it. It then waits here until you release it.</source>
+      <translation>보류된 요청이 없습니다. 요청을 오른쪽 클릭해 같은 종류의 다음 요청을 보류하세요. 그 요청은 해제할 때까지 여기서 대기합니다.</translation>
+    </message>
+    <message>
+      <source>Waiting for a request that matches:</source>
+      <translation>조건에 맞는 요청을 기다리는 중:</translation>
+    </message>
+    <message>
+      <source>The {api} of {client} is no longer held. Your changes were not applied.</source>
+      <translation>{client}의 {api} 요청은 더 이상 보류 중이 아닙니다. 변경 내용은 적용되지 않았습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/rules/like_this.py</name>
+    <message>
+      <source>Fail the next one like this</source>
+      <translation>같은 종류의 다음 요청 실패시키기</translation>
+    </message>
+    <message>
+      <source>Drop the next one like this</source>
+      <translation>같은 종류의 다음 요청 버리기</translation>
+    </message>
+    <message>
+      <source>Drop the response to the next one like this</source>
+      <translation>같은 종류의 다음 요청의 응답 버리기</translation>
+    </message>
+    <message>
+      <source>Delay the next one like this</source>
+      <translation>같은 종류의 다음 요청 지연</translation>
+    </message>
+    <message>
+      <source>Hold the next one like this</source>
+      <translation>같은 종류의 다음 요청 보류</translation>
+    </message>
+    <message>
+      <source>Other rule…</source>
+      <translation>다른 규칙…</translation>
+    </message>
+    <message>
+      <source>Select a request first.</source>
+      <translation>먼저 요청을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>A request with acks=0 has no response.</source>
+      <translation>acks=0인 요청에는 응답이 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/rules/signs.py</name>
+    <message numerus="yes">
+      <source>{n} requests held</source>
+      <translation>
+        <numerusform>요청 {n}개 보류 중</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} rules on</source>
+      <translation>
+        <numerusform>규칙 {n}개 켜짐</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Rule {rule} holds the {api} request of {client}.</source>
+      <translation>규칙 {rule}이(가) {client}의 {api} 요청을 보류하고 있습니다.</translation>
+    </message>
+  </context>
+</TS>
