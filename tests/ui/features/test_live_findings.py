@@ -102,3 +102,18 @@ def test_one_click_names_the_open_transaction_and_two_more_abort_it(live: LiveWi
         read: list[Any] = []
         live.wait(lambda: read.extend(consumer.consume(1, 0)) or (read and box.shown is None))
     assert [message.value() for message in read] == [b"behind"]
+
+
+def test_the_selected_transaction_is_aborted_without_a_finding(live: LiveWindow) -> None:
+    live.lab.create_topic("ledger", partitions=1)
+    writer = Producer(settings(live, "clerk", transactional_id="ledger-tx", transaction_timeout_ms=600_000))
+    writer.init_transactions(60)
+    writer.begin_transaction()
+    writer.produce("ledger", b"open")
+    writer.flush(60)
+    known = live.context.cluster.transactions
+    live.wait(lambda: "ledger-tx" in known and known["ledger-tx"].is_open)
+    live.context.show_link(Link.transaction("ledger-tx"))
+    live.trigger("transactions.abort")
+    click(live.window.findChild(ConfirmDialog).submit_button)
+    live.wait(lambda: not known["ledger-tx"].is_open)

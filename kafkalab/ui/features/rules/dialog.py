@@ -62,8 +62,7 @@ class RuleDialog(ChangeDialog):
     def _add_conditions(self, start: Rule) -> None:
         cluster = self._context.cluster
         self.api = self._chooser(tr("API"))
-        others = sorted(API_SPECS[key].name for key in APIS if API_SPECS[key].name not in _USUAL_APIS)
-        _offer(self.api, {**{name: name for name in _USUAL_APIS}, None: tr("any API"), **{name: name for name in others}})
+        self._offer_apis(of_nodes=start.from_nodes)
         self.api.setCurrentIndex(max(0, self.api.findText(start.api or "")))
         self.client = self._name(tr("Client"), (key.client_id for key in client_entries(cluster)), start.client)
         self.topic = self._name(tr("Topic"), (name for name, topic in cluster.topics.items() if not topic.internal), start.topic)
@@ -109,7 +108,12 @@ class RuleDialog(ChangeDialog):
         self.effect.setText(tr_message(rule_words(self.rule())) if self.problem() is None else "")
         super().check()
 
+    def _offer_apis(self, *, of_nodes: bool) -> None:
+        others = sorted(API_SPECS[key].name for key in APIS if of_nodes or API_SPECS[key].on_broker)
+        _offer(self.api, {**{name: name for name in _USUAL_APIS}, None: tr("any API"), **{name: name for name in others}})
+
     def _offer_what_fits(self) -> None:
+        self._offer_apis(of_nodes=self.from_nodes.isChecked())
         api = self.api.currentData()
         keys = APIS if api is None else (api_named(api),)
         for name in CONDITIONS:

@@ -24,6 +24,7 @@ from kafkalab.ui.itemmodels.roles import RemarkRole
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.requests_focus import REQUESTS
 from kafkalab.ui.widgets.basic import Chooser
+from tests.support.window.accessibility import obstacles
 from tests.support.window.clicks import click, click_in_menu, click_in_sidebar, entries_of, open_menu
 from tests.support.window.live_window import LiveWindow, live, open_window
 
@@ -41,7 +42,7 @@ def window_lab() -> Iterator[Lab]:
 @pytest.fixture
 def name(window_lab: Lab, request: pytest.FixtureRequest) -> Iterator[str]:
     """Of the test's own topic, client and group."""
-    own = request.node.originalname[5:29]
+    own = request.node.originalname.removeprefix("test_")
     window_lab.create_topic(own, partitions=1)
     yield own
     window_lab.clear_rules()
@@ -146,16 +147,16 @@ def test_a_transactional_producer_can_be_fenced(live: LiveWindow, name: str) -> 
 
 def test_three_clicks_hold_a_request_and_change_it(live: LiveWindow, name: str) -> None:
     with Producer(settings(live, name)) as producer:
-        write_first(live, producer, name)
-        right_click_produce(live, name)
-        click_in_menu("Hold the next one like this")
+        live.window.show_context_menu(write_first(live, producer, name), live.window.pos())
+        click_in_menu("Break…", "Hold the next Produce")
         live.wait(lambda: live.context.stage.current == HELD and mark(live).isVisible())
         view = live.context.content(HELD)
-        assert f"Hold Produce: client {name}, topic {name}, once" in view.empty.accessibleName()
+        assert f"Hold Produce: client {name}, once" in view.empty.accessibleName()
         producer.produce(name, b"sent")
         live.wait(lambda: view.editor)
         assert view.table.shown.index(0, 6).data().endswith("(socket.timeout.ms)")
 
+        assert not obstacles(view)
         acks = view.editor.inputs["acks"]
         acks.setText("7")
         QTest.keyClick(acks, Qt.Key.Key_Return)
@@ -223,13 +224,26 @@ def test_the_next_one_like_this_fails_with_an_error_of_its_api(live: LiveWindow,
     assert banners.isHidden()
 
 
+def test_the_next_one_like_this_is_held(live: LiveWindow, name: str) -> None:
+    with Producer(settings(live, name)) as producer:
+        write_first(live, producer, name)
+        right_click_produce(live, name)
+        click_in_menu("Hold the next one like this")
+        live.wait(lambda: live.context.stage.current == HELD)
+    assert [one.rule for one in live.lab.rules()] == [Rule(api="Produce", client=name, topic=name, hold=True, times=1)]
+
+
 def test_the_dialog_offers_what_the_api_has(live: LiveWindow, name: str) -> None:
     live.wait(lambda: name in live.context.cluster.topics)
     live.trigger("rules.add")
     dialog = live.window.findChild(RuleDialog)
+    assert not obstacles(dialog)
     assert name in choices(dialog.topic) and not dialog.group.isVisible()
     assert "NOT_ENOUGH_REPLICAS" in choices(dialog.error) and "NOT_COORDINATOR" not in choices(dialog.error)
-    assert "Corrupt a fetched batch" not in choices(dialog.then)
+    assert "Corrupt a fetched batch" not in choices(dialog.then) and "Vote" not in choices(dialog.api)
+    dialog.from_nodes.toggle()
+    assert "Vote" in choices(dialog.api)
+    dialog.from_nodes.toggle()
     dialog.topic.setEditText(name)
     dialog.api.setCurrentText("Heartbeat")
     assert dialog.group.isVisible() and not dialog.topic.isVisible() and "Expire the member's session" in choices(dialog.then)
@@ -266,6 +280,7 @@ def test_a_rule_is_switched_copied_and_removed_on_its_page(live: LiveWindow, nam
     view = live.context.content(RULES)
     card = view.cards[rule.id]
     assert card.sentence.whole_text() == f"Drop the response to Produce: topic {name}"
+    assert not obstacles(view)
     click(card.copy)
     assert f'add_rule(api="Produce", topic="{name}", drop="response")' in QGuiApplication.clipboard().text()
     click(card.switch)
