@@ -31,13 +31,17 @@ def timed(name: str, act: Callable[[], object], user: User) -> Steps:
     timer = QTimer(interval=1, timerType=Qt.TimerType.PreciseTimer)
     timer.timeout.connect(lambda: ticks.append(time.perf_counter()))
     timer.start()
+    before_s = time.process_time()
     act()
     feed, view, ends = context.findChild(RequestFeed), context.content(REQUESTS), []
-    feed.advanced.connect(lambda: (view.table.repaint(), ends.append(time.perf_counter())), Qt.ConnectionType.SingleShotConnection)
+    feed.advanced.connect(
+        lambda: (view.table.repaint(), ends.extend([time.perf_counter(), time.process_time()])), Qt.ConnectionType.SingleShotConnection
+    )
     yield lambda: ends
     timer.stop()
     stall_ms = max(later - earlier for earlier, later in pairwise([*ticks, time.perf_counter()])) * 1000
-    print(f"{name}: {len(view.model.rows)} rows in {(ends[0] - ticks[0]) * 1000:.0f} ms; longest gap between events {stall_ms:.0f} ms")
+    took = f"{(ends[0] - ticks[0]) * 1000:.0f} ms, {(ends[1] - before_s) * 1000:.0f} ms of processor time"
+    print(f"{name}: {len(view.model.rows)} rows in {took}; longest gap between events {stall_ms:.0f} ms")
 
 
 def measure(user: User) -> Steps:

@@ -25,6 +25,8 @@ PAUSE_MS: Final = 150
 PAUSE_MAX_MS: Final = 1_000
 PAUSE_PER_WORK: Final = 3
 """Under load the pause grows with the work, so that the list takes at most a quarter of a core."""
+RELEASE_AFTER_MS: Final = 60_000
+"""Without a list on show for this long, the window frees its copy of the rows."""
 CHUNKS_PER_STEP: Final = 32
 PREPARED_ROWS: Final = 40
 
@@ -75,11 +77,14 @@ class RequestFeed(QObject):
         self._give_way = GiveWay(self)
         self._pause = QTimer(self, singleShot=True)
         self._pause.timeout.connect(self._begin_step)
+        self.unused = QTimer(self, singleShot=True, interval=RELEASE_AFTER_MS)
+        self.unused.timeout.connect(self._release)
 
     def serve(self, listing: RequestListing | None) -> None:
         """Follow a new listing from now on; None stops reading."""
         self.listing = listing
         self._pause.stop()
+        self.unused.start()
         if self._job is None:
             self._begin_step()
         else:
@@ -98,6 +103,11 @@ class RequestFeed(QObject):
     def clear(self) -> None:
         """Forget the requests so far."""
         self._jobs.start(lambda _: self._host.clear_requests(), on_error=self.failed.emit)
+
+    def _release(self) -> None:
+        if self.listing is None and self._job is None and self.snapshot is not None:
+            self._history = RequestHistory()
+            self._take(self.snapshot._replace(rows=[], all_rows=[]))
 
     def _begin_step(self) -> None:
         if self.listing is not None:

@@ -170,6 +170,21 @@ def test_the_newest_stay_in_view_until_the_user_points_scrolls_or_selects(live: 
     assert table.selected is None and moves()
 
 
+def test_a_hidden_list_reads_nothing_frees_its_rows_and_keeps_its_place(live: LiveWindow, view: RequestsView, wire: Wire) -> None:
+    wire.ask(*[METADATA] * 100)
+    live.wait(lambda: count_of(view, "Metadata") == 100)
+    view.table.selectRow(50)
+    top, feed = view.table.rowAt(0), live.context.findChild(RequestFeed)
+    live.context.show_link(Link.topic("payments"))
+    live.wait(lambda: not live.context.jobs.running)
+    feed.unused.start(0)
+    live.wait(lambda: not feed.snapshot.all_rows)
+    assert feed.listing is None and len(view.model.rows) < 30
+    live.context.show_page(REQUESTS)
+    live.wait(lambda: count_of(view, "Metadata") == 100)
+    assert view.table.selected is view.model.rows[50] and view.table.rowAt(0) == top
+
+
 def test_a_full_capture_says_what_it_dropped_and_leaves_what_is_read(live: LiveWindow, view: RequestsView, wire: Wire) -> None:
     view.bar.add_term("Produce")
     wire.ask(produce("payments", b"read me"))
@@ -288,7 +303,6 @@ def test_a_record_a_transaction_and_a_rebalance_are_followed(live: LiveWindow, v
 def test_other_pages_lead_to_their_requests_which_are_exported(live: LiveWindow, view: RequestsView, wire: Wire, tmp_path: Path) -> None:
     wire.ask(METADATA, produce("payments", b"x"), produce("missing", b"x"))
     live.context.show_link(Link.topic("payments"))
-    assert live.context.findChild(RequestFeed).listing is None, "a hidden list reads nothing"
     live.trigger("requests.show")
     live.wait(lambda: column(view, API) == ["Produce v8"])
     save_as(live, "requests.export", tmp_path / "some.jsonl")

@@ -14,6 +14,7 @@ from kafkalab.engine.capture.history import ORDER
 from kafkalab.engine.capture.row import Row
 from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job, Jobs
+from kafkalab.ui.model.request_listing import including
 from kafkalab.ui.shell.requests_focus import Picked
 
 ROWS_PER_STEP: Final = 100
@@ -59,7 +60,7 @@ class Picking(QObject):
         """Search these rows, unless the last search is under way or too recent."""
         if (self._job is not None and self._job.is_running) or time.monotonic() < self._next_s:
             return
-        began_s, near, self._near = time.monotonic(), self._near, None
+        began_s, known, near, self._near = time.monotonic(), self.rows, self._near, None
 
         def among(some: list[Row], job: Job) -> list[Row]:
             return sorted(self.picked.choose(Paced(some, job, self._give_way)), key=ORDER)
@@ -68,7 +69,8 @@ class Picking(QObject):
             if near is not None and len(rows) > 2 * NEAR_ROWS:
                 at = bisect_left(rows, near.arrived_ms, key=attrgetter("arrived_ms"))
                 job.send(among(rows[max(0, at - NEAR_ROWS) : at + NEAR_ROWS], job))
-            return among(rows, job)
+            # Rows that were found stay, also when the capture has dropped them.
+            return among(including(rows, known), job)
 
         def finish(found: list[Row]) -> None:
             self.is_complete = True
@@ -83,6 +85,5 @@ class Picking(QObject):
             self._job.cancel()
 
     def _take(self, found: list[Row]) -> None:
-        # Rows that were found stay, also when the capture drops them.
-        self.rows = sorted({row.id: row for row in (*self.rows, *found)}.values(), key=ORDER)
+        self.rows = found
         self.found.emit()

@@ -107,6 +107,13 @@ class RequestsTable(RowTable):
         rows = including(rows, [latest(row, all_rows) for row in read])
         self._show(rows, place_of(old[anchor], rows) - (anchor - visible.start))
 
+    def keep_only_read(self) -> None:
+        """Free the rows that are out of view, while the list is hidden."""
+        visible = self._visible()
+        first = self._requests.rows[visible.start : visible.stop]
+        rows = including(first, list(filter(None, [self.selected])))
+        self._show(rows, place_of(first[0], rows) if first else 0)
+
     def show_newest(self) -> None:
         """Select nothing, and keep the newest rows in view from now on."""
         self._choose(None)

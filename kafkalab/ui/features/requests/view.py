@@ -160,7 +160,7 @@ class RequestsView(QWidget):
 
     def _show_rows(self) -> None:
         snapshot, scope = self._feed.snapshot, self._listing.scope
-        assert snapshot is not None
+        assert snapshot is not None, "rows are only searched in a snapshot"
         rows = snapshot.rows if self.picking is None else self.picking.rows
         shown = self.picking or (self._listing.where, scope and scope.client_id, snapshot.ring_id)
         if shown == self._shown:
@@ -213,9 +213,12 @@ class RequestsView(QWidget):
     def hideEvent(self, event: QHideEvent) -> None:
         super().hideEvent(event)
         requests_of(self._context).row = None
-        if self._is_served:
+        if self._is_served or self._feed.listing is None:
             self._feed.serve(None)
-        if self.picking is not None:
+        self._listing = RequestListing(self._listing.where, self._listing.scope)
+        if self.picking is None:
+            self.table.keep_only_read()
+        else:
             self.picking.stop()
 
     # --- the selected row ------------------------------------------------------------------------
