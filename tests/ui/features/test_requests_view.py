@@ -83,7 +83,7 @@ def select(live: LiveWindow, view: RequestsView, api: str) -> None:
     view.table.scrollTo(index)
     view.table.grab()
     QTest.mouseClick(view.table.viewport(), LEFT, pos=view.table.visualRect(index).center())
-    live.wait(lambda: view.detail.messages[0].data and view.detail.messages[0].fields[0].text.startswith(api))
+    live.wait(lambda: any(one.name == "header" and one.text.startswith(api) for one in view.detail.messages[0].fields))
 
 
 def field(tree: MessageTree, name: str) -> QTreeWidgetItem | None:
@@ -305,6 +305,7 @@ def test_other_pages_lead_to_their_requests_which_are_exported(live: LiveWindow,
     live.context.show_link(Link.topic("payments"))
     live.trigger("requests.show")
     live.wait(lambda: column(view, API) == ["Produce v8"])
+    assert live.context.registry["requests.export"].isEnabled()
     save_as(live, "requests.export", tmp_path / "some.jsonl")
     assert json.loads((tmp_path / "some.jsonl").read_text("utf-8"))["topics"] == ["payments"]
     save_as(live, "requests.export", tmp_path / "some.pcapng")

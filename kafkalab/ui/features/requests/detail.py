@@ -100,7 +100,8 @@ class RequestDetail(QWidget):
     def show_row(self, row: Row | None) -> None:
         """Show a row, or none. While a request waits, only its time changes."""
         before, self.row, say = self.row, row, self._wording.say
-        self.time_spent.setText(" · ".join(f"{name} {duration(ms, say)}" for name, ms in ([] if row is None else time_spent(row, say))))
+        parts = [f"{name} {duration(spent_ms, say)}" for name, spent_ms in ([] if row is None else time_spent(row, say))]
+        self.time_spent.setText(" · ".join(part.replace(" ", "\N{NO-BREAK SPACE}") for part in parts))
         if row is None or not row.api:
             self.delivery.setText("" if row is None else self._wording.of(row).answered)
         else:

@@ -74,7 +74,7 @@ class _Requests:
     def _follow(self, snapshot: Snapshot) -> None:
         before, self._snapshot, registry = self._snapshot, snapshot, self._context.registry
         registry["requests.nodes"].setChecked(snapshot.has_nodes)
-        if before is None or bool(before.rows) != bool(snapshot.rows):
+        if before is None:
             registry.refresh()
 
     def add_page_actions(self) -> None:

@@ -30,9 +30,13 @@ class Message(NamedTuple):
 
 
 def messages_of(row: Row, say: Voice, decoders: Mapping[str, Decoder]) -> tuple[Message, Message]:
-    """Request and response. It may block, as for a schema registry."""
+    """Request and response. Headers come last, so that a small screen has room for the records. It may block, as for a schema registry."""
     request, response = (
-        Message([_shown(node, decoders) for node in nodes], frame.whole(), [range(at, at + size) for at, size, _ in frame.gaps])
+        Message(
+            [_shown(node, decoders) for node in (*nodes[1:], *nodes[:1])],
+            frame.whole(),
+            [range(at, at + size) for at, size, _ in frame.gaps],
+        )
         if frame is not None
         else Message()
         for nodes, frame in ((request_tree(row, say), row.request_frame), (response_tree(row, say), row.response_frame))
@@ -63,7 +67,7 @@ def _shown(node: FieldNode, decoders: Mapping[str, Decoder]) -> FieldNode:
         header, rest = children[: len(BatchHeader._fields)], children[len(BatchHeader._fields) :]
         producer = next(one for one in header if one.name == "producer_id")
         folded = FieldNode("header", "", producer.note or f"producer_id {producer.text}", header[0].start, header[-1].end, header)
-        return node._replace(children=[folded, *rest])
+        return node._replace(children=[*rest, folded])
     # A list of one needs no line of its own.
     if len(children) == 1 and children[0].children and children[0].name in ("[0]", "batch"):
         return node._replace(text=children[0].text, children=children[0].children)

@@ -93,7 +93,8 @@ class RequestsTable(RowTable):
         if self.selected is not None and place_of(self.selected, rows) < 0:
             self._choose(None)
         self._follows = not at_top
-        self._show(rows, self._home(rows) if self.selected is not None or not at_top else 0)
+        is_on_first_page = self.selected is None or place_of(self.selected, rows) < self._rows_per_page()
+        self._show(rows, 0 if at_top and is_on_first_page else self._home(rows))
 
     def go_on(self, rows: list[Row], all_rows: list[Row]) -> None:
         """Show the newer state of the same list. What the user reads or points at keeps its place."""

@@ -27,7 +27,7 @@ from kafkalab.ui.shell.requests_focus import REQUEST, Picked, chosen_client, req
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
-from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, set_role
+from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, hairline, set_role
 from kafkalab.ui.widgets.boxes import hbox, set_background, vbox
 from kafkalab.ui.widgets.form import reason_of
 from kafkalab.ui.widgets.saving import PROGRESS_AFTER_MS
@@ -72,7 +72,7 @@ class RequestsView(QWidget):
         hbox((self.status, 1), *self.links.values(), self.newest, on=foot, margins=(8, 0, 8, 0), spacing=16)
         foot.setFixedHeight(24)
         upper, lower = LIST_SHARES[False]
-        self._halves = splitter(Qt.Orientation.Vertical, (card(self.picture, foot), upper), (self.detail, lower))
+        self._halves = splitter(Qt.Orientation.Vertical, (card(self.picture, hairline(), foot), upper), (self.detail, lower))
         banners = [] if self._of_client else [self._context.adopt(build()) for build in requests_of(self._context).banners]
         vbox(self.bar, *banners, (self._halves, 1), on=self, margins=(DOCK_PADDING, GAP, DOCK_PADDING, GAP), spacing=GAP)
 
@@ -163,11 +163,14 @@ class RequestsView(QWidget):
         assert snapshot is not None, "rows are only searched in a snapshot"
         rows = snapshot.rows if self.picking is None else self.picking.rows
         shown = self.picking or (self._listing.where, scope and scope.client_id, snapshot.ring_id)
+        had_rows = bool(self.model.rows)
         if shown == self._shown:
             self.table.go_on(rows, snapshot.all_rows)
         else:
             self._shown = shown
             self.table.begin(rows, at_top=self.picking is not None)
+        if had_rows != bool(self.model.rows):
+            self._context.registry.refresh()
         self._show_status(snapshot)
 
     def _show_status(self, snapshot: Snapshot) -> None:
