@@ -20,7 +20,7 @@ from kafkalab.ui.shell.stage import Page
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.actions import Action
 
-HELP_PAGE: Final = "findings.md"
+HELP_PAGE: Final = "findings.md#in-the-window"
 FINDINGS: Final = "Findings"
 """The key of the page. Settings files contain it."""
 

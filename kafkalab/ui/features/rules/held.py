@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from itertools import pairwise
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import Signal
@@ -25,11 +26,13 @@ from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.eliding import fit_name
 from kafkalab.ui.theme.formats import format_span
 from kafkalab.ui.theme.tokens import ROW_HEIGHT
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, announce, hairline, label, set_role
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, LinkLabel, announce, hairline, label, set_role
 from kafkalab.ui.widgets.boxes import hbox, scroll_area, set_background, vbox
 from kafkalab.ui.widgets.form import reason_of
 
 ROWS_SHOWN: Final = 4
+INPUTS_AT_ONCE: Final = 40
+"""Building all 500 that a large request can have would stop the window for over a second."""
 PATH_WIDTH: Final = 440
 SOON_MS: Final = 10_000
 
@@ -54,6 +57,13 @@ def _patience(row: HeldRow) -> str:
 COLUMNS: Final[tuple[Column[HeldRow], ...]] = (
     Column(translatable("Client"), lambda row: row.held.client_id, name=True),
     Column(translatable("API"), lambda row: f"{row.held.api} v{row.held.version}"),
+    Column(
+        translatable("Client gives up"),
+        _patience,
+        lambda row: row.left_ms,
+        tone=lambda row: Tone.WARN if row.left_ms < SOON_MS else Tone.TEXT,
+        tip=translatable("An estimate: most clients do not send their timeout, so their library's default is assumed."),
+    ),
     Column(translatable("Concerns"), lambda row: row.held.subject),
     Column(translatable("Node"), lambda row: str(row.held.node_id), lambda row: row.held.node_id, mono=True),
     Column(translatable("Rule"), lambda row: str(row.held.rule_id), lambda row: row.held.rule_id, mono=True),
@@ -62,13 +72,6 @@ COLUMNS: Final[tuple[Column[HeldRow], ...]] = (
         lambda row: format_span(max(0.0, row.now_ms - row.held.since_ms)),
         lambda row: -row.held.since_ms,
         mono=True,
-    ),
-    Column(
-        translatable("Client gives up"),
-        _patience,
-        lambda row: row.left_ms,
-        tone=lambda row: Tone.WARN if row.left_ms < SOON_MS else Tone.TEXT,
-        tip=translatable("An estimate: most clients do not send their timeout, so their library's default is assumed."),
     ),
 )
 
@@ -99,8 +102,11 @@ class HeldEditor(QWidget):
         self._form = QFormLayout(content)
         self._form.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, DOCK_PADDING)
         self._form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
-        for field in held.fields:
-            self._add_input(field)
+        self._form.setRowWrapPolicy(QFormLayout.RowWrapPolicy.WrapLongRows)
+        self.more = LinkLabel("")
+        self.more.clicked.connect(self._add_inputs)
+        self._form.addRow(self.more)
+        self._add_inputs()
         head = hbox((ElidedLabel(hint, "muted"), 1), self.fail, self.release, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=8)
         vbox(head, (scroll_area(content), 1), on=self, margins=0, spacing=0)
 
@@ -109,10 +115,20 @@ class HeldEditor(QWidget):
         """Whether a field differs from what the client has sent."""
         return bool(self._typed)
 
+    def _add_inputs(self) -> None:
+        for field in self.held.fields[len(self.inputs) :][:INPUTS_AT_ONCE]:
+            self._add_input(field)
+        for before, after in pairwise([*self.inputs.values(), self.more]):
+            self.setTabOrder(before, after)
+        left = len(self.held.fields) - len(self.inputs)
+        self.more.setText(tr("Show more fields ({count} left)").format(count=left))
+        self._form.setRowVisible(self.more, left > 0)
+
     def _add_input(self, field: HeldField) -> None:
         value = field.value
         edit = self.inputs[field.path] = QLineEdit("" if value is None else str(value).lower() if isinstance(value, bool) else str(value))
         edit.setCursorPosition(0)
+        edit.setMinimumWidth(PATH_WIDTH // 2)
         edit.setProperty("face", "mono")
         edit.setAccessibleName(field.path)
         edit.setPlaceholderText("null" if value is None else "")
@@ -121,7 +137,7 @@ class HeldEditor(QWidget):
         path = ElidedLabel(field.path, "mono-muted", fit_name)
         path.setFixedSize(PATH_WIDTH, edit.sizeHint().height())
         path.setSizePolicy(edit.sizePolicy())
-        self._form.addRow(path, edit)
+        self._form.insertRow(self._form.rowCount() - 1, path, edit)
 
     def _check(self, field: HeldField, sent: str, text: str) -> None:
         edit = self.inputs[field.path]
@@ -160,7 +176,7 @@ class HeldView(StageView):
         self._context = context
         self._editors: dict[int, HeldEditor] = {}
         self.editor: HeldEditor | None = None
-        self.table = PlainTable(context, tr("Held requests"), COLUMNS, lambda row: row.held.id, (170, 170, 200, 64, 64, 100, 200))
+        self.table = PlainTable(context, tr("Held requests"), COLUMNS, lambda row: row.held.id, (150, 150, 290, 200, 64, 64, 100))
         self.table.setFixedHeight(self.table.horizontalHeader().sizeHint().height() + ROWS_SHOWN * ROW_HEIGHT + 4)
         self.table.selectionModel().currentRowChanged.connect(self._show_chosen)
         self._body = QWidget()

@@ -12,13 +12,15 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel
+from pytestqt.qtbot import QtBot
 
 from kafkalab import Lab
 from kafkalab.engine.cluster.rule_commands import RuleCommands
-from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.engine.telemetry.rules import HeldField, HeldRequest, Rule
 from kafkalab.ui.features.rules.adding import HELD, RULES
 from kafkalab.ui.features.rules.cards import RuleBanners
 from kafkalab.ui.features.rules.dialog import RuleDialog
+from kafkalab.ui.features.rules.held import INPUTS_AT_ONCE, HeldEditor
 from kafkalab.ui.features.rules.signs import RuleMark
 from kafkalab.ui.itemmodels.roles import RemarkRole
 from kafkalab.ui.model.links import Link
@@ -154,7 +156,7 @@ def test_three_clicks_hold_a_request_and_change_it(live: LiveWindow, name: str) 
         assert f"Hold Produce: client {name}, once" in view.empty.accessibleName()
         producer.produce(name, b"sent")
         live.wait(lambda: view.editor)
-        assert view.table.shown.index(0, 6).data().endswith("(socket.timeout.ms)")
+        assert view.table.shown.index(0, 2).data().endswith("(socket.timeout.ms)")
 
         assert not obstacles(view)
         acks = view.editor.inputs["acks"]
@@ -190,6 +192,20 @@ def test_a_held_request_is_noticed_anywhere_and_can_be_failed(live: LiveWindow, 
         click_in_menu("MESSAGE_TOO_LARGE")
         live.wait(lambda: producer.poll(0) and errors)
     assert errors[0].name() == "MSG_SIZE_TOO_LARGE" and values(live, name) == []
+
+
+def test_the_fields_of_a_large_request_come_in_portions(qtbot: QtBot) -> None:
+    fields = tuple(HeldField(f"records[{at}].value", "string", "two\nlines") for at in range(INPUTS_AT_ONCE + 1))
+    numbers: dict[str, Any] = dict.fromkeys(("id", "rule_id", "node_id", "connection_id", "correlation_id", "since_ms", "gives_up_ms"), 1)
+    editor = HeldEditor(HeldRequest(api="Produce", version=9, client_id="", subject="", timeout_setting="", fields=fields, **numbers))
+    qtbot.addWidget(editor)
+    assert len(editor.inputs) == INPUTS_AT_ONCE and not editor.more.isHidden()
+    editor.more.click()
+    assert list(editor.inputs) == [field.path for field in fields] and editor.more.isHidden()
+    editor.inputs[fields[-1].path].insert("now ")
+    with qtbot.waitSignal(editor.ordered) as sent:
+        editor.release.click()
+    assert sent.args[0].values["edits"] == {fields[-1].path: "now two\nlines"}
 
 
 def test_a_kill_ends_the_wait_and_says_that_edits_are_lost(qapp: QApplication, tmp_path: Path) -> None:
