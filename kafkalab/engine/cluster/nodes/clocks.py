@@ -5,10 +5,16 @@ from __future__ import annotations
 import threading
 import time
 from dataclasses import replace
+from typing import Final
 
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import ClockJumped, Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel
+
+OFFSET_MAX_S: Final = 1_000_000 * 365 * 86_400
+"""A million years, so that a node's time fits Kafka's timestamps, which are milliseconds in 64 bits."""
 
 
 class ClockControl:
@@ -27,6 +33,9 @@ class ClockControl:
     def jump(self, node_id: int, seconds: float) -> int:
         """Set a clock forward, and return how far it is ahead now."""
         with self._lock:
+            if not abs(self.offset_ms(node_id) / 1000 + seconds) <= OFFSET_MAX_S:
+                text = translatable("A clock can be wrong by at most a million years, so it cannot jump by {seconds:g} s.")
+                raise HostError(text.format(seconds=seconds))
             offset_ms = self._offsets_ms[node_id] = self.offset_ms(node_id) + round(seconds * 1000)
             offset = offset_ms / 1000
             self._hub.level(ClockKey(node_id), ClockLevel(offset_seconds=offset) if offset_ms else None)

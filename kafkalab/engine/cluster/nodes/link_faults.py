@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import threading
 import time
 from collections.abc import Callable, Collection, Iterable
@@ -54,7 +55,7 @@ class LinkControl:
 
     def delay(self, a: Party, b: Party, ms: float, jitter: float, *, one_way: bool) -> None:
         """Delay data."""
-        if ms < 0 or jitter < 0:
+        if not (ms >= 0 and 0 <= jitter < math.inf):
             raise HostError(translatable("A delay must be 0 ms or more, not {ms:g} ± {jitter:g} ms.").format(ms=ms, jitter=jitter))
         self._change([self._pair(self._party(a), self._party(b))], both_ways=not one_way, delay_ms=float(ms), jitter_ms=float(jitter))
 
@@ -66,7 +67,7 @@ class LinkControl:
 
     def slow(self, a: Party, b: Party, bytes_per_second: float, *, one_way: bool) -> None:
         """Limit the bandwidth."""
-        if bytes_per_second < 0:
+        if not bytes_per_second >= 0:
             raise HostError(
                 translatable("A rate must be at least 1 byte per second, or 0 for no limit, not {rate:g}.").format(rate=bytes_per_second)
             )

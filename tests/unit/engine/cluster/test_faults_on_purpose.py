@@ -127,6 +127,11 @@ def test_what_makes_no_sense_is_refused(host: ClusterHost) -> None:
         (lambda: host.cut(2, 2), "a link has two ends"),
         (lambda: host.cut("clients", "clients"), "a link has two ends"),
         (lambda: host.delay(1, 2, -1), "0 ms or more"),
+        (lambda: host.delay(1, 2, float("nan")), "0 ms or more"),
+        (lambda: host.delay(1, 2, 1, float("inf")), "0 ms or more"),
+        (lambda: host.slow(1, 2, float("nan")), "at least 1 byte per second"),
+        (lambda: host.jump_clock(1, float("nan")), "at most a million years"),
+        (lambda: host.jump_clock(1, -1e30), "at most a million years"),
         (lambda: host.lose(1, 2, 1.5), "from 0 to 1"),
         (lambda: host.slow(1, 2, -5), "at least 1 byte per second"),
         (lambda: host.heal(77), "There is no node 77"),
@@ -134,7 +139,7 @@ def test_what_makes_no_sense_is_refused(host: ClusterHost) -> None:
     ):
         with pytest.raises(HostError, match=why):
             wrong()
-    assert links(host) == ()
+    assert links(host) == () and ClockKey(1) not in host.hub.levels()
 
 
 def test_a_clock_jumps_and_its_jumps_add_up(host: ClusterHost, cluster: FakeCluster, told: HubSubscription) -> None:
