@@ -55,10 +55,14 @@ class Showing(QObject):
             self._subject = None
             context.show_page(page.place)
             return
+        if page.place and subject is not None and context.selection.link is None:
+            # The page opened empty. Unless its first thing is selected, a later one that sorts before it would take the page.
+            context.selection.select(subject)
+            return
         self._subject = subject
         heading, stage = page.heading(), context.stage
         stage.head.show_heading(heading)
-        found = None if stage.tab.has_own_notice else (subject and context.diagnose(subject)) or heading.diagnosis
+        found = None if stage.shows_own_notice else (subject and context.diagnose(subject)) or heading.diagnosis
         if found is not None:
             here = page.key, stage.tab.key
             found = replace(found, actions=tuple(one for one in found.actions if one.action != "show" or context.home_of(one.link) != here))

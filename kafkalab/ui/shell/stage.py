@@ -152,7 +152,7 @@ class Stage(QWidget):
         self.body = QWidget()
         self._contents = vbox(on=self.body, margins=0)
         # In a small window, or at a large scale, a tab scrolls rather than pushes the docks off the screen.
-        scroll = scroll_area(self.body)
+        scroll = self._scroll = scroll_area(self.body)
         scroll.setMinimumSize(WIDTH_MIN, HEIGHT_MIN)
         for widget in (self, self.body):
             set_background(widget, "stage")
@@ -194,6 +194,11 @@ class Stage(QWidget):
     def tab(self) -> Tab:
         """The current tab."""
         return self.tab_of(self.current)
+
+    @property
+    def shows_own_notice(self) -> bool:
+        """Whether the tab says itself what is wrong, and fits the page, so that its notice is not scrolled out of sight."""
+        return self.tab.has_own_notice and self.tab.minimumSizeHint().height() <= self._scroll.height() + self._above.height()
 
     def tab_of(self, page: str) -> Tab:
         """The tab of a page that was chosen last, or else its first."""

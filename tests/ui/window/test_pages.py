@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
 from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
@@ -88,6 +89,26 @@ def test_a_diagnosis_stands_above_the_tabs_and_moves_nothing_under_the_pointer(w
     assert stage.diagnosis.isVisible() and box < usual and lower == usual + stage.diagnosis.height()
     assert tops(well, is_pointed_at=True)[1] == lower and stage.diagnosis.isHidden()
     assert tops(well, is_pointed_at=False)[1] == usual
+
+
+def test_a_map_whose_notice_is_out_of_sight_has_a_diagnosis(window: MainWindow) -> None:
+    window.registry["view.timeline"].trigger()
+    for height, is_needed in ((900, False), (560, True), (900, False)):
+        window.resize(1440, height)
+        QApplication.processEvents()
+        window.showing.refresh()
+        assert window.stage.diagnosis.isVisible() == is_needed
+
+
+def test_a_page_that_opened_empty_stays_with_its_first_thing(model: ClusterModel, make_window: MakeWindow) -> None:
+    window = make_window()
+    window.context.show_page(GROUP)
+    cluster = samples.running(model)
+    window.showing.refresh()
+    earlier = GroupLevel(coordinator_id=1, state="Empty", generation=1, protocol_type="consumer", protocol="", leader_id="", members=())
+    model.apply([], {GroupKey("audit"): earlier}, 0, cluster.now_ms)
+    window.showing.refresh()
+    assert sorted(model.groups) == ["audit", "billing"] and window.stage.head.title.whole_text() == "billing"
 
 
 def test_the_rates_give_way_to_the_tabs(window: MainWindow) -> None:
