@@ -14,6 +14,7 @@ from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_PARTITION, ZERO_UUID
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.coordinator.group import GroupCoordinator
 from kafkalab.engine.faults.disk import DiskFault
@@ -194,7 +195,9 @@ class KafkaNode:
         self._raft_log.on_storage_error = self._metadata_log_failed
 
     def _metadata_log_failed(self, _log: Log, error: OSError) -> None:
-        why = f"the metadata log in {self._directories.metadata_dir} cannot be used: {error.strerror or error}"
+        why = translatable("the metadata log in {path} cannot be used: {reason}").format(
+            path=str(self._directories.metadata_dir), reason=error.strerror or str(error)
+        )
         if self._raft is None:
             self._fail_soon(why)
         elif not self._is_ended:

@@ -22,8 +22,9 @@ from kafkalab.ui.model.faults import describe_offset
 from kafkalab.ui.model.groups import has_offsets
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.progress import logs_words
+from kafkalab.ui.model.retention import short_ago
 from kafkalab.ui.model.states import NODE_SIGNS, NodeState, Sign, Tone
-from kafkalab.ui.theme.formats import format_ago, format_count
+from kafkalab.ui.theme.formats import format_count
 
 NODES, TOPICS, CLIENTS = range(3)
 _NAMED: Final = frozenset({LinkKind.TOPIC, LinkKind.GROUP, LinkKind.CLIENT})
@@ -190,7 +191,7 @@ class SidebarModel(QAbstractItemModel):
             words = tr("active") if quorum.leader_id == node.node_id else ""
             tip = raft_state(member.state) if (member := quorum.members.get(node.node_id)) is not None and node.is_controller else tip
         elif node.is_down and node.since_ms > 0:
-            words = tr("{state} {ago}").format(state=words, ago=format_ago(now_ms - node.since_ms))
+            words = tr("{state} {ago}").format(state=words, ago=short_ago(now_ms - node.since_ms))
         if node.logs is not None and node.logs.total:
             words += f" {100 * node.logs.done // node.logs.total} %"
             tip = logs_words(node.logs)

@@ -147,6 +147,12 @@ def closing_words(retention: RetentionFacts) -> str:
     )
 
 
+def short_ago(span_ms: float) -> str:
+    """``3 min ago``: in the largest unit only, so that it fits a narrow column."""
+    unit_ms = next((unit_ms for unit_ms in (86_400_000, 3_600_000, 60_000, 1000) if span_ms >= unit_ms), 0)
+    return tr("{span} ago").format(span=plain_span(span_ms // unit_ms * unit_ms)) if unit_ms else tr("now")
+
+
 def plain_span(span_ms: float) -> str:
     """A span without units that are zero: ``7 d``, not ``7 d 0 h``."""
     units = ((86_400_000, 3_600_000, tr("{count} d")), (3_600_000, 60_000, tr("{count} h")), (60_000, 1_000, tr("{count} min")))

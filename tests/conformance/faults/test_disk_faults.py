@@ -16,6 +16,7 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.options import Isolation
 from kafkalab.engine.cluster.snapshot import NodeSnapshot
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import LogDirectoryFailed
 from tests.conformance.conftest import FAST_FAILOVER
@@ -236,6 +237,7 @@ def test_the_active_controllers_disk_takes_that_controller_alone_with_it(kind: s
             wait_for(lambda: not node_of(lab, active).is_running, f"controller {active} at its end", WAIT_S)
             failure = node_of(lab, active).failure
             assert failure is not None and str(lab.data_dir / f"controller-{active}") in failure
+            assert kind != "full" or isinstance(failure, Translatable)
             wait_for(lambda: lab.describe().controller not in (active, -1), "another active controller", WAIT_S)
             lab.create_topic("u", 1, 2)
             assert all(node.is_running for node in lab.describe().nodes if node.node_id != active)

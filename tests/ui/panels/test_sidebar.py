@@ -38,6 +38,8 @@ def test_everything_is_listed(qtbot: QtBot, model: ClusterModel, broken: SampleC
     killed = tree.index(1, 0, tree.section_index(NODES))
     assert killed.data(ToneRole) == "error"
     assert killed.data(LinkRole) == Link.node(2)
+    tree.refresh(model.now_ms + 125_000)
+    assert _texts(tree, tree.section_index(NODES))[1] == "broker 2, killed 2 min ago"
 
 
 def test_rows_that_stay_keep_their_index(qtbot: QtBot, model: ClusterModel, healthy: SampleCluster) -> None:

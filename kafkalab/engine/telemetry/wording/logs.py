@@ -46,7 +46,7 @@ def _compacted(event: ev.LogCompacted, say: Voice) -> Words:
     return Words(
         say.tr("{name} on {node} compacted").format(name=f"{event.topic}-{event.partition}", node=say.node(event.node_id)),
         f"{say.size(event.bytes_before)} → {say.size(event.bytes_after)}",
-        say.tr("{count} records removed").format(count=say.number(event.records_dropped)),
+        say.trn("{n} record removed", "{n} records removed", event.records_dropped),
     )
 
 

@@ -10,7 +10,7 @@ from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.entities import Topic
 from kafkalab.ui.model.record_counts import RecordCount, count_records
-from kafkalab.ui.model.retention import plain_span
+from kafkalab.ui.model.retention import plain_span, short_ago
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_rate
 
@@ -64,12 +64,6 @@ def _retention_ms(row: TopicRow) -> float:
     return kept.retention_ms if kept is not None and kept.deletes and kept.retention_ms >= 0 else inf
 
 
-def _ago(span_ms: float) -> str:
-    """In the largest unit only, so that it fits a narrow column."""
-    unit_ms = next((unit_ms for unit_ms in (86_400_000, 3_600_000, 60_000, 1000) if span_ms >= unit_ms), 0)
-    return tr("{span} ago").format(span=plain_span(span_ms // unit_ms * unit_ms)) if unit_ms else tr("now")
-
-
 def _health(row: TopicRow) -> str:
     if row.leaderless:
         return "✕ " + tr("{count} leaderless").format(count=format_count(row.leaderless))
@@ -108,7 +102,7 @@ COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
     ),
     Column(
         translatable("Last write"),
-        lambda row: _ago(row.idle_ms) if row.idle_ms < inf else UNKNOWN,
+        lambda row: short_ago(row.idle_ms) if row.idle_ms < inf else UNKNOWN,
         lambda row: row.idle_ms,
         mono=True,
         tone=lambda _: Tone.MUTED,

@@ -64,6 +64,13 @@ def sample(kind: type[ev.Event], text: str = "word", **given: Any) -> Any:
     return kind(**{field.name: values.get(str(field.type), text) for field in dataclasses.fields(kind)} | given)
 
 
+@pytest.mark.parametrize(("count", "words"), [(1, " 1 record removed"), (2, " 2 records removed")])
+def test_a_compaction_counts_its_records(count: int, words: str, caplog: pytest.LogCaptureFixture) -> None:
+    caplog.set_level(logging.DEBUG, "kafkalab")
+    log_event(sample(ev.LogCompacted, records_dropped=count))
+    assert caplog.messages[0].endswith(words)
+
+
 @pytest.mark.expects_warnings
 @pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.__name__)
 @pytest.mark.parametrize("text", ["word", FORGED, "x" * 32_767], ids=["plain", "forged", "long"])
