@@ -22,7 +22,7 @@ class Member:
 
     client_id: str
     group: str
-    is_static: bool
+    instance_id: str | None
     is_classic: bool
     topics: frozenset[str]
     rebalance_timeout_ms: int
@@ -60,7 +60,7 @@ class Members(Recent[str, Member]):
             self[member_id] = Member(
                 client_id=seen.client_id,
                 group=request.group_id,
-                is_static=bool(request.group_instance_id if is_classic else request.instance_id),
+                instance_id=request.group_instance_id if is_classic else request.instance_id,
                 is_classic=is_classic,
                 topics=frozenset(seen.row.topics),
                 rebalance_timeout_ms=request.rebalance_timeout

@@ -16,6 +16,7 @@ from kafka import KafkaConsumer
 
 from kafkalab import Lab
 from kafkalab.engine.findings.diagnoses.commits import NeverCommits
+from kafkalab.engine.findings.diagnoses.membership import MaxPollInterval
 from tests.support.apache import apache_kafka
 from tests.support.clients.consuming import take
 from tests.support.clients.patients import Patients
@@ -37,6 +38,16 @@ def test_a_slow_consumer_is_told_of_the_poll_interval_and_not_of_the_session(
     assert (finding.client_id, finding.group, finding.is_warning, finding.library) == ("slowpoke", topic, True, "librdkafka")
     assert "did not poll within max.poll.interval.ms (1 s)" in finding.text
     assert not any("session" in str(one) for one in lab.findings())
+
+
+def test_a_slow_consumer_that_closes_at_the_error_is_told_too(lab: Lab, patients: Patients, topic: str) -> None:
+    patients.write(1)
+    consumer = patients.consumer("slowpoke", max_poll_interval_ms=1_000, session_timeout_ms=1_000)
+    take(consumer, 1)
+    wait_for(lambda: lab.requests("LeaveGroup", group=topic) or None, "its leaving")
+    time.sleep(0.3)  # The rest of its slow work.
+    patients.leave(consumer)
+    assert "max-poll-interval" in patients.kinds()
 
 
 def test_with_the_consumer_protocol_librdkafka_leaves_only_at_its_next_poll(lab: Lab, patients: Patients, topic: str) -> None:
@@ -90,9 +101,11 @@ def test_a_consumer_that_closes_after_longer_than_its_poll_interval_is_not_slow(
         return bool(rows := beats()) and rows[-1].at_ms - rows[0].at_ms > 2_000
 
     wait_for(has_outlasted, "2 s of heartbeats")
+    began_s = time.monotonic()
     patients.leave(consumer)
-    # A stalled machine can make it slow after all; its library then says so too.
-    assert errors or not lab.findings(kind="max-poll-interval")
+    # A stalled machine can make it slow after all.
+    was_slow = bool(errors) or (time.monotonic() - began_s) * 1000 >= MaxPollInterval.LIBRDKAFKA_CLOSES_WITHIN_MS
+    assert was_slow or not lab.findings(kind="max-poll-interval")
 
 
 def test_a_blocked_event_loop_misses_its_heartbeats(lab: Lab, patients: Patients, topic: str) -> None:

@@ -12,7 +12,7 @@ from kafkalab.engine.findings.sampling import ConnectionId, Seen
 from kafkalab.engine.findings.view import ClusterView
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged, TopicDeleted
-from kafkalab.engine.telemetry.findings import RequestId
+from kafkalab.engine.telemetry.findings import RequestId, Severity
 
 _COMMITS: Final = (ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT)
 
@@ -122,6 +122,7 @@ class CommitsEachRecord(Diagnosis):
 
 class _Commit(NamedTuple):
     offset: int
+    at_ms: float
     request: RequestId
 
 
@@ -134,10 +135,13 @@ class CommitsBackwards(Diagnosis):
     setting = "enable.auto.commit"
     apis = (ApiKey.OFFSET_COMMIT,)
     events = (GroupStateChanged, TopicDeleted)
+    CALM_MS_MIN: Final = 60_000
+    """After a failover, librdkafka itself may repeat an old commit after a newer one."""
 
     def __init__(self, cluster: ClusterView) -> None:
         super().__init__(cluster)
         self._commits: Recent[tuple[str, str, int], _Commit] = Recent(10_000)
+        self._void_ms: Recent[tuple[str, str], float] = Recent()  # until when the commits of a group or a topic no longer count
 
     def on_request(self, seen: Seen) -> None:
         for part in seen.partitions if seen.row.groups else ():
@@ -145,21 +149,25 @@ class CommitsBackwards(Diagnosis):
                 continue
             group = seen.row.groups[0]
             before = self._commits.get((group, part.topic, part.partition))
-            self._commits[group, part.topic, part.partition] = _Commit(part.offset, seen.id)
-            if before is not None and part.offset < before.offset and seen.request.member_id:
+            self._commits[group, part.topic, part.partition] = _Commit(part.offset, seen.at_ms, seen.id)
+            void_ms = max(self._void_ms.get(("group", group), 0), self._void_ms.get(("topic", part.topic), 0))
+            if before is not None and before.at_ms > void_ms and part.offset < before.offset and seen.request.member_id:
                 text = translatable(
                     "{client} committed offset {offset} of {partition} for group {group}, which had committed {before}: after a "
                     "restart, the records between are read again."
                 ).format(client=seen.client_id, offset=part.offset, partition=part, group=group, before=before.offset)
-                self.report(seen.client_id, text, subject=group, group=group, topic=part.topic, proof=[before.request, seen.id])
+                severity: Severity = "warning" if self.cluster.calm_ms >= self.CALM_MS_MIN else "hint"
+                self.report(
+                    seen.client_id, text, subject=group, group=group, topic=part.topic, proof=[before.request, seen.id], severity=severity
+                )
 
     def on_event(self, event: Event) -> None:
         # Tools and the window change the offsets of empty groups, and the window's requests are not captured.
-        group = event.group_id if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead") else None
-        topic = event.topic if isinstance(event, TopicDeleted) else None
-        if group is not None or topic is not None:
-            for key in [key for key in self._commits if key[0] == group or key[1] == topic]:
-                del self._commits[key]
+        # An event may be read before the rows that preceded it, so its time is kept.
+        if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead"):
+            self._void_ms["group", event.group_id] = event.at_ms
+        elif isinstance(event, TopicDeleted):
+            self._void_ms["topic", event.topic] = event.at_ms
 
 
 DIAGNOSES: Final = (NeverCommits, CommitsEachRecord, CommitsBackwards)

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections import Counter, deque
 from typing import Final, NamedTuple
 
+from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.findings.diagnosis import Diagnosis, listed, seconds
 from kafkalab.engine.findings.libraries import AIOKAFKA, JAVA, KAFKA_PYTHON, LIBRDKAFKA
 from kafkalab.engine.findings.members import HEARTBEATS, Member
 from kafkalab.engine.findings.recent import Recent
-from kafkalab.engine.findings.sampling import Seen
+from kafkalab.engine.findings.sampling import ConnectionId, Seen
 from kafkalab.engine.findings.view import ClusterView
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged
@@ -33,7 +34,7 @@ def _removed(cluster: ClusterView, event: Event) -> list[tuple[MemberStep, Membe
 def _stopped_polling(cluster: ClusterView, member: Member) -> bool:
     """Whether a silent member has probably exceeded its poll interval: a static one does not leave then, but stops its heartbeats."""
     return (
-        member.is_static
+        member.instance_id is not None
         and member.is_classic
         and member.connection in cluster.connections
         and cluster.library(member.client_id) in _TELL_POLL_INTERVAL
@@ -54,9 +55,11 @@ class MaxPollInterval(Diagnosis):
     title = translatable("Too long between polls")
     advice = translatable("Raise {setting}, or do less work between two polls. Records that it had not committed are read again.")
     setting = "max.poll.interval.ms"
-    apis = (ApiKey.LEAVE_GROUP, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.JOIN_GROUP, ApiKey.OFFSET_COMMIT)
+    apis = (ApiKey.LEAVE_GROUP, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.JOIN_GROUP, ApiKey.OFFSET_COMMIT, CLOSED)
     events = (RebalanceStepped,)
     CLOSES_WITHIN_MS: Final = 1_000
+    LIBRDKAFKA_CLOSES_WITHIN_MS: Final = 250
+    """It needs some 5 ms."""
     JOINS_WITHIN_MS: Final = 500
     """The last poll may have come this long before the request to join."""
 
@@ -66,6 +69,9 @@ class MaxPollInterval(Diagnosis):
 
     def on_request(self, seen: Seen) -> None:
         api = seen.row.api_key
+        if api == CLOSED:
+            is_brisk = self.cluster.library(seen.client_id) == LIBRDKAFKA
+            self._infer_from_open(seen.at_ms - (self.LIBRDKAFKA_CLOSES_WITHIN_MS if is_brisk else self.CLOSES_WITHIN_MS), seen.connection)
         if (api == ApiKey.OFFSET_COMMIT and not self._leaves) or (request := seen.request) is None:
             return
         if api == ApiKey.LEAVE_GROUP:
@@ -97,7 +103,12 @@ class MaxPollInterval(Diagnosis):
         for member_id, leave in list(self._leaves.items()):
             if leave.member.connection not in self.cluster.connections:
                 del self._leaves[member_id]
-            elif self._tells_interval(leave.member) and self.cluster.now_ms - leave.at_ms >= self.CLOSES_WITHIN_MS:
+        self._infer_from_open(self.cluster.now_ms - self.CLOSES_WITHIN_MS)
+
+    def _infer_from_open(self, left_before_ms: float, only: ConnectionId | None = None) -> None:
+        """Report the members that left so long ago that closing cannot have been the reason."""
+        for member_id, (member, left_ms, _) in list(self._leaves.items()):
+            if only in (None, member.connection) and self._tells_interval(member) and left_ms <= left_before_ms:
                 self._infer(member_id)
 
     def _left(self, seen: Seen, member_id: str, reason: str) -> None:
@@ -152,7 +163,7 @@ class MissedHeartbeats(Diagnosis):
             advice = None
             if is_connected or not is_calm:
                 text = translatable("{client} was removed from group {group}: the coordinator got no heartbeat for {span}.")
-            elif member.is_static:
+            elif member.instance_id is not None:
                 continue  # It is meant to close without leaving.
             else:
                 text = translatable("{client} disconnected without leaving group {group}, so its partitions had no reader for {span}.")
@@ -237,14 +248,16 @@ class SameInstanceId(Diagnosis):
         if seen.row.error_code not in (Errors.FENCED_INSTANCE_ID, Errors.UNRELEASED_INSTANCE_ID) or (request := seen.request) is None:
             return
         instance = getattr(request, "group_instance_id", None) or getattr(request, "instance_id", None)
-        group = self.cluster.groups.get(request.group_id)
-        for other in () if group is None or not instance else group.members:
-            if other.instance_id == instance and other.member_id != request.member_id:
-                text = translatable(
-                    "{client} got {error} from group {group}: {other} has joined with the same instance id, {instance}."
-                ).format(client=seen.client_id, error=seen.row.error, group=request.group_id, other=other.client_id, instance=instance)
-                joins = [twin.join] if (twin := self.cluster.members.get(other.member_id)) else []
-                self.report(seen.client_id, text, subject=request.group_id, group=request.group_id, proof=[*joins, seen.id])
+        if not instance:
+            return
+        group, members = request.group_id, self.cluster.members.items()
+        twins = [one for member_id, one in members if (one.group, one.instance_id) == (group, instance) and member_id != request.member_id]
+        # The twin's JoinGroup may still wait for its answer.
+        other = twins[-1].client_id if twins else translatable("another member")
+        text = translatable("{client} got {error} from group {group}: {other} has joined with the same instance id, {instance}.").format(
+            client=seen.client_id, error=seen.row.error, group=group, other=other, instance=instance
+        )
+        self.report(seen.client_id, text, subject=group, group=group, proof=[*(twin.join for twin in twins[-1:]), seen.id])
 
 
 class DifferentSubscriptions(Diagnosis):
