@@ -24,6 +24,13 @@ from tests.support.clients.program import Program
 from tests.support.waiting import wait_for
 
 
+def consumer_program(patients: Patients, settings: dict[str, object], output: Path) -> Program:
+    """A member of the test's group in a process of its own."""
+    settings = {**patients.lab.client_config(), "group.id": patients.topic, **settings}
+    script = f"from confluent_kafka import Consumer; one = Consumer({settings}); one.subscribe([{patients.topic!r}]); one.poll(60)"
+    return Program([sys.executable, "-c", script], output)
+
+
 @pytest.mark.parametrize(
     "settings",
     [{"session_timeout_ms": 1_000}, {"session_timeout_ms": 1_000, "group_instance_id": "pod-1"}],
@@ -123,9 +130,7 @@ def test_a_blocked_event_loop_misses_its_heartbeats(lab: Lab, patients: Patients
 
 
 def test_a_killed_consumer_gets_a_hint_that_its_partitions_waited(lab: Lab, patients: Patients, topic: str, tmp_path: Path) -> None:
-    settings = {**lab.client_config(), "group.id": topic, "session.timeout.ms": 2_000, "heartbeat.interval.ms": 100}
-    script = f"from confluent_kafka import Consumer; one = Consumer({settings}); one.subscribe([{topic!r}]); one.poll(60)"
-    with Program([sys.executable, "-c", script], tmp_path / "killed.log"):
+    with consumer_program(patients, {"session.timeout.ms": 2_000, "heartbeat.interval.ms": 100}, tmp_path / "killed.log"):
         wait_for(lambda: lab.requests("Heartbeat", group=topic) or None, "a heartbeat")
     finding = patients.found("missed-heartbeats")
     assert not finding.is_warning and finding.text.endswith(f"without leaving group {topic}, so its partitions had no reader for 2 s.")
@@ -162,11 +167,18 @@ def test_a_member_that_subscribes_again_and_again_gets_a_hint(lab: Lab, patients
 
 
 @pytest.mark.parametrize(("protocol", "loser", "error"), [("classic", "first", "FENCED"), ("consumer", "second", "UNRELEASED")])
-def test_two_members_with_one_instance_id(patients: Patients, protocol: str, loser: str, error: str) -> None:
-    patients.write(1)
-    take(patients.consumer("first", group_instance_id="pod", group_protocol=protocol), 1)
-    patients.consumer("second", group_instance_id="pod", group_protocol=protocol)
-    finding = patients.found("same-instance-id", polls=False)
+def test_two_members_with_one_instance_id(patients: Patients, protocol: str, loser: str, error: str, tmp_path: Path) -> None:
+    # In processes, because close() of librdkafka's consumer can hang after this fatal error.
+    def twin(client_id: str) -> Program:
+        settings = {"client.id": client_id, "group.instance.id": "pod", "group.protocol": protocol}
+        return consumer_program(
+            patients, settings | ({"heartbeat.interval.ms": 100} if protocol == "classic" else {}), tmp_path / client_id
+        )
+
+    with twin("first"):
+        wait_for(lambda: patients.lab.requests("Fetch", "first", patients.topic) or None, "the first member")
+        with twin("second"):
+            finding = patients.found("same-instance-id")
     assert finding.client_id == loser and f"{error}_INSTANCE_ID" in finding.text and finding.text.endswith("instance id, pod.")
 
 
