@@ -11,6 +11,8 @@ from pathlib import Path
 import pytest
 from linux import qt_system_packages
 
+from tests.support.thorough import thorough
+
 ROOT = Path(__file__).parents[2]
 LINUX = ROOT / "packaging" / "linux"
 
@@ -87,7 +89,7 @@ def test_the_debian_package_replaces_no_link_that_the_user_made(tmp_path: Path, 
     assert (ended.returncode, str(link) in ended.stderr) == (status, bool(status))
 
 
-@pytest.mark.parametrize(("launcher", "python"), [("linux/kafkalab.sh", "python/bin/PYTHON"), ("macos/launcher.sh", "PYTHON")])
+@pytest.mark.parametrize(("launcher", "python"), [("linux/kafkalab.sh", "python/bin/PYTHON"), thorough("macos/launcher.sh", "PYTHON")])
 def test_the_command_of_an_installed_exec_keeps_the_variables_of_its_python(tmp_path: Path, launcher: str, python: str) -> None:
     program = write(tmp_path / "kafkalab", (ROOT / "packaging" / launcher).read_text())
     write(tmp_path / python, f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')

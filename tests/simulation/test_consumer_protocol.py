@@ -8,14 +8,14 @@ import pytest
 
 from kafkalab.engine.coordinator.group.consumer.groups import ConsumerGroups
 from kafkalab.engine.simulation.run import RunSettings, run_seed
-from tests.support.thorough import thorough
+from tests.support.thorough import thorough_except
 
 pytestmark = pytest.mark.usefixtures("quiet_nodes")
 
 SETTINGS = RunSettings(minutes=0.6, partitions=6, members=3, group_protocol="consumer")
 
 
-@pytest.mark.parametrize("seed", [1, thorough(2), 3, thorough(4)])
+@pytest.mark.parametrize("seed", thorough_except(range(1, 5), 1))
 def test_runs_succeed_with_the_consumer_protocol(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
     heartbeats = 0
     handle = ConsumerGroups.heartbeat

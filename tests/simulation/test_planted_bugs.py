@@ -41,9 +41,9 @@ def _detail_without_bugs(seed: int, settings: _Settings) -> str:
 
 
 def _case(bug: PlantedBug) -> Any:
-    """``make test`` looks only for the bugs of one seed, which runs without them only once, and for two of consumer groups."""
+    """``make test`` looks only for the bugs of one seed, which runs without them only once."""
     name = bug.name.replace(" ", "-")
-    is_cheap = (bug.seed, bug.settings) == (1, SHORT) or (bug in GROUP_BUGS and "not in time" not in bug.found_by)
+    is_cheap = (bug.seed, bug.settings) == (1, SHORT)
     return pytest.param(bug, id=name) if is_cheap else thorough(bug, id=name)
 
 

@@ -11,6 +11,7 @@ from kafkalab.engine.telemetry.rules import RuleHit
 pytestmark = pytest.mark.usefixtures("quiet_nodes")
 
 
+@pytest.mark.thorough
 def test_random_rules_hit_and_nothing_is_lost_or_doubled() -> None:
     settings = RunSettings(minutes=0.7, partitions=2, producers=2, transactors=1, kinds=("rule", "rule_for_nodes"))
     effects: set[str] = set()

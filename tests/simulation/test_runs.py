@@ -20,12 +20,12 @@ from kafkalab.engine.simulation.shrink import shrink
 from kafkalab.engine.simulation.timeline import TimelineError, lines, read_timeline, write_timeline
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS
 from kafkalab.engine.simulation.world import SimWorld
-from tests.support.thorough import thorough
+from tests.support.thorough import thorough_except
 
 pytestmark = pytest.mark.usefixtures("quiet_nodes")
 
-SEEDS = (1, 2, 3, *map(thorough, range(4, 11)))
-WIDE_SEEDS = (1, 2, 3, *map(thorough, range(4, 9)))
+SEEDS = thorough_except(range(1, 11), 1)
+WIDE_SEEDS = thorough_except(range(1, 9), 1)
 SETTINGS = RunSettings(minutes=0.8)
 WIDE = RunSettings(minutes=0.5, is_wide=True)
 
@@ -43,6 +43,7 @@ def test_wide_runs_succeed(seed: int) -> None:
     assert outcomes.is_right, f"kafkalab simulate --seed {seed} --minutes {WIDE.minutes}: {outcomes.detail}"
 
 
+@pytest.mark.thorough
 def test_wide_runs_contain_compaction_retention_and_unclean_elections() -> None:
     settings = replace(WIDE, partitions=4, kinds=("outlive", "delete_records", "kill"))
     missing = {"unclean_elections", "compactions", "lost_lawfully", "deletions"}
@@ -56,7 +57,7 @@ def test_wide_runs_contain_compaction_retention_and_unclean_elections() -> None:
     pytest.fail(f"no run has {missing}")
 
 
-@pytest.mark.parametrize("kind", WIDE_KINDS)
+@pytest.mark.parametrize("kind", thorough_except(WIDE_KINDS, "rule"))
 def test_each_wide_fault_occurs(kind: str) -> None:
     controllers = 5 if kind == "kill_voter" else 3
     settings = RunSettings(minutes=0.4, partitions=3, producers=1, members=2, controllers=controllers, kinds=(kind,), is_wide=True)
@@ -69,12 +70,13 @@ def test_each_wide_fault_occurs(kind: str) -> None:
     pytest.fail(f"{kind} never comes")
 
 
+@pytest.mark.thorough
 def test_wide_faults_do_not_change_the_plan_of_the_others() -> None:
     narrow, wide = (run_seed(7, RunSettings(minutes=0.1, partitions=2, is_wide=is_wide)).episodes for is_wide in (False, True))
     assert narrow == [episode for episode in wide if episode.kind in KINDS]
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", thorough_except(KINDS, "kill", "kill_controller", "power_loss"))
 def test_each_fault_occurs(kind: str) -> None:
     outcomes = run_seed(5, RunSettings(minutes=0.2, partitions=3, producers=1, members=0, kinds=(kind,)))
     assert outcomes.is_right, f"--narrow --seed 5 --faults {kind}: {outcomes.detail}"

@@ -18,6 +18,7 @@ from kafkalab.scenarios.sim_stage import SimStage
 from tests.simulation.planted import BUGS, planted
 from tests.simulation.planted_groups import GROUP_BUGS
 from tests.simulation.planted_transactions import TRANSACTION_BUGS
+from tests.support.thorough import thorough
 
 pytestmark = pytest.mark.expects_warnings  # nodes that are killed, cut off and broken are warned of
 
@@ -32,8 +33,8 @@ def unwatched(scenario_id: str) -> Verdict:
     ("scenario_id", "bug", "said"),
     [
         ("R1", "truncate to HW", "keeps the records above its high watermark"),
-        ("R2", "divergence not reported", "become equal"),
-        ("R3", "divergence not reported", "become equal"),
+        thorough("R2", "divergence not reported", "become equal"),
+        thorough("R3", "divergence not reported", "become equal"),
         ("R4", "epoch check skipped", "gets FENCED_LEADER_EPOCH"),
         ("R6", "divergence not reported", "gets the end of that epoch"),
         ("R8", "joins ISR while behind", "joins at the leader's log end offset"),
@@ -44,10 +45,10 @@ def unwatched(scenario_id: str) -> Verdict:
         ("R12", "followers ignore producers", "gets OUT_OF_ORDER_SEQUENCE_NUMBER"),
         ("R13", "producer id forgotten on restart", "gets NONE at 3"),
         ("R13", "followers ignore producers", "gets NONE at 3"),
-        ("R14", "crashed transactions committed", "consumers get only the second producer's record"),
+        thorough("R14", "crashed transactions committed", "consumers get only the second producer's record"),
         ("R15", "followers do not know transactions", "gets TRANSACTION_ABORTABLE, not"),
         ("R16", "epoch kept", "raises the producer's epoch"),
-        ("R18", "followers do not know transactions", "the next coordinator completes the commit"),
+        thorough("R18", "followers do not know transactions", "the next coordinator completes the commit"),
         ("R19", "commit acknowledged too early", "whose record was truncated is not acknowledged"),
         ("R20", "given away before revocation", "waits until the first one has given up the partition"),
         ("R20", "member epochs unchecked", "a late commit of the first member gets UNKNOWN_MEMBER_ID, not NONE"),

@@ -18,6 +18,7 @@ from confluent_kafka.admin import AdminClient
 from kafkalab import Lab
 from tests.conformance.conftest import FAST_FAILOVER
 from tests.support.apache import apache_kafka
+from tests.support.thorough import thorough
 from tests.support.waiting import wait_for
 
 WAIT_S = 60
@@ -138,6 +139,7 @@ def test_regular_expressions(lab: Lab, topic: str) -> None:
         readers.close()
 
 
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 def test_the_coordinator_is_killed(topic: str) -> None:
     with Lab(config=FAST_FAILOVER) as lab:
@@ -164,7 +166,7 @@ def _kill_the_coordinator(lab: Lab, topic: str) -> None:
 
 
 # Not with librdkafka's cooperative-sticky, whose own data in the assignments rules out a move, in Apache Kafka as well.
-@pytest.mark.parametrize("strategy", ["range", "roundrobin"])
+@pytest.mark.parametrize("strategy", ["range", thorough("roundrobin")])
 def test_a_group_moves_to_the_consumer_protocol_and_back_while_it_reads(lab: Lab, topic: str, strategy: str) -> None:
     lab.create_topic(topic, partitions=6, replication_factor=3)
     classic = {"group_protocol": "classic", "partition_assignment_strategy": strategy, "session_timeout_ms": 6_000}

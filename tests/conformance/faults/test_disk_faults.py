@@ -208,7 +208,7 @@ def test_a_disk_fills_in_the_middle_of_a_batch() -> None:
             lab.wait_until_healthy(WAIT_S)
 
 
-@pytest.mark.parametrize("kind", ["broken", "read_only", "vanished"])
+@pytest.mark.parametrize("kind", ["broken", thorough("read_only"), thorough("vanished")])
 def test_the_last_directory_takes_the_broker_with_it(kind: str) -> None:
     with Lab(brokers=3, controllers=1, config=FAST_FAILOVER) as lab:
         lab.create_topic("t", 1, 3, {"min.insync.replicas": 2})
@@ -224,7 +224,7 @@ def test_the_last_directory_takes_the_broker_with_it(kind: str) -> None:
 
 
 @pytest.mark.parametrize("isolation", ["thread", thorough("process")])
-@pytest.mark.parametrize("kind", ["full", "broken"])
+@pytest.mark.parametrize("kind", ["full", thorough("broken")])
 def test_the_active_controllers_disk_takes_that_controller_alone_with_it(kind: str, isolation: Isolation) -> None:
     with Lab(brokers=2, controllers=3, isolation=isolation, config=FAST_FAILOVER) as lab:
         lab.create_topic("t", 1, 2)

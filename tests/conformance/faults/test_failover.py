@@ -141,6 +141,7 @@ def test_a_stopped_cluster_is_found_again_with_its_records(tmp_path: Any) -> Non
         check(lab.bootstrap_servers, "orders", load)
 
 
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 @pytest.mark.timeout(180)
 def test_a_paused_broker_is_fenced_and_comes_back() -> None:

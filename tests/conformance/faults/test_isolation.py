@@ -95,6 +95,7 @@ def test_an_isolated_leader_is_replaced_and_what_it_alone_has_is_cut_off(isolati
         assert [event.broker_id for event in watch.all_of(BrokerFenced)] == [isolated]
 
 
+@pytest.mark.thorough
 def test_an_isolated_controller_is_replaced_and_follows_when_it_is_back() -> None:
     with fast_lab() as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3)
@@ -151,6 +152,7 @@ def test_clients_that_are_cut_off_go_on_where_they_were() -> None:
         assert not watch.all_of(BrokerFenced) and not watch.all_of(PartitionChanged)
 
 
+@pytest.mark.thorough
 def test_late_lossy_and_slow_links_cost_time_and_nothing_else() -> None:
     with fast_lab() as lab:
         lab.create_topic("orders", partitions=3, replication_factor=3, config={"min.insync.replicas": 2})
@@ -191,6 +193,7 @@ def test_a_clock_that_jumps_fences_nobody_and_elects_nobody() -> None:
         assert all(now_ms - 120_000 < event.at_ms <= now_ms for event in watch.seen)
 
 
+@pytest.mark.thorough
 def test_links_of_a_cluster_in_a_child_process(tmp_path: Path) -> None:
     host = RemoteClusterHost(ClusterOptions(brokers=2, controllers=1, data_dir=tmp_path, config=FAST_FAILOVER))
     try:

@@ -82,6 +82,7 @@ def test_replicas_move_under_load_and_nothing_is_lost() -> None:
         assert (listed.error_code, list(listed.topics)) == (0, [])
 
 
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 @pytest.mark.timeout(180)
 def test_a_move_to_a_broker_that_is_away_waits_and_can_be_taken_back() -> None:

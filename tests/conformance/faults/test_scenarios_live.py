@@ -7,11 +7,14 @@ import pytest
 from kafkalab.scenarios.catalogue import find
 from kafkalab.scenarios.live_stage import LiveStage
 from kafkalab.scenarios.scenario import play
+from tests.support.thorough import thorough_except
 
 pytestmark = [pytest.mark.timeout(120), pytest.mark.expects_warnings]
 
 
-@pytest.mark.parametrize("scenario_id", ["R4", "R5", "R6", "R7", "R9", "R10", "R13", "R18", "R19", "R22", "R25"])
+@pytest.mark.parametrize(
+    "scenario_id", thorough_except(["R4", "R5", "R6", "R7", "R9", "R10", "R13", "R18", "R19", "R22", "R25"], "R7", "R10", "R13")
+)
 def test_the_promise_holds(scenario_id: str) -> None:
     scenario = find(scenario_id)
     assert scenario is not None
@@ -20,6 +23,7 @@ def test_the_promise_holds(scenario_id: str) -> None:
     assert verdict.is_held, f"{verdict.violation}\n{told}"
 
 
+@pytest.mark.thorough
 def test_nodes_in_processes_too() -> None:
     scenario = find("R10")
     assert scenario is not None

@@ -11,12 +11,13 @@ from kafkalab import Lab
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.options import Isolation
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeStarted
+from tests.support.thorough import thorough
 
 WAIT_S = 60
 
 
 @pytest.mark.expects_warnings
-@pytest.mark.parametrize("isolation", ["thread", "process"])
+@pytest.mark.parametrize("isolation", ["thread", thorough("process")])
 def test_a_broker_that_finds_no_quorum_says_so_and_gives_up(isolation: Isolation, caplog: pytest.LogCaptureFixture) -> None:
     with Lab(brokers=1, controllers=1, isolation=isolation, config={"initial.broker.registration.timeout.ms": 5_000}) as lab:
         lab.kill(1)

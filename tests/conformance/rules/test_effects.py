@@ -327,6 +327,7 @@ def test_nodes_are_hit_when_the_rule_says_so(lab: Lab, client: RawClient, topic:
         lab.add_rule(node=7, hold=True)
 
 
+@pytest.mark.thorough
 def test_counts_are_those_of_the_cluster_with_nodes_in_processes_and_over_restarts() -> None:
     with Lab(
         brokers=2, controllers=1, isolation="process", config={"broker.session.timeout.ms": 3000, "broker.heartbeat.interval.ms": 300}

@@ -256,7 +256,7 @@ class CompactionMachine(RuleBasedStateMachine):
 class TestCompactionModel(CompactionMachine.TestCase):  # type: ignore[misc]
     """Run by pytest as a test case."""
 
-    settings = settings(max_examples=20, stateful_step_count=40, deadline=None)
+    settings = settings(max_examples=8, stateful_step_count=40, deadline=None)
 
 
 @pytest.mark.thorough

@@ -62,6 +62,7 @@ def test_a_producer_is_added_crashed_changed_and_removed(live: LiveWindow) -> No
     assert (states(live), programs.selected.spec) == (["○ stopped"], program.spec)
 
 
+@pytest.mark.thorough
 def test_the_idle_consumer_takes_over_and_no_process_outlives_the_window(qapp: QApplication, window_lab: Lab, tmp_path: Path) -> None:
     with open_window(window_lab, tmp_path) as shown:
         shown.trigger("programs.preset.idle")

@@ -13,6 +13,7 @@ from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.timeline import rows as timeline_rows
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.timeline import TimelinePanel
+from tests.support.thorough import thorough, thorough_except
 from tests.support.window.telemetry_samples import SampleCluster
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
@@ -27,7 +28,7 @@ def _expected(model: ClusterModel, text: str) -> list[str]:
     return [row.headline for row in model.timeline if test is None or test(row)]
 
 
-@pytest.mark.parametrize("text", ["", "broker 2", "leader !payments", "PartitionChanged"])
+@pytest.mark.parametrize("text", thorough_except(["", "broker 2", "leader !payments", "PartitionChanged"], "leader !payments"))
 def test_rows_are_those_of_the_model_at_every_step(qtbot: QtBot, model: ClusterModel, text: str) -> None:
     cluster = SampleCluster()
     cluster.feed(model)
@@ -49,7 +50,7 @@ def test_rows_are_those_of_the_model_at_every_step(qtbot: QtBot, model: ClusterM
             assert _shown(rows) == _expected(model, text)
 
 
-@pytest.mark.parametrize("text", ["", "paused"])
+@pytest.mark.parametrize("text", [thorough(""), "paused"])
 def test_rows_that_the_model_drops_disappear(qtbot: QtBot, model: ClusterModel, text: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(timeline_rows, "ROWS_MAX", 40)
     monkeypatch.setattr(timeline_rows, "ROWS_REMOVED_AT_ONCE", 15)

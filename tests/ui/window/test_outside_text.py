@@ -225,6 +225,7 @@ def places(live: LiveWindow, folder: Path) -> Iterator[tuple[str, QWidget]]:
     dialog.reject()
 
 
+@pytest.mark.thorough
 def test_names_stay_text_in_every_widget(live: LiveWindow, tmp_path: Path) -> None:
     reader = Reader()
     with painted_texts() as painted:

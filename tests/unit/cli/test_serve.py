@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.clients.wire import METADATA, Wire
+from tests.support.thorough import thorough
 from tests.support.waiting import wait_for
 
 NODE = re.compile(r"NODE (controller|broker|broker,controller) (\d+) 127\.0\.0\.1:(\d+) pid=(\d+)")
@@ -38,7 +39,7 @@ def until_ready(process: subprocess.Popen[str]) -> list[str]:
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such signals")
-@pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
+@pytest.mark.parametrize("number", [signal.SIGTERM, thorough(signal.SIGINT)])
 def test_serve_prints_its_nodes_and_stops_on_a_signal(number: int, tmp_path: Path) -> None:
     data_dir = tmp_path / "data"
     with serve("--port", "0", "--data-dir", str(data_dir)) as process:
@@ -145,6 +146,7 @@ def test_brokers_listen_from_the_port_that_was_given(tmp_path: Path) -> None:
     assert f"bootstrap=127.0.0.1:{port},127.0.0.1:{port + 1} " in ready
 
 
+@pytest.mark.thorough
 def test_the_number_of_log_directories_can_be_chosen(tmp_path: Path) -> None:
     arguments = ("--port", "0", "--brokers", "1", "--controllers", "1", "--combined", "--data-dir", str(tmp_path))
     for count in (2, 3):

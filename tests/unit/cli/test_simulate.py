@@ -46,6 +46,7 @@ def test_a_usage_error_leaves_no_trace_file(tmp_path: Path) -> None:
     assert not path.exists()
 
 
+@pytest.mark.thorough
 def test_workers_end_when_the_program_is_killed() -> None:
     command = [sys.executable, "-m", "kafkalab", "simulate", "--seeds", "2", "--jobs", "2", "--minutes", "600"]
     # The workers inherit the pipe, so it ends when the last of them does.

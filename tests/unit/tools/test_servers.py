@@ -22,6 +22,7 @@ from kafkalab.version import __version__
 from tests.support.apache.apache_tools import MAIN_CLASSES
 from tests.support.clients.our_tools import json_lines, run_tool
 from tests.support.clients.program import Program
+from tests.support.thorough import thorough
 from tests.support.waiting import WAIT_S, wait_for
 
 KAFKALAB = (sys.executable, "-m", "kafkalab")
@@ -133,7 +134,7 @@ def test_an_unformatted_folder_is_refused_and_not_made(ports: Iterator[int]) -> 
     assert not Path("other").exists()
 
 
-@pytest.mark.parametrize("is_static", [True, False])
+@pytest.mark.parametrize("is_static", [True, thorough(False)])
 def test_nodes_form_a_cluster_and_stop_by_id_and_by_role(ports: Iterator[int], is_static: bool) -> None:
     """With a name of its own for the controllers' listener, which a dynamic quorum stores in its log."""
     voters = {node_id: f"localhost:{next(ports)}" for node_id in (0, 3000)}

@@ -21,6 +21,7 @@ from kafkalab.engine.protocol.metadata_records import (
     encode_record,
 )
 from kafkalab.engine.telemetry.levels import BrokerKey, PartitionKey, TopicKey
+from tests.support.thorough import thorough
 from tests.unit.engine.controller.harness import ControllerHarness
 
 
@@ -170,7 +171,7 @@ def test_levels_are_corrected_when_a_controller_becomes_active() -> None:
     assert None not in [lab.sink.levels[key] for key in (TopicKey("orders"), BrokerKey(1), PartitionKey("orders", 0))]
 
 
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.parametrize("seed", [*range(8), *map(thorough, range(8, 40))])
 def test_partitions_stay_valid_whatever_brokers_do(seed: int) -> None:
     rng = Random(seed)
     lab = ControllerHarness(seed=seed)

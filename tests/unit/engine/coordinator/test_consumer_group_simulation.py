@@ -7,6 +7,7 @@ from random import Random
 import pytest
 
 from kafkalab.engine.common.errors import Errors
+from tests.support.thorough import thorough
 from tests.unit.engine.coordinator.consumers import Consumer, described
 from tests.unit.engine.coordinator.lab import Answer, Lab
 
@@ -77,7 +78,7 @@ class World:
                     assert owners.setdefault(partition, member.name) == member.name, f"{partition} has two owners"
 
 
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", [*range(4), *map(thorough, range(4, 20))])
 def test_a_partition_never_has_two_owners(seed: int) -> None:
     world = World(seed)
     for _ in range(STEPS):

@@ -10,6 +10,7 @@ import pytest
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group import GroupState
 from kafkalab.engine.protocol.apis import ApiKey
+from tests.support.thorough import thorough
 from tests.unit.engine.coordinator.lab import Answer, Lab, subscription
 
 STEPS = 300
@@ -105,7 +106,7 @@ class World:
                     assert all(m.awaiting_sync is None for m in members.values())
 
 
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", [*range(10), *map(thorough, range(10, 60))])
 def test_groups_stay_sound(seed: int) -> None:
     world = World(seed)
     for _ in range(STEPS):

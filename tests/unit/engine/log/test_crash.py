@@ -103,7 +103,7 @@ class Shape:
 
 @pytest.mark.parametrize("tail", TAILS)
 @pytest.mark.parametrize(
-    ("codec", "records", "segment_bytes"), [(0, 1, 1 << 30), (0, 4, 1 << 30), (4, 5, 1 << 30), (2, 3, 1 << 30), (0, 2, 320)]
+    ("codec", "records", "segment_bytes"), [(0, 1, 1 << 30), thorough(0, 4, 1 << 30), thorough(4, 5, 1 << 30), (2, 3, 1 << 30), (0, 2, 320)]
 )
 def test_the_file_ends_at_every_byte_of_the_last_two_batches(
     tmp_path: Path, codec: int, records: int, segment_bytes: int, tail: str

@@ -42,6 +42,7 @@ def _commit_a_single_copy(self: states.LeaderState) -> int | None:
     return end if end > self.epoch_start_offset else None
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("target", "name", "fault"),
     [

@@ -15,6 +15,7 @@ from kafkalab.engine.raft import messages
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import LeaderState
 from tests.support.clusters.quorum_requests import partition_request
+from tests.support.thorough import thorough
 from tests.unit.engine.raft.dynamic import LISTENER, DynamicWorld
 from tests.unit.engine.raft.simulation import CLUSTER_ID
 
@@ -439,7 +440,7 @@ def test_a_new_voter_can_get_votes_from_members_that_do_not_know_it_yet() -> Non
     assert ask(pre_vote=False) == (Errors.NONE, True)
 
 
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.parametrize("seed", [*range(8), *map(thorough, range(8, 40))])
 def test_voter_changes_under_random_faults(seed: int) -> None:
     rng = Random(seed)
     world = DynamicWorld(rng.choice((1, 3)), spares=3, seed=seed)

@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.common.errors import Errors
+from tests.support.thorough import thorough
 from tests.unit.engine.replica.world import Answer, World
 
 STEPS = 60
@@ -155,7 +156,7 @@ def run(make_world: Callable[..., World], seed: int, steps: int = STEPS) -> Chao
     return chaos
 
 
-@pytest.mark.parametrize("block", range(8))
+@pytest.mark.parametrize("block", [*range(2), *map(thorough, range(2, 8))])
 def test_nothing_acknowledged_is_lost(make_world: Callable[..., World], block: int) -> None:
     acked = 0
     for seed in range(block * 5, block * 5 + 5):

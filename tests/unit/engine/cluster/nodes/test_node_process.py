@@ -137,6 +137,7 @@ def test_each_node_has_its_own_process_and_a_kill_ends_it(lab: Lab) -> None:
     assert pid_of(lab, 1) != pid
 
 
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 def test_a_kill_by_another_process_is_noticed(lab: Lab) -> None:
     pid = pid_of(lab, 2)
@@ -147,6 +148,7 @@ def test_a_kill_by_another_process_is_noticed(lab: Lab) -> None:
     lab.wait_until_healthy(WAIT_S)
 
 
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 def test_a_sigterm_by_another_process_is_a_controlled_shutdown(lab: Lab) -> None:
     pid = pid_of(lab, 2)
@@ -155,6 +157,7 @@ def test_a_sigterm_by_another_process_is_a_controlled_shutdown(lab: Lab) -> None
     assert lab.describe().node(2).state == "stopped"
 
 
+@pytest.mark.thorough
 def test_a_paused_process_is_stopped_by_the_system(lab: Lab) -> None:
     lab.pause(2)
     stat = Path(f"/proc/{pid_of(lab, 2)}/stat")
@@ -194,6 +197,7 @@ def test_children_do_not_outlive_a_host_that_is_killed(tmp_path: Path) -> None:
     assert list(tmp_path.rglob(".kafka_cleanshutdown"))
 
 
+@pytest.mark.thorough
 def test_links_and_clocks_are_set_while_a_process_is_paused_too(lab: Lab) -> None:
     lab.isolate(1, 2)
     lab.pause(1)

@@ -124,6 +124,7 @@ def test_errors_come_back_as_what_they_are(tmp_path: Path) -> None:
     first.close()
 
 
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 def test_disks_break_and_power_fails_in_the_child(tmp_path: Path) -> None:
     host = RemoteClusterHost(ClusterOptions(brokers=1, controllers=1, data_dir=tmp_path))
@@ -194,6 +195,7 @@ def test_a_child_that_is_killed_takes_its_nodes_along(tmp_path: Path) -> None:
     again.close()
 
 
+@pytest.mark.thorough
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such signals")
 def test_nodes_may_have_processes_of_their_own_below_it(tmp_path: Path) -> None:
     host = RemoteClusterHost(ClusterOptions(brokers=1, controllers=1, data_dir=tmp_path, config=QUICK, isolation="process"))
@@ -232,6 +234,7 @@ def test_a_child_that_is_not_needed_ends() -> None:
     assert early.exit_status == 0
 
 
+@pytest.mark.thorough
 def test_a_controller_comes_and_goes(host: RemoteClusterHost) -> None:
     host.start()
     host.wait_until_ready(WAIT_S)
