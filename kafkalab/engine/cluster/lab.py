@@ -93,13 +93,15 @@ class Lab(LocalCluster):
 
         A closed lab cannot be started again, but a new one on the same folder can.
 
-        :raises HostError: when a node did not start; all nodes are stopped then.
+        :raises HostError: when a node did not start; all nodes are stopped then. A second call is refused, and the cluster runs on.
         """
+        was_started = self._plan is not None
         try:
             super().start()
             self.wait_until_ready(timeout)
         except BaseException:
-            self.close()
+            if not was_started:
+                self.close()
             raise
 
     if not TYPE_CHECKING:

@@ -45,6 +45,8 @@ def lab() -> Iterator[Lab]:
 
 
 def test_a_cluster_is_ready_and_leaves_nothing_of_its_own_behind(lab: Lab) -> None:
+    with pytest.raises(HostError, match="already been started"):
+        lab.start(1)  # Mistaken for the opposite of stop(1), it must not end the cluster.
     snapshot = lab.describe()
     assert snapshot.controller in lab.controller_ids
     assert [node.state for node in snapshot.nodes] == ["running"] * 6
