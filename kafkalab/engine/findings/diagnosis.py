@@ -54,6 +54,10 @@ class Diagnosis:
     def review(self) -> None:
         """Report what depends on the time or on levels. Called after the rows and events of each round."""
 
+    def still_holds(self, finding: Finding) -> bool:
+        """Whether what has happened is still in effect, so that its finding stands for longer than ``lasts_ms``."""
+        return False
+
     def spelled(self, client_id: str) -> str:
         """The diagnosis' setting, as a client's library spells it."""
         return self.cluster.setting(client_id, self.setting)
@@ -126,7 +130,7 @@ class Diagnosis:
     def end_silent(self) -> None:
         """End the findings that were not reported again in time."""
         for key, finding in list(self.findings.items()):
-            if finding.is_over or self.cluster.now_ms - finding.last_ms <= self.lasts_ms:
+            if finding.is_over or self.cluster.now_ms - finding.last_ms <= self.lasts_ms or self.still_holds(finding):
                 continue
             if self.lasts_ms:
                 self._end(key, finding.text)

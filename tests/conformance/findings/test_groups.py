@@ -47,6 +47,15 @@ def test_a_slow_consumer_is_told_of_the_poll_interval_and_not_of_the_session(
     assert not any("session" in str(one) for one in lab.findings())
 
 
+def test_the_poll_interval_stands_until_the_consumer_is_back(lab: Lab, patients: Patients, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(MaxPollInterval, "lasts_ms", 1)
+    patients.write(1)
+    take(patients.consumer("slowpoke", max_poll_interval_ms=1_000, session_timeout_ms=1_000), 1)
+    patients.found("max-poll-interval", polls=False)
+    assert [finding.is_over for finding in lab.findings(kind="max-poll-interval")] == [False]
+    wait_for(lambda: patients.poll() or lab.findings(kind="max-poll-interval")[0].is_over, "the end of the finding")
+
+
 def test_a_slow_consumer_that_closes_at_the_error_is_told_too(lab: Lab, patients: Patients, topic: str) -> None:
     patients.write(1)
     consumer = patients.consumer("slowpoke", max_poll_interval_ms=1_000, session_timeout_ms=1_000)

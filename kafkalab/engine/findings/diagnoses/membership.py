@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter, deque
 from typing import Final, NamedTuple
 
@@ -16,7 +17,7 @@ from kafkalab.engine.findings.sampling import ConnectionId, Seen
 from kafkalab.engine.findings.view import ClusterView
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged
-from kafkalab.engine.telemetry.findings import RequestId
+from kafkalab.engine.telemetry.findings import Finding, RequestId
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 
 _TELL_POLL_INTERVAL: Final = (JAVA, LIBRDKAFKA, KAFKA_PYTHON)
@@ -42,13 +43,22 @@ def _stopped_polling(cluster: ClusterView, member: Member) -> bool:
     )
 
 
+class _Removal(Diagnosis):
+    """A member has lost its place. That holds while it is connected and has not joined again."""
+
+    def still_holds(self, finding: Finding) -> bool:
+        own = [one for one in self.cluster.members.values() if (one.client_id, one.group) == (finding.client_id, finding.group)]
+        joined_ms = max((one.joined_ms for one in own), default=math.inf)
+        return any(joined_ms < one.gone_ms < math.inf and one.connection in self.cluster.connections for one in own)
+
+
 class _Leave(NamedTuple):
     member: Member
     at_ms: float
     request: RequestId
 
 
-class MaxPollInterval(Diagnosis):
+class MaxPollInterval(_Removal):
     """A consumer did not poll in time. Java says so when it leaves; of the others it is inferred, since they leave and do not close."""
 
     kind = "max-poll-interval"
@@ -146,7 +156,7 @@ class MaxPollInterval(Diagnosis):
         self.report(client_id, text, subject=member.group, group=member.group, proof=[member.join, *proof])
 
 
-class MissedHeartbeats(Diagnosis):
+class MissedHeartbeats(_Removal):
     """The session of a member has expired."""
 
     kind = "missed-heartbeats"
