@@ -7,8 +7,10 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from kafkalab.engine.cluster.lab import Lab
+from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS, OWN_CLIENT_PREFIXES, ClosedConnectionLevel, ConnectionLevel
+from kafkalab.engine.telemetry.wording.rules import rule_words
 
 LINES_MAX: Final = 40
 FINDINGS_MAX: Final = 20
@@ -21,7 +23,7 @@ def finding_lines(findings: Sequence[Finding]) -> list[str]:
 
 
 def failure_report(lab: Lab, since_ms: float, *, is_shared: bool = False) -> str:
-    """Findings, nodes that do not run, the errors that clients were given since this wall time, groups and topics.
+    """Findings, nodes that do not run, rules, the errors that clients were given since this wall time, groups and topics.
 
     :param is_shared: the cluster has served other tests, so only the findings since that time count.
     """
@@ -31,7 +33,7 @@ def failure_report(lab: Lab, since_ms: float, *, is_shared: bool = False) -> str
     else:
         # Nodes report offsets and errors in intervals, for which findings() would have waited.
         time.sleep(2 * LEVEL_INTERVAL_MS / 1000)
-    lines = list(dict.fromkeys([*finding_lines(findings), *_lines(lab, since_ms)]))
+    lines = list(dict.fromkeys([*finding_lines(findings), *map(one_line, _lines(lab, since_ms))]))
     if len(lines) > LINES_MAX:
         lines[LINES_MAX:] = [f"and {len(lines) - LINES_MAX} more lines"]
     return "\n".join(lines)
@@ -41,6 +43,8 @@ def _lines(lab: Lab, since_ms: float) -> Iterator[str]:
     cluster = lab.describe()
     yield f"brokers: {cluster.bootstrap_servers}"
     yield from (f"node {node.node_id}: {node.state} {node.failure or ''}".rstrip() for node in cluster.nodes if not node.is_running)
+    yield from (f"rule {state.id}: {rule_words(state.rule)}; hits: {state.hits}" for state in lab.rules())
+    yield from (f"client {held.client_id}: {held.api} is still held by rule {held.rule_id}" for held in lab.held())
     for level in lab.hub.levels().values():
         connection = level.last if isinstance(level, ClosedConnectionLevel) else level
         if isinstance(connection, ConnectionLevel) and not connection.client_id.startswith(OWN_CLIENT_PREFIXES):

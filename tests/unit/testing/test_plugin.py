@@ -48,10 +48,13 @@ def test_no_rule_is_left(kafkalab, kafkalab_session, turn):
 def test_misspelt(kafkalab): ...
 
 def test_failing(kafkalab):
-    producer = Producer({"bootstrap.servers": kafkalab.bootstrap_servers, "client.id": "shop"})
+    producer = Producer({"bootstrap.servers": kafkalab.bootstrap_servers, "client.id": "shop" + chr(27)})
     producer.produce("audit", bytes(2000), partition=0)
     producer.flush(60)
     kafkalab.wait_for_levels(lambda levels: "GivenError(error='MESSAGE_TOO_LARGE'" in repr(levels), 60)
+    kafkalab.add_rule("Produce", hold=True, times=1)
+    producer.produce("audit", b"held", partition=0)
+    kafkalab.wait_until_held(60)
     assert False
 """
 FINDINGS = """
@@ -91,7 +94,8 @@ def test_a_project_with_the_example_of_the_manual(tmp_path: Path, arguments: tup
     printed = run_pytest(tmp_path, TESTS, *arguments)
     assert "1 failed, 8 passed, 1 error in" in printed, printed
     assert "kafkalab: There is no option 'broker'. The options are brokers," in printed
-    assert "client shop: Produce audit-0: MESSAGE_TOO_LARGE" in printed
+    assert r"client shop\x1b: Produce audit-0: MESSAGE_TOO_LARGE" in printed
+    assert re.search(r"rule (\d+): Hold Produce: once; hits: 1\nclient shop\\x1b: Produce is still held by rule \1\n", printed), printed
     assert "topic audit: high watermarks [0, 0]" in printed
 
 
