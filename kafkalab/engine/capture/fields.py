@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from kafkalab.engine.capture.frames import Frame
-from kafkalab.engine.capture.spans import Span, kafka_name
+from kafkalab.engine.capture.spans import Span
 from kafkalab.engine.capture.subjects import NameOf, topic_name
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_to_text
@@ -39,7 +39,7 @@ def fields_of(spans: Sequence[Span], frame: Frame, name_of: NameOf, name_field: 
     for span in spans:
         if span.field.name == "topic_id" and span.value and not any(one.field.name in NAME_FIELDS for one in spans):
             fields[name_field] = topic_name(span.value, name_of)
-        fields[kafka_name(span.field)] = _value(span, frame, name_of, name_field)
+        fields[span.field.kafka_name] = _value(span, frame, name_of, name_field)
     return fields
 
 

@@ -16,7 +16,7 @@ from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.capture.partitions import partitions_of
 from kafkalab.engine.capture.row import UNFINISHED, Row
-from kafkalab.engine.capture.spans import kafka_name, layout_of
+from kafkalab.engine.capture.spans import layout_of
 from kafkalab.engine.capture.wording import errors_of
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_to_text
@@ -268,7 +268,7 @@ def _remembering(test: Test, name: str, sides: Sequence[bool]) -> Test:
             return False
         result = test(row)
         if paths == [(False, 1)] and (message := row.message(is_response=False)) is not None:
-            ends = [span.end for span in row.spans(message, is_response=False) if kafka_name(span.field) == name]
+            ends = [span.end for span in row.spans(message, is_response=False) if span.field.kafka_name == name]
             if ends and (prefix := row.request_prefix(ends[0])):
                 last[key] = (prefix, result)
         return result
@@ -290,7 +290,7 @@ def _known_field(name: str) -> str:
 def _leaves(layout: Layout) -> Iterator[tuple[str, tuple[str, ...]]]:
     for field in layout.fields:
         if field.message is None:
-            yield kafka_name(field), (field.name,)
+            yield field.kafka_name, (field.name,)
         else:
             yield from ((name, (field.name, *path)) for name, path in _leaves(field.message))
 

@@ -15,7 +15,6 @@ from kafkalab.engine.protocol.schemas import request_schema, response_schema
 
 UNKNOWN_TAG: Final = "unknown_tag"
 """The type of a tagged field that the version does not define."""
-_IN_MS: Final = frozenset({"timedelta_i32", "timedelta_i64", "datetime_i64"})
 _UUID_BYTES: Final = 16
 
 
@@ -34,11 +33,6 @@ class Span(NamedTuple):
 def layout_of(api_key: int, version: int, *, is_response: bool) -> Layout:
     """The layout of a request's or response's body."""
     return layout_of_schema((response_schema if is_response else request_schema)(api_key, version))
-
-
-def kafka_name(field: FieldLayout) -> str:
-    """The name in Kafka's protocol guide. kio leaves out the unit of times."""
-    return f"{field.name}_ms" if field.kafka_type in _IN_MS else field.name
 
 
 def read_spans(layout: Layout, message: Any, data: bytes, at: int) -> tuple[list[Span], int]:

@@ -16,7 +16,7 @@ from kafkalab.engine.capture.fields import HIDDEN, NAME_FIELDS
 from kafkalab.engine.capture.frames import SIZE_BYTES
 from kafkalab.engine.capture.partitions import KeptBatch, batches_in
 from kafkalab.engine.capture.row import Message, Row
-from kafkalab.engine.capture.spans import Span, kafka_name
+from kafkalab.engine.capture.spans import Span
 from kafkalab.engine.capture.wording import LISTED_OFFSETS
 from kafkalab.engine.common.acls import AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.common.config.definition import ConfigSource, ConfigType
@@ -150,7 +150,7 @@ class _Tree:
         return FieldNode("header", f"{self._row.api} v{self._message.version}", "", 0, body_at, fields)
 
     def _fields(self, spans: Sequence[Span]) -> list[FieldNode]:
-        return [self._node(kafka_name(span.field), span) for span in spans if span.end > span.start]
+        return [self._node(span.field.kafka_name, span) for span in spans if span.end > span.start]
 
     def _node(self, name: str, span: Span) -> FieldNode:
         value, start, end = span.value, span.start, span.end

@@ -80,7 +80,7 @@ def _fields(api_key: int, version: int, request: Mapping[str, Any]) -> list[tupl
 
 def _walk(layout: Layout, part: Any, prefix: str) -> Iterator[tuple[HeldField, _Setter]]:
     for field in layout.fields:
-        path, value = prefix + field.name, part[field.name]
+        path, value = prefix + field.kafka_name, part[field.name]
         if field.name == "configs" and part.get("resource_type", _TOPIC_RESOURCE) != _TOPIC_RESOURCE:
             continue
         places = [(f"{path}[{at}]", value, at) for at in range(len(value or ()))] if field.is_array else [(path, part, field.name)]

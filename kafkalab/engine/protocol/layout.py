@@ -36,6 +36,7 @@ FIXED_SIZE: Final[Mapping[str, str]] = {
 }
 """Kafka's fixed-size types, with their letter in :mod:`struct`."""
 NO_LAST_VERSION: Final = 1 << 15
+_IN_MS: Final = frozenset({"timedelta_i32", "timedelta_i64", "datetime_i64"})
 
 
 @dataclass(frozen=True, slots=True, eq=False, kw_only=True)
@@ -55,6 +56,11 @@ class FieldLayout:
     """Whether a zero uuid is kept; in requests and responses it is decoded as None."""
     is_view: bool = False
     """Whether bytes are decoded as a view of the message instead of a copy."""
+
+    @property
+    def kafka_name(self) -> str:
+        """The name in Kafka's protocol guide. kio leaves out the unit of times."""
+        return f"{self.name}_ms" if self.kafka_type in _IN_MS else self.name
 
     @property
     def fixed(self) -> str | None:

@@ -140,6 +140,11 @@ def test_an_edit_is_refused_with_the_way_out(name: str, value: object, message: 
     assert message in str(refusal.value)
 
 
+def test_a_held_field_has_the_name_that_captured_requests_show() -> None:
+    request = {"transactional_id": None, "acks": 1, "timeout": 7_000, "topic_data": []}
+    assert [field.path for field in fields_of(ApiKey.PRODUCE, 9, request)] == ["transactional_id", "acks", "timeout_ms"]
+
+
 def test_the_settings_of_a_broker_are_not_among_the_fields() -> None:
     configs = [{"name": "ssl.key.password", "value": "secret"}]
     request = {"resources": [{"resource_type": 4, "resource_name": "1", "configs": configs}], "validate_only": False}
