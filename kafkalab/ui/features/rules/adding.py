@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import TYPE_CHECKING, Final, cast
 
 from kafkalab.engine.telemetry.rules import Rule
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.shell.context import WindowContext
+
+if TYPE_CHECKING:
+    from kafkalab.ui.features.rules.held import HeldView
 
 # The keys of the pages. Settings files contain them.
 RULES: Final = "Rules"
@@ -27,5 +30,6 @@ def add_rule(context: WindowContext, rule: Rule) -> None:
             context.tell_failure(result)
         elif rule.hold:
             context.show_page(HELD)
+            cast("HeldView", context.content(HELD, "all")).await_request()
 
     context.gateway.do(adding(rule), finished)

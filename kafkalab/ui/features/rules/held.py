@@ -35,6 +35,7 @@ INPUTS_AT_ONCE: Final = 40
 """Building all 500 that a large request can have would stop the window for over a second."""
 PATH_WIDTH: Final = 440
 SOON_MS: Final = 10_000
+USUALLY_EDITED: Final = (".value", ".committed_offset", ".fetch_offset")
 
 
 class HeldRow(NamedTuple):
@@ -115,6 +116,11 @@ class HeldEditor(QWidget):
         """Whether a field differs from what the client has sent."""
         return bool(self._typed)
 
+    def begin_editing(self) -> None:
+        """Put the cursor into the first record's value or the first offset, or else into the first field."""
+        if path := min(self.inputs, key=lambda path: not path.endswith(USUALLY_EDITED), default=None):
+            self.inputs[path].setFocus()
+
     def _add_inputs(self) -> None:
         for field in self.held.fields[len(self.inputs) :][:INPUTS_AT_ONCE]:
             self._add_input(field)
@@ -176,6 +182,7 @@ class HeldView(StageView):
         self._context = context
         self._editors: dict[int, HeldEditor] = {}
         self.editor: HeldEditor | None = None
+        self._is_awaited = False
         self.table = PlainTable(context, tr("Held requests"), COLUMNS, lambda row: row.held.id, (150, 150, 290, 200, 64, 64, 100))
         self.table.setFixedHeight(self.table.horizontalHeader().sizeHint().height() + ROWS_SHOWN * ROW_HEIGHT + 4)
         self.table.selectionModel().currentRowChanged.connect(self._show_chosen)
@@ -185,6 +192,12 @@ class HeldView(StageView):
         column = stage_column(self)
         column.addWidget(self._body)
         column.addWidget(self.empty)
+
+    def await_request(self) -> None:
+        """The user has asked to hold a request. It gets the cursor, unless the focus moves elsewhere before it arrives."""
+        self._is_awaited = True
+        self.setFocus()
+        self._hand_over_focus()
 
     def apply(self, changes: ChangeSet) -> None:
         """The times run, whatever has changed."""
@@ -202,9 +215,16 @@ class HeldView(StageView):
         self._show_chosen()
         self._body.setVisible(bool(rows))
         self.empty.setVisible(not rows)
+        self._hand_over_focus()
         waiting = [tr_message(rule_words(one.rule)) for one in cluster.rules if one.is_live and one.rule.hold]
         idle = tr("No request is held. Right-click a request to hold the next one like it. It then waits here until you release it.")
         self.empty.set_sentence("\n".join([tr("Waiting for a request that matches:"), *waiting]) if waiting else idle)
+
+    def _hand_over_focus(self) -> None:
+        if self._is_awaited and self.editor is not None:
+            self._is_awaited = False
+            if self.window().focusWidget() is self:
+                self.editor.begin_editing()
 
     def _drop(self, editor: HeldEditor) -> None:
         if editor is self.editor:

@@ -158,6 +158,8 @@ def test_three_clicks_hold_a_request_and_change_it(live: LiveWindow, name: str) 
         live.wait(lambda: view.editor)
         assert view.table.shown.index(0, 2).data().endswith("(socket.timeout.ms)")
 
+        value = view.editor.inputs["topic_data[0].partition_data[0].records[0].value"]
+        assert live.window.focusWidget() is value
         assert not obstacles(view)
         acks = view.editor.inputs["acks"]
         acks.setText("7")
@@ -166,8 +168,6 @@ def test_three_clicks_hold_a_request_and_change_it(live: LiveWindow, name: str) 
         assert not view.editor.release.isEnabled() and not view.editor.is_sent
         acks.setText("-1")
 
-        value = view.editor.inputs["topic_data[0].partition_data[0].records[0].value"]
-        click(value)
         QTest.keyClick(value, Qt.Key.Key_End)
         QTest.keyClicks(value, " and changed")
         assert view.editor.release.text() == "Release with 1 change"
