@@ -176,7 +176,9 @@ class SidebarModel(QAbstractItemModel):
         """A group's row stands for its members too."""
         clients = [one for one in self._cluster.clients.values() if any(map(self._matches, (one.title, *one.client_ids)))]
         faces = [
-            _Face(one.link, one.title, "▸", Tone.TEXT if one.connections else Tone.MUTED, tip=one.subtitle)
+            _Face(
+                one.link, one.title, "◂" if one.kind == "consumer" else "▸", Tone.TEXT if one.connections else Tone.MUTED, tip=one.subtitle
+            )
             for one in sorted(clients, key=lambda one: one.title)
             if one.kind != "group"
         ]

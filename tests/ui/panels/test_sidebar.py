@@ -8,7 +8,7 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.itemmodels.inspection import inspect
-from kafkalab.ui.itemmodels.roles import LinkRole, RemarkRole, ToneRole
+from kafkalab.ui.itemmodels.roles import GlyphRole, LinkRole, RemarkRole, ToneRole
 from kafkalab.ui.itemmodels.sidebar import CLIENTS, NODES, TOPICS, Place, SidebarModel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
@@ -40,6 +40,15 @@ def test_everything_is_listed(qtbot: QtBot, model: ClusterModel, broken: SampleC
     assert killed.data(LinkRole) == Link.node(2)
     tree.refresh(model.now_ms + 125_000)
     assert _texts(tree, tree.section_index(NODES))[1] == "broker 2, killed 2 min ago"
+
+
+def test_a_consumer_outside_a_group_has_the_sign_of_a_reader(qtbot: QtBot, model: ClusterModel, healthy: SampleCluster) -> None:
+    tree = SidebarModel(model, PLACES)
+    client = next(one for one in model.clients.values() if one.kind == "producer")
+    for kind, glyph in (("producer", "▸"), ("consumer", "◂")):
+        client.kind = kind
+        tree.refresh(model.now_ms)
+        assert tree.index_of(client.link).data(GlyphRole) == glyph
 
 
 def test_rows_that_stay_keep_their_index(qtbot: QtBot, model: ClusterModel, healthy: SampleCluster) -> None:
