@@ -41,8 +41,12 @@ def checkout(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_clean_removes_what_make_made_and_nothing_else(checkout: Path) -> None:
-    assert run("make", "env/stamps/venv", "VENV=env", folder=checkout, PYTHON=sys.executable).returncode == 0
+@pytest.mark.parametrize("option", ["--without-pip", thorough("", id="with pip")])
+def test_clean_removes_what_make_made_and_nothing_else(checkout: Path, option: str) -> None:
+    # Installing pip takes nearly all of the time.
+    script = f'#!/bin/sh\n[ "$1 $2" != "-m venv" ] || set -- -m venv {option} "$4"\nexec "{sys.executable}" "$@"\n'
+    python = write(checkout / "python", script)
+    assert run("make", "env/stamps/venv", "VENV=env", folder=checkout, PYTHON=str(python)).returncode == 0
     made = [checkout / "env" / "bin", write(checkout / "dist/kafkalab_1.0_amd64.deb"), write(checkout / "build/installers/part")]
     kept = [write(checkout / name) for name in ("env/notes.txt", "dist/slides.zip", "build/mine/part")]
     assert all(path.exists() for path in made)

@@ -45,6 +45,7 @@ def log_end(world: SimWorld, node_id: int) -> int:
     return log.log_end_offset
 
 
+@pytest.mark.thorough
 def test_nodes_that_were_down_fetch_the_leaders_snapshot() -> None:
     world = SimWorld(seed=5, config=OFTEN)
     world.start()

@@ -202,6 +202,7 @@ while True:
 """
 
 
+@pytest.mark.thorough
 def test_a_member_is_killed(lab: Lab, topic: str) -> None:
     lab.create_topic(topic, partitions=4, replication_factor=1)
     readers = Readers(lab, topic, 1)

@@ -251,6 +251,7 @@ def node_of(lab: Lab, node_id: int) -> NodeSnapshot:
     return next(node for node in lab.describe().nodes if node.node_id == node_id)
 
 
+@pytest.mark.thorough
 def test_a_replica_moves_to_another_directory_while_it_is_written_and_read() -> None:
     with Lab(brokers=2, controllers=1, log_dirs=3, config=FAST_FAILOVER) as lab:
         lab.create_topic("t", 1, 2, {"segment.bytes": 1 << 20})

@@ -181,6 +181,7 @@ def test_a_controlled_stop_moves_leadership_first() -> None:
         check(lab.bootstrap_servers, "orders", load)
 
 
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 @pytest.mark.timeout(180)
 def test_a_new_coordinator_knows_the_committed_offsets() -> None:

@@ -122,6 +122,7 @@ def test_an_isolated_controller_is_replaced_and_follows_when_it_is_back() -> Non
         assert len(watch.all_of(QuorumLeaderElected)) == elections
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("to_broker", [False, True], ids=["heartbeats", "answers"])
 def test_one_direction_is_enough_to_lose_a_broker(to_broker: bool) -> None:
     with fast_lab() as lab:

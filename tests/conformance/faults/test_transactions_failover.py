@@ -18,7 +18,6 @@ from tests.support.clients.consuming import read_to_end
 from tests.support.clients.program import Program
 from tests.support.clients.raw_client import RawClient
 from tests.support.clients.steady_load import WAIT_S
-from tests.support.thorough import thorough
 from tests.support.waiting import wait_for
 
 PARTITIONS = 3
@@ -131,9 +130,10 @@ def check(lab: Lab, writer: Writer) -> None:
         assert len({number in numbers for numbers in read}) == 1, f"transaction {number} is torn"
 
 
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 @pytest.mark.timeout(300)
-@pytest.mark.parametrize("victim", ["coordinator", thorough("leader")])
+@pytest.mark.parametrize("victim", ["coordinator", "leader"])
 def test_brokers_are_killed_in_transactions(victim: str) -> None:
     with Lab(config=FAST_FAILOVER) as lab:
         lab.create_topic(TOPIC, partitions=PARTITIONS, replication_factor=3, config={"min.insync.replicas": 2})

@@ -14,6 +14,7 @@ from kafkalab import Lab
 from kafkalab.engine.findings.diagnoses.producers import ProducerPerRecord, TinyBatches
 from tests.support.clients.consuming import take
 from tests.support.clients.patients import Patients
+from tests.support.thorough import thorough
 from tests.support.waiting import WAIT_S
 
 HOUR_MS = 3_600_000
@@ -137,7 +138,7 @@ def test_a_sticky_burst_without_keys_is_no_hot_partition(lab: Lab, patients: Pat
     assert not lab.findings()
 
 
-@pytest.mark.parametrize("partitioner", ["consistent_random", "fnv1a_random", "murmur2_random"])
+@pytest.mark.parametrize("partitioner", ["consistent_random", thorough("fnv1a_random"), "murmur2_random"])
 def test_two_libraries_disagree_on_the_partition_of_a_key(lab: Lab, patients: Patients, wide: str, partitioner: str) -> None:
     with closing(KafkaProducer(bootstrap_servers=lab.bootstrap_servers, client_id="shop")) as python:
         for key in KEYS:

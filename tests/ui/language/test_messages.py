@@ -10,6 +10,7 @@ from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.engine.simulation.run import RunSettings, run_seed
 from kafkalab.engine.telemetry.events import NodeKilled, QuorumLeaderElected, TopicCreationFailed
 from kafkalab.ui.language import tr_message
+from tests.support.thorough import thorough
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.usefixtures("korean")
@@ -18,7 +19,7 @@ ENGLISH_PHRASE = re.compile(r"[a-z]{2} [a-z]{2}")
 
 
 @pytest.mark.expects_warnings
-@pytest.mark.parametrize("protocol", ["classic", "consumer"])
+@pytest.mark.parametrize("protocol", ["classic", thorough("consumer")])
 def test_no_cause_of_a_simulated_failure_stays_english(protocol):
     outcomes = run_seed(1, RunSettings(minutes=0.5, partitions=3, producers=1, rate=1.0, kinds=("kill",), group_protocol=protocol))
     causes = {tr_message(getattr(timed.event, "cause", "")) for timed in outcomes.events}

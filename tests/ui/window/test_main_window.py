@@ -150,6 +150,7 @@ def test_about_names_version_parts_and_places(window: MainWindow, tmp_path: Path
     box.close()
 
 
+@pytest.mark.thorough
 def test_every_view_paints_in_both_themes(window: MainWindow) -> None:
     for theme in ("light", "dark"):
         window.set_theme_choice(theme)

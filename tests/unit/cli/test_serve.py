@@ -146,7 +146,6 @@ def test_brokers_listen_from_the_port_that_was_given(tmp_path: Path) -> None:
     assert f"bootstrap=127.0.0.1:{port},127.0.0.1:{port + 1} " in ready
 
 
-@pytest.mark.thorough
 def test_the_number_of_log_directories_can_be_chosen(tmp_path: Path) -> None:
     arguments = ("--port", "0", "--brokers", "1", "--controllers", "1", "--combined", "--data-dir", str(tmp_path))
     for count in (2, 3):

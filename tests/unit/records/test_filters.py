@@ -20,6 +20,7 @@ from kafkalab.records.search.columns import ARRAY_RECORDS_MIN
 from kafkalab.records.search.filters import compile_filter
 from kafkalab.records.search.syntax import FilterError, begun_field, narrowed, quote
 from tests.support.fakes.schema_registry import registry as registry
+from tests.support.thorough import thorough
 
 NOW_MS = 1_800_000_000_000
 RECORDS = [
@@ -217,7 +218,7 @@ def test_a_screen_spares_the_building_of_other_records(text):
     assert built(text, RECORDS[:3]) == found(text, RECORDS[:3]) != [0, 1, 2]
 
 
-@pytest.mark.parametrize("kind", [FormatKind.AUTO, FormatKind.JSON, FormatKind.HEX])
+@pytest.mark.parametrize("kind", [FormatKind.AUTO, thorough(FormatKind.JSON), thorough(FormatKind.HEX)])
 def test_screens_lose_no_match_in_any_combination(kind):
     odd = [b"", b" null", b'{"amount":7} x', b' {"amount":7}', b'{"amount":[7]}', b'{"amount":7,"amount":8}', b"{\xff", b"city" * 3000]
     records = [*RECORDS, *(Record(0, NOW_MS - 9_000_003 + index, content, content) for index, content in enumerate(odd))]
@@ -231,7 +232,7 @@ def test_screens_lose_no_match_in_any_combination(kind):
     [None, b"", b"7", b' {"city":"Paris"}', b'{"city":"Paris","x":"\xff"}', b'{"city":"Paris","x":NaN}', b'{"city":1e999}', b"x" * 20_000],
     ids=lambda odd: repr(odd)[:40],
 )
-@pytest.mark.parametrize("kind", [FormatKind.AUTO, FormatKind.TEXT])
+@pytest.mark.parametrize("kind", [FormatKind.AUTO, thorough(FormatKind.TEXT)])
 def test_one_odd_record_in_a_large_batch_is_judged_as_in_a_small_one(odd, kind):
     records = [Record(0, NOW_MS + (-9) ** (number % 12), b"eu" * number, b'{"city":"Paris"}') for number in range(ARRAY_RECORDS_MIN)]
     assert built("value.city != Paris", records) == built('not "PARIS"', records) == []

@@ -16,8 +16,8 @@ from tests.support.thorough import thorough
 from tests.unit.engine.raft import simulation
 from tests.unit.engine.raft.chaos import run_chaos
 
-SEEDS = range(30)
-MORE_SEEDS = range(30, int(os.environ.get("KAFKALAB_RAFT_SEEDS", "150")))
+SEEDS = range(10)
+MORE_SEEDS = range(10, int(os.environ.get("KAFKALAB_RAFT_SEEDS", "150")))
 FAULTS_FOUND_WITHIN = 200
 
 

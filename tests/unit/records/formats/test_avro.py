@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 
 from kafkalab.engine.record.batch import encode_varint
 from kafkalab.records.formats import FormatError, avro
+from tests.support.thorough import thorough
 from tests.unit.records.formats.test_schema_files import AVRO, logical, record
 from tests.unit.records.formats.test_schema_files import schema as schema
 
@@ -257,7 +258,7 @@ TWINS = [record("A", next=["A", record("B", next=["A", "B"])])]
     [
         (doubling(60), "{}", "too large"),
         (array(with_defaults("R", text=("string", "x" * 100_000))), json.dumps([{}] * 100_000), "too large"),
-        (TWINS, '{"next":' * 60 + "1" + "}" * 60, "too ambiguous"),
+        thorough(TWINS, '{"next":' * 60 + "1" + "}" * 60, "too ambiguous"),
         (with_defaults("Loop", again=("Loop", {})), "{}", "nested too deeply"),
         ("string", '"\\ud800"', "surrogate"),
     ],

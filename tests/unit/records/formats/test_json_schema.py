@@ -9,6 +9,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from kafkalab.records.formats import FormatError, json_schema
+from tests.support.thorough import thorough
 
 D4 = {"$schema": "http://json-schema.org/draft-04/schema#"}
 D7 = {"$schema": "http://json-schema.org/draft-07/schema#"}
@@ -84,7 +85,7 @@ def test_many_unique_items_and_a_recursive_choice_are_checked_to_the_end():
     ("schema", "text"),
     [
         (D7 | {"allOf": [{"items": {"$ref": "#"}}] * 3}, "[" * 40 + "]" * 40),
-        ({"$ref": "other"}, "[" * 40 + "]" * 40),
+        thorough({"$ref": "other"}, "[" * 40 + "]" * 40),
         ({"pattern": "(?=a)((a{1000}){1000}){1000}"}, '"a"'),
         ({"pattern": "(a|b)*a(a|b){900}[cd]"}, json.dumps("ab" * 500_000)),
     ],

@@ -13,6 +13,7 @@ from google.type import money_pb2
 
 from kafkalab.records.formats import FormatChoice, FormatError, decode_or_guess, open_format
 from kafkalab.records.formats.languages import kind_of_file
+from tests.support.thorough import thorough
 
 
 def record(name, **fields):
@@ -232,10 +233,10 @@ def test_a_bad_schema_is_explained(schema, files, reason):
     ("draft", "keywords"),
     [
         ("2020-12", {}),
-        ("2020-12", {"additionalProperties": False}),
+        thorough("2020-12", {"additionalProperties": False}),
         ("2020-12", {"unevaluatedProperties": False}),
-        ("2019-09", {"unevaluatedProperties": False}),
-        ("2020-12", {"propertyNames": {"pattern": "^(?!b)(a|aa)+$"}}),
+        thorough("2019-09", {"unevaluatedProperties": False}),
+        thorough("2020-12", {"propertyNames": {"pattern": "^(?!b)(a|aa)+$"}}),
     ],
 )
 def test_a_pattern_that_would_backtrack_for_ever_is_given_up(schema, draft, keywords):

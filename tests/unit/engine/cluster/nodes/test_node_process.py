@@ -170,6 +170,7 @@ def test_a_paused_process_is_stopped_by_the_system(lab: Lab) -> None:
     assert lab.describe().node(1).state == "stopped"
 
 
+@pytest.mark.thorough
 def test_a_childs_telemetry_names_its_process() -> None:
     lab = Lab(brokers=1, controllers=1, isolation="process")
     reader = lab.hub.open_reader()
