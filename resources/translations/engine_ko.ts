@@ -1651,6 +1651,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/cluster/nodes/clocks.py</name>
+    <message>
+      <source>A clock can be wrong by at most a million years, so it cannot jump by {seconds:g} s.</source>
+      <translation>시계는 최대 100만 년까지만 어긋날 수 있으므로 {seconds:g}초만큼 이동할 수 없습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/cluster/nodes/disk_faults.py</name>
     <message>
       <source>The kind of a disk fault must be one of {kinds}, not {kind!r}.</source>
@@ -3050,6 +3057,10 @@
       <translation>실행 중인 컨슈머마다 다른 {setting} 값을 주세요.</translation>
     </message>
     <message>
+      <source>another member</source>
+      <translation>다른 멤버의</translation>
+    </message>
+    <message>
       <source>{client} got {error} from group {group}: {other} has joined with the same instance id, {instance}.</source>
       <translation>{client} 클라이언트가 {group} 그룹에서 {error} 오류를 받았습니다. {other} 클라이언트가 같은 인스턴스 ID({instance})로 참여했습니다.</translation>
     </message>
@@ -3500,6 +3511,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/server/node.py</name>
+    <message>
+      <source>the metadata log in {path} cannot be used: {reason}</source>
+      <translation>{path}의 메타데이터 로그를 사용할 수 없음: {reason}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/telemetry/wording/clients.py</name>
     <message>
       <source>plaintext to a TLS port</source>
@@ -3806,10 +3824,6 @@
     <message>
       <source>{name} on {node} compacted</source>
       <translation>{node}의 {name} 컴팩션 완료</translation>
-    </message>
-    <message>
-      <source>{count} records removed</source>
-      <translation>레코드 {count}개 제거됨</translation>
     </message>
     <message>
       <source>{name} on {node} is no longer compacted</source>

@@ -172,10 +172,6 @@
       <translation>API</translation>
     </message>
     <message>
-      <source>any API</source>
-      <translation>모든 API</translation>
-    </message>
-    <message>
       <source>Client</source>
       <translation>클라이언트</translation>
     </message>
@@ -206,6 +202,10 @@
     <message>
       <source>Requests of nodes, not of clients</source>
       <translation>클라이언트가 아닌 노드의 요청</translation>
+    </message>
+    <message>
+      <source>any API</source>
+      <translation>모든 API</translation>
     </message>
   </context>
   <context>
@@ -290,6 +290,14 @@
       <translation>API</translation>
     </message>
     <message>
+      <source>Client gives up</source>
+      <translation>클라이언트 포기 시점</translation>
+    </message>
+    <message>
+      <source>An estimate: most clients do not send their timeout, so their library's default is assumed.</source>
+      <translation>추정치입니다. 대부분의 클라이언트는 제한 시간을 보내지 않으므로 라이브러리의 기본값을 가정합니다.</translation>
+    </message>
+    <message>
       <source>Concerns</source>
       <translation>대상</translation>
     </message>
@@ -306,14 +314,6 @@
       <translation>보류 시간</translation>
     </message>
     <message>
-      <source>Client gives up</source>
-      <translation>클라이언트 포기 시점</translation>
-    </message>
-    <message>
-      <source>An estimate: most clients do not send their timeout, so their library's default is assumed.</source>
-      <translation>추정치입니다. 대부분의 클라이언트는 제한 시간을 보내지 않으므로 라이브러리의 기본값을 가정합니다.</translation>
-    </message>
-    <message>
       <source>Release</source>
       <translation>해제</translation>
     </message>
@@ -328,6 +328,10 @@
     <message>
       <source>The request has no field that can be edited.</source>
       <translation>요청에 편집할 수 있는 필드가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Show more fields ({count} left)</source>
+      <translation>필드 더 보기({count}개 남음)</translation>
     </message>
     <message numerus="yes">
       <source>Release with {n} changes</source>

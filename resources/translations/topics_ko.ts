@@ -733,14 +733,6 @@
       <translation>제한 없음</translation>
     </message>
     <message>
-      <source>{span} ago</source>
-      <translation>{span} 전</translation>
-    </message>
-    <message>
-      <source>now</source>
-      <translation>지금</translation>
-    </message>
-    <message>
       <source>{count} leaderless</source>
       <translation>리더 없음 {count}개</translation>
     </message>

@@ -8,6 +8,14 @@
       <translation>트랜잭션 중단</translation>
     </message>
     <message>
+      <source>Abort transaction…</source>
+      <translation>트랜잭션 중단…</translation>
+    </message>
+    <message>
+      <source>Select an open transaction first.</source>
+      <translation>먼저 열려 있는 트랜잭션을 선택하세요.</translation>
+    </message>
+    <message>
       <source>Transactions</source>
       <translation>트랜잭션</translation>
     </message>

@@ -2644,6 +2644,14 @@
       <translation>새 레코드를 받습니다. {size}에 이르거나(segment.bytes) 첫 레코드로부터 {span} 후에(segment.ms) 교체됩니다.</translation>
     </message>
     <message>
+      <source>{span} ago</source>
+      <translation>{span} 전</translation>
+    </message>
+    <message>
+      <source>now</source>
+      <translation>지금</translation>
+    </message>
+    <message>
       <source>{count} d</source>
       <translation>{count}일</translation>
     </message>
