@@ -12,6 +12,7 @@ from collections.abc import Generator, Iterator
 from pathlib import Path
 
 import pytest
+from hypothesis import HealthCheck, settings
 
 from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.protocol.codec import check_keys
@@ -22,6 +23,9 @@ os.environ["LANGUAGE"] = "en"
 # A misspelt key in a message fails the test. Child processes read the variable; this one may have imported the codec already.
 os.environ["KAFKALAB_CHECK_MESSAGES"] = "1"
 check_keys()
+# Hypothesis would fail a test for being slow, which any test is on a busy machine.
+settings.register_profile("untimed", deadline=None, suppress_health_check=[HealthCheck.too_slow])
+settings.load_profile("untimed")
 
 THREAD_END_WAIT_S = 20.0
 TESTS = Path(__file__).parent

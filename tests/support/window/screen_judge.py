@@ -217,7 +217,8 @@ class Judge:
                     # What was written since it is said not to succeed must not have been acknowledged.
                     went_on = written.latest_s > said_since_s + BLOCKED_AFTER_S
                     doubts.compare(no, answer.text, "acknowledged" if went_on else answer.text)
-                elif knows_no_better or answer.text.startswith("yes, after"):
+                # A client needs time to find a leader that has only just come back.
+                elif knows_no_better or answer.text.startswith("yes, after") or (waits and time.time() < said_since_s + CLIENTS_SETTLE_S):
                     is_slow = True
                     doubts.forget(yes)
                 else:

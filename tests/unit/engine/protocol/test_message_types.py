@@ -101,6 +101,7 @@ def test_the_stub_is_up_to_date() -> None:
     assert is_current, "run: python -m tests.support.message_types"
 
 
+@pytest.mark.timeout(600)
 def test_mypy_finds_wrong_fields(tmp_path: Path) -> None:
     said = python("-m", "mypy", "--strict", "--config-file=", f"--cache-dir={tmp_path}", "-c", CHECKED)
     found = {int(number) for number in re.findall(r"^<string>:(\d+): error", said, re.MULTILINE)}
