@@ -5,7 +5,7 @@ VENV   ?= .venv
 BIN    := $(VENV)/bin
 STAMPS := $(VENV)/stamps
 ARGS   ?=
-WORKERS ?= 4
+WORKERS ?= 6
 
 # Otherwise each process of a cluster compiles the whole program again, which takes it some seconds.
 unexport PYTHONDONTWRITEBYTECODE
