@@ -21,6 +21,7 @@ from kafkalab.engine.simulation.run import RunSettings, run_seed
 from kafkalab.engine.simulation.world import SimWorld
 from kafkalab.engine.telemetry.events import BrokerFenced, LinkCut, NodeKilled, PartitionChanged
 from kafkalab.engine.telemetry.levels import ConnectionKey, NodeKey, ReplicaKey
+from kafkalab.engine.telemetry.rules import Rule
 
 pytestmark = pytest.mark.expects_warnings  # nodes that are killed and cut off are warned of
 
@@ -59,6 +60,10 @@ def test_commands_take_the_same_arguments_as_those_of_a_lab() -> None:
     assert len(shared) > 15
     for command in shared:
         own = inspect.signature(getattr(SimWorld, command.name)).parameters
+        if command.name == "add_rule":
+            # Its other keywords are the fields of a rule.
+            fields = {name: one.replace(kind=inspect.Parameter.KEYWORD_ONLY) for name, one in inspect.signature(Rule).parameters.items()}
+            own = {**fields, **own}
         for parameter in command.parameters:
             if parameter.name != "timeout":
                 assert parameter.name in own, f"{command.name} has no {parameter.name}"

@@ -259,7 +259,9 @@ def test_failures_of_the_start_say_what_to_do() -> None:
 
 
 def test_the_bridge_loads_no_protocol_before_the_first_picture() -> None:
-    code = "import sys, kafkalab.app; print(any(name.startswith(('kio', 'kafkalab.engine.protocol')) for name in sys.modules))"
+    """But for the tables of APIs and their versions, by which options and rules are checked."""
+    tables = {f"kafkalab.engine.protocol.{name}" for name in ("apis", "layout", "messages", "names", "release_table", "releases")}
+    code = f"import sys, kafkalab.app; print(any(n.startswith(('kio', 'kafkalab.engine.protocol.')) for n in set(sys.modules) - {tables}))"
     done = subprocess.run(
         [sys.executable, "-c", code], capture_output=True, text=True, check=True, env={**os.environ, "QT_QPA_PLATFORM": "offscreen"}
     )

@@ -24,7 +24,7 @@ CLIENT_METRICS = {71: (0, 0), 72: (0, 0)}
 
 
 def test_a_broker_returns_the_same_as_kafka_except_for_missing_apis() -> None:
-    services = SimpleNamespace(image=SimpleNamespace(features={}, offset=1), raft=SimpleNamespace(kraft_version=1))
+    services = SimpleNamespace(image=SimpleNamespace(features={}, offset=1), raft=SimpleNamespace(kraft_version=1), release=None)
     told = ask(services, ApiKey.API_VERSIONS, 4, {"client_software_name": "t", "client_software_version": "1"})
     versions = {row.api_key: (row.min_version, row.max_version) for row in told.api_keys}
     missing = SHARE_GROUPS | STREAMS_GROUPS

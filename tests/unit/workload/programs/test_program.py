@@ -118,8 +118,8 @@ def test_a_client_that_refuses_its_settings_fails_with_the_reason(run: Run) -> N
 
 PARENT = """
 import sys
-from kafkalab.workload.programs.program import Program, ProgramSpec
-program = Program(ProgramSpec("orphan", "consumer", "orphaned", {"group.id": "orphans"}))
+from kafkalab.workload.programs.program import ClientProgram, ProgramSpec
+program = ClientProgram(ProgramSpec("orphan", "consumer", "orphaned", {"group.id": "orphans"}))
 program.start(sys.argv[1])
 print(program.pid, flush=True)
 sys.stdin.read()
