@@ -206,33 +206,36 @@ class Command:
     def read(self, words: Sequence[str]) -> Call:
         """The command with the arguments of an order.
 
-        :raises ValueError: when the command does not take them.
+        :raises ValueError: when the command does not take them; the message has the usage, and the first wrong word.
         """
         positional = [one for one in self.parameters if not one.is_named and one.kind is not Kind.SETTINGS]
         settings = next((one for one in self.parameters if one.kind is Kind.SETTINGS), None)
-        by_word = {one.word: one for one in self.parameters}
+        by_word = {word: one for one in self.parameters for word in (one.word, one.name)}
         args: list[Any] = []
         named: dict[str, Any] = {}
         given: dict[str, Any] = {}
         for word in words:
             key, is_pair, value = word.partition("=")
             known = by_word.get(key)
-            if known is not None and known.kind is Kind.FLAG and not is_pair:
-                named[known.name] = True
-            elif known is not None and is_pair:
-                named[known.name] = known.read(value)
-            elif is_pair and settings is not None:
-                given[key] = None if value == NONE_WORD else value
-            elif len(args) < len(positional):
-                args.append(positional[len(args)].read(word))
-            else:
-                raise ValueError(f"{word!r} is an extra argument")
+            try:
+                if known is not None and known.kind is Kind.FLAG and not is_pair:
+                    named[known.name] = True
+                elif known is not None and is_pair:
+                    named[known.name] = known.read(value)
+                elif is_pair and settings is not None:
+                    given[key] = None if value == NONE_WORD else value
+                elif len(args) < len(positional):
+                    args.append(positional[len(args)].read(word))
+                else:
+                    raise ValueError(f"{word!r} is an extra argument")
+            except ValueError as e:
+                raise ValueError(f"Usage: {self.usage}; {word!r} does not fit.") from e
         if settings is not None and given:
             named[settings.name] = given
         try:
             return self.call(*args, **named)
         except TypeError as e:
-            raise ValueError(str(e)) from e
+            raise ValueError(f"Usage: {self.usage}") from e
 
 
 @dataclass(frozen=True, slots=True)

@@ -504,10 +504,7 @@ def parse_order(line: str) -> Call:
     by_verb = {command.verb: command for command in COMMANDS.values()}
     if verb not in by_verb:
         raise ValueError(translatable("There is no order {verb!r}; there are {verbs}.").format(verb=verb, verbs=", ".join(by_verb)))
-    try:
-        return by_verb[verb].read(words)
-    except ValueError as e:
-        raise ValueError(f"Usage: {by_verb[verb].usage}") from e
+    return by_verb[verb].read(words)
 
 
 def setting_text(value: object) -> str:

@@ -52,6 +52,16 @@ def test_an_invalid_order_is_answered_with_its_usage(line: str) -> None:
         parse_order(line)
 
 
+@pytest.mark.parametrize("word", ["drop=respons", "times=x", "colour=red"])
+def test_the_wrong_word_of_an_order_is_named(word: str) -> None:
+    with pytest.raises(ValueError, match=f"^Usage: add-rule .*; '{word}' does not fit"):
+        parse_order(f"add-rule Produce topic=orders {word}")
+
+
+def test_an_argument_may_be_spelled_as_in_python() -> None:
+    assert parse_order("add-rule delay_ms=5 after_work") == parse_order("add-rule delay-ms=5 after-work")
+
+
 def test_an_unknown_order_is_answered_with_the_known_ones() -> None:
     with pytest.raises(ValueError, match=r"no order 'shout'; there are .*kill, stop"):
         parse_order("shout 1")
