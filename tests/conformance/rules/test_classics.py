@@ -47,6 +47,8 @@ class Member(kafka.ConsumerRebalanceListener):
             settings = {"group_id": topic, "heartbeat_interval_ms": 100, "enable_auto_commit": False, "fetch_max_wait_ms": 50}
             self.consumer = kafka.KafkaConsumer(bootstrap_servers=lab.bootstrap_servers, **settings)
             self.consumer.subscribe([topic], listener=self)
+            # As a leader without the topic's metadata, it would assign nothing.
+            wait_for(lambda: self.consumer.partitions_for_topic(topic) or None, "the topic's metadata")
             return
         own = {"group.protocol": "consumer"} if library.endswith("848") else {"heartbeat.interval.ms": 100}
         config = {"group.id": topic, "enable.auto.commit": False, "fetch.wait.max.ms": 50, "log_level": 0, **own}
