@@ -333,6 +333,7 @@ def test_the_same_seed_gives_the_same_run() -> None:
     assert one.digest != other.digest
 
 
+@pytest.mark.thorough
 def test_hashes_addresses_and_the_time_of_day_do_not_matter(tmp_path: Path) -> None:
     program = tmp_path / "digest.py"
     program.write_text(
