@@ -24,6 +24,7 @@ _UNITS_MS: Final = {
 }
 _DAYS_BACK: Final = {"today": 0, "오늘": 0, "yesterday": 1, "어제": 1}
 _AMOUNT: Final = re.compile(r"(\d{1,15}(?:\.\d+)?) ?([^\W\d]+) ?")
+_TOO_MANY_DIGITS: Final = re.compile(r"\d{16,}")
 _RELATIVE: Final = re.compile(r"(?:now ?)?(?P<sign>[-+]) ?(?P<signed>.+)|(?P<past>.+?) ?(?:ago|전)|in (?P<future>.+)")
 _YEAR_FIRST: Final = re.compile(r"(?P<year>\d{4})[-/.년] ?(?P<month>\d\d?)[-/.월] ?(?P<day>\d\d?)[.일]?[t ,]*")
 _DAY_FIRST: Final = re.compile(r"(?P<day>\d\d?)\.(?P<month>\d\d?)\.(?P<year>\d{4})[ ,]*")
@@ -45,6 +46,8 @@ def parse_duration(text: str) -> int:
     duration_ms = _duration_ms(_plain(text))
     if duration_ms is None:
         message = translatable("“{text}” is not a duration. Write it like 90 s, 2 h or 1 d 12 h.")
+        if _duration_ms(_TOO_MANY_DIGITS.sub("1", _plain(text))) is not None:
+            message = translatable("“{text}” is too large for a duration.")
         raise TimeError(message.format(text=text.strip()))
     return duration_ms
 

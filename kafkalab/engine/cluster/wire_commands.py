@@ -21,6 +21,7 @@ T = TypeVar("T")
 LogEnd = Annotated[str, ("earliest", "latest")]
 
 TIMEOUT_S: Final = 30.0
+SECONDS_AGO_MAX: Final = 1_000_000 * 365 * 86_400
 TOPIC: Final = "Topic"
 GROUP: Final = "Group"
 
@@ -131,6 +132,8 @@ class WireCommands:
         from kafkalab.engine.client.groups import Committed, set_offsets
         from kafkalab.engine.client.resets import Target, plan_reset
 
+        if seconds_ago is not None and not abs(seconds_ago) <= SECONDS_AGO_MAX:
+            raise HostError(translatable("seconds_ago must be a number of seconds, at most a million years."))
         ago_ms = None if seconds_ago is None else round((time.time() - seconds_ago) * 1000)
         numbers = (("offset", offset), ("shift", shift), ("time", timestamp_ms), ("time", ago_ms))
         targets = [Target(kind, number) for kind, number in numbers if number is not None] + ([Target(to)] if to else [])

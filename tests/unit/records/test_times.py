@@ -37,6 +37,8 @@ def test_durations():
     assert parse_duration("1 d 12h") == 36 * 3_600_000
     with pytest.raises(TimeError, match="not a duration"):
         parse_duration("12")
+    with pytest.raises(TimeError, match="too large"):
+        parse_duration("99999999999999999999 days")
 
 
 def test_a_timestamp_outside_the_calendar_stays_a_number():

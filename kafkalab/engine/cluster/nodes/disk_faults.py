@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from math import inf
 
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor, SupervisedNode
@@ -21,11 +22,13 @@ class DiskControl:
     def set_fault(self, node_id: int, directory: int | None, kind: str, free_bytes: int = 0) -> None:
         """Make one log directory of a node (counted from 1) or all of them full, broken, read-only or gone.
 
-        :raises HostError: when there is no such node, directory or kind.
+        :raises HostError: when there is no such node, directory or kind, or for a negative number of bytes.
         """
         if kind not in tuple(DiskFaultKind):
             kinds = ", ".join(repr(str(one)) for one in DiskFaultKind if one is not DiskFaultKind.FULL)
             raise HostError(translatable("The kind of a disk fault must be one of {kinds}, not {kind!r}.").format(kinds=kinds, kind=kind))
+        if not isinstance(free_bytes, int | float) or not 0 <= free_bytes < inf:
+            raise HostError(translatable("A disk has 0 or more free bytes, not {free_bytes}.").format(free_bytes=free_bytes))
         with self._supervisor.changed:
             node = self._supervisor.node(node_id)
             paths = node.spec.directories
