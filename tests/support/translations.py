@@ -33,6 +33,8 @@ SHOWN_ERRORS = frozenset({"HostError", "RequestRefused", "ClientError", "FormatE
 """The errors whose messages the window shows."""
 CARRIERS = frozenset({"cause", "problem", "failure"})
 """The attributes in which such texts travel to the window."""
+FATAL_CALLS = frozenset({"_fail", "_fail_soon", "_on_fatal", "_on_failed", "handle_disk_failed", "context.fail"})
+"""How the calls end whose only argument is the cause of a node's crash."""
 ENGLISH_ONLY = ("kafkalab/cli/", "kafkalab/tools/", "kafkalab/testing/", "kafkalab/scenarios/", "kafkalab/engine/simulation/")
 """The sources whose texts never reach the window."""
 
@@ -77,7 +79,7 @@ def _literal(node: ast.expr) -> str:
 @cache
 def scan(code: str) -> tuple[list[Text], list[str]]:
     """The texts of a module, and its mistakes: calls that cannot work, and texts that cannot reach their translation."""
-    if not re.search("|".join(("translatable", "language", "@command", "Voice", *CARRIERS, *SHOWN_ERRORS)), code):
+    if not re.search("|".join(("translatable", "language", "@command", "Voice", *CARRIERS, *SHOWN_ERRORS, *FATAL_CALLS)), code):
         return [], []
     tree = ast.parse(code)
     texts, mistakes = [], [*_unmarked(tree), *_flattened(tree)]
@@ -99,14 +101,38 @@ def _unmarked(tree: ast.AST) -> Iterator[str]:
     """The messages of errors and the causes of events that are written without a template."""
     for node in ast.walk(tree):
         match node:
+            case ast.Call(called, [message]) if _is_fatal(called):
+                pass
+            case ast.FunctionDef():
+                yield from _unmarked_names(node)
+                continue
             case ast.Call(ast.Name(name), [message, *_]) if name in SHOWN_ERRORS:
                 pass
             case ast.keyword("cause", message) | ast.Assign([ast.Attribute(_, "cause")], message):
                 pass
             case _:
                 continue
-        if isinstance(message, ast.JoinedStr | ast.BinOp) or " " in _literal(message):
-            yield f"{message.lineno}: the window shows this text; make it with translatable() or joined()"
+        yield from _if_plain(message)
+
+
+def _unmarked_names(function: ast.FunctionDef) -> Iterator[str]:
+    """The causes of a crash that a function first assigns to a name, and writes without a template."""
+    nodes = list(ast.walk(function))
+    calls = (node for node in nodes if isinstance(node, ast.Call) and len(node.args) == 1 and _is_fatal(node.func))
+    causes = {call.args[0].id for call in calls if isinstance(call.args[0], ast.Name)}
+    for node in nodes:
+        match node:
+            case ast.Assign([ast.Name(name)], message) if name in causes:
+                yield from _if_plain(message)
+
+
+def _is_fatal(called: ast.expr) -> bool:
+    return isinstance(called, ast.Attribute) and ast.unparse(called).endswith(tuple(FATAL_CALLS))
+
+
+def _if_plain(message: ast.expr) -> Iterator[str]:
+    if isinstance(message, ast.JoinedStr | ast.BinOp) or " " in _literal(message):
+        yield f"{message.lineno}: the window shows this text; make it with translatable() or joined()"
 
 
 def _is_marked(node: ast.AST, names: Collection[str]) -> bool:

@@ -18,6 +18,7 @@ from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE, METADATA_VERSION_FEATURE, SUPPORTED_FEATURES
 from kafkalab.engine.common.ids import uuid_to_text
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock, Timer
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
+_NO_CONTROLLER: Final = translatable("Failed to connect to controller quorum: no controller answers")
 REGISTRATION_RETRY_MS: Final = 100.0
 ELECTION_PATIENCE_MS: Final = 10_000.0
 """Until this time after its start, a broker does not log that there is no active controller: controllers that are started
@@ -180,17 +182,20 @@ class BrokerLifecycle:
             return
         if response is None:
             is_usual = self._clock.now_ms() - self._started_ms < ELECTION_PATIENCE_MS
-            self._problem("Failed to connect to controller quorum: no controller answers", is_usual=is_usual)
+            self._problem(_NO_CONTROLLER, is_usual=is_usual)
         else:
             error = Errors.of(response.error_code)
             if error in (Errors.INCONSISTENT_CLUSTER_ID, Errors.INVALID_REGISTRATION, Errors.UNSUPPORTED_VERSION):
-                self._fail(f"the controller refused the registration of broker {self._node_id}: {error.name}")
+                text = translatable("the controller refused the registration of broker {broker_id}: {error}")
+                self._fail(text.format(broker_id=self._node_id, error=error.name))
                 return
             if error is Errors.DUPLICATE_BROKER_REGISTRATION:
                 # The session of the broker's previous process must expire first.
-                self._problem("the registration of this broker's former process has not expired yet")
+                self._problem(translatable("the registration of this broker's former process has not expired yet"))
             else:
-                self._problem(f"the controller answered the registration with {Errors.name_of(response.error_code)}")
+                self._problem(
+                    translatable("the controller answered the registration with {error}").format(error=Errors.name_of(response.error_code))
+                )
         self._clock.call_later(REGISTRATION_RETRY_MS, self._register)
 
     def _problem(self, what: str, *, is_usual: bool = False) -> None:
@@ -201,11 +206,12 @@ class BrokerLifecycle:
 
     def _give_up(self) -> None:
         timeout_ms = self._config.get_int("initial.broker.registration.timeout.ms")
-        why = self._last_problem or "Failed to connect to controller quorum: no controller answers"
-        remedy = "Start the controllers first: a broker needs a quorum with an elected leader."
+        why = self._last_problem or _NO_CONTROLLER
+        remedy = translatable("Start the controllers first: a broker needs a quorum with an elected leader.")
         if Errors.CLUSTER_AUTHORIZATION_FAILED.name in why:
-            remedy = "Add the principal that the controller's log names to super.users."
-        self._fail(f"{why}. Broker {self._node_id} gave up after {timeout_ms} ms (initial.broker.registration.timeout.ms). {remedy}")
+            remedy = translatable("Add the principal that the controller's log names to super.users.")
+        text = translatable("{reason}. Broker {broker_id} gave up after {ms} ms (initial.broker.registration.timeout.ms). {remedy}")
+        self._fail(text.format(reason=why, broker_id=self._node_id, ms=timeout_ms, remedy=remedy))
 
     def _fail(self, why: str) -> None:
         self.state = BrokerState.NOT_RUNNING
@@ -308,10 +314,10 @@ class BrokerLifecycle:
         def check() -> None:
             if untold := failed - self._told_offline:
                 names = ", ".join(sorted(map(uuid_to_text, untold)))
-                self._fail(
-                    f"the failure of log directory {names} could not be told to the controllers within {timeout_ms} ms "
-                    "(log.dir.failure.timeout.ms)"
+                text = translatable(
+                    "the failure of log directory {names} could not be told to the controllers within {ms} ms (log.dir.failure.timeout.ms)"
                 )
+                self._fail(text.format(names=names, ms=timeout_ms))
 
         self._told_timers.append(self._clock.call_later(timeout_ms, check))
 

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.raft.listener import RaftListener
 from kafkalab.engine.raft.metadata_log import committed_batches
@@ -117,7 +118,8 @@ class CommitFeed:
         try:
             batches = committed_batches(data)
         except ApiError as error:
-            why = f"the metadata log cannot be decoded after offset {self.next_offset - 1}: {error.message}"
+            text = translatable("the metadata log cannot be decoded after offset {offset}: {reason}")
+            why = text.format(offset=self.next_offset - 1, reason=error.message)
             self._on_fatal(why)
             raise ApiError(Errors.KAFKA_STORAGE_ERROR, why) from error
         assert batches, f"offset {self.next_offset} is committed but not in the log"

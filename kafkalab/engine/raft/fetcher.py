@@ -282,9 +282,13 @@ class Fetcher:
             return False
         if to_offset < self._quorum.high_watermark:
             # One of the two logs has lost committed records. Truncating here would lose them for good.
+            text = translatable(
+                "controller {leader_id}, the leader of epoch {epoch}, requests a truncation of the metadata log "
+                "to offset {offset}, which is below the high watermark {high_watermark}"
+            )
+            quorum = self._quorum
             self._on_fatal(
-                f"controller {self._quorum.leader_id}, the leader of epoch {self._quorum.epoch}, requests a truncation of the metadata log "
-                f"to offset {to_offset}, which is below the high watermark {self._quorum.high_watermark}"
+                text.format(leader_id=quorum.leader_id, epoch=quorum.epoch, offset=to_offset, high_watermark=quorum.high_watermark)
             )
             return False
         self._log.truncate_to(to_offset)

@@ -201,7 +201,8 @@ class BrokerCores:
 
     def _registration_failed(self, why: str) -> None:
         if self._raft.is_cluster_id_rejected:
-            why = f"the quorum that was asked is not that of cluster {self._context.spec.cluster_id} (INCONSISTENT_CLUSTER_ID). {why}"
+            text = translatable("the quorum that was asked is not that of cluster {cluster_id} (INCONSISTENT_CLUSTER_ID). {reason}")
+            why = text.format(cluster_id=self._context.spec.cluster_id, reason=why)
         self._context.fail(why)
 
     # --- metadata and settings -----------------------------------------------------------------

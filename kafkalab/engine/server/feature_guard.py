@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Final
 
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, SUPPORTED_FEATURES
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 
 _UNKNOWN: Final = (0, 0)
@@ -30,4 +31,5 @@ class FeatureGuard:
             low, high = SUPPORTED_FEATURES.get(name, _UNKNOWN)
             matters = name == METADATA_VERSION_FEATURE or self._is_controller
             if level > 0 and matters and not low <= level <= high:
-                self._fail(f"the cluster is at {name} {level}, and this program works at {low} to {high}")
+                text = translatable("the cluster is at {name} {level}, and this program works at {low} to {high}")
+                self._fail(text.format(name=name, level=level, low=low, high=high))

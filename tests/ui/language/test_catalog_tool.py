@@ -43,6 +43,8 @@ def test_translations_are_filled_kept_and_dropped_with_their_texts(tmp_path):
         '", ".join(FULL.format(node=node) for node in nodes)',
         'raise HostError("The disk is full.")',
         'emit(Crashed(cause=f"signal {number}"))',
+        'self._on_fatal(f"offset {offset} is lost")',
+        'why = f"offset {offset} is lost"; self._context.fail(why)',
         "shown.problem[:200]",
         'parts.append(FULL); ", ".join(parts)',
         'try: start()\n    except HostError as e: return f"{e}."',
