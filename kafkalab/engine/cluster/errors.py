@@ -70,5 +70,7 @@ class RequestRefused(HostError):
     """The cluster responded with an error."""
 
     def __init__(self, what: str, error: Errors, message: str | None) -> None:
-        super().__init__(joined((what, f"{error.name} ({error.value})", message), ": "))
+        self.answer = joined((f"{error.name} ({error.value})", message), ": ")
+        """The message without what was tried."""
+        super().__init__(joined((what, self.answer), ": "))
         self.error = error

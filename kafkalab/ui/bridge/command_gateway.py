@@ -316,7 +316,7 @@ class CommandGateway(QObject):
         try:
             value = act()
         except (HostError, ValueError, OSError) as e:
-            failure = describe_failure(command.text, e)
+            failure = describe_failure(command.text, e, has_steps=isinstance(command.asked, Several))
         except Exception as e:  # a bug: shown like any failure, and logged
             _log.exception("%s", command.text)
             failure = CommandFailure(
@@ -332,13 +332,14 @@ class CommandGateway(QObject):
             result.command.on_result(result)
 
 
-def describe_failure(tried: str, error: Exception) -> CommandFailure:
-    """Describe an error, with advice where there is any."""
-    name, code = "", None
+def describe_failure(tried: str, error: Exception, *, has_steps: bool = False) -> CommandFailure:
+    """Describe an error, with advice where there is any. Of a command that ``has_steps``, a refusal also names the step."""
+    answer, name, code = str(error), "", None
     advice = ""
     match error:
         case RequestRefused():
             name, code = error.error.name, error.error.value
+            answer = answer if has_steps else error.answer
             advice = tr(_ADVICE.get(name, ""))
         case PortInUse():
             advice = (
@@ -352,4 +353,4 @@ def describe_failure(tried: str, error: Exception) -> CommandFailure:
             advice = tr("Check that the folder is writable and that the disk has free space.")
         case _:
             pass
-    return CommandFailure(tried, tr_message(str(error)), name, code, advice)
+    return CommandFailure(tried, tr_message(answer), name, code, advice)

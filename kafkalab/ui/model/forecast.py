@@ -12,7 +12,7 @@ from kafkalab.engine.telemetry.levels import KEPT_FOR_EVER, RetentionFacts, Segm
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Group, Topic
 from kafkalab.ui.model.retention import Fate, fates
-from kafkalab.ui.theme.formats import format_bytes, join_names
+from kafkalab.ui.theme.formats import format_bytes, join_names, short_name
 
 RETENTION_SETTINGS: Final = ("cleanup.policy", "retention.ms", "retention.bytes")
 SOON_MS: Final = 300_000
@@ -98,7 +98,7 @@ def unread_words(groups: Iterable[Group], before: Mapping[TopicPartition, int]) 
     behind = [
         group.group_id for group in groups if any(tp in before and place.committed < before[tp] for tp, place in group.partitions.items())
     ]
-    return tr("Not yet read by {groups}.").format(groups=join_names(sorted(behind))) if behind else ""
+    return tr("Not yet read by {groups}.").format(groups=join_names([short_name(name) for name in sorted(behind)])) if behind else ""
 
 
 def _begins_compaction(name: str, old: str, new: str) -> bool:

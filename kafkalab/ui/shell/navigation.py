@@ -63,7 +63,7 @@ class Navigation:
                 tr("Cluster health"),
                 lambda: context.show_link(context.cluster.health.link),
                 menu="View",
-                order=11,
+                order=12,
                 submenu=tr("Go to"),
                 shortcut="Ctrl+H",
             ),

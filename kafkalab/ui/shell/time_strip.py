@@ -18,7 +18,7 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.model.timeline.rows import TimelineRow
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.fonts import mono_font
-from kafkalab.ui.theme.formats import format_clock_second
+from kafkalab.ui.theme.formats import format_clock_second, short_name
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import FONT_CAPITALS_PX
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, LinkLabel, set_role
@@ -114,7 +114,8 @@ class TimeStrip(QWidget):
             self._time.set_text(format_clock_second(row.at_ms))
             self._glyph.set_text(row.glyph)
             set_role(self._glyph, _tone_of(row).value)
-            self.newest.set_text(" · ".join(filter(None, (row.headline, row.detail))))
+            words = " · ".join(filter(None, (row.headline, row.detail)))
+            self.newest.set_text(words.replace(row.link.name, short_name(row.link.name)))
         jobs = self._named_jobs()
         busy = [job.text for job in jobs] + [command.text for command in self._context.gateway.under_way]
         texts = [busy[0].removesuffix("…") + "…" + (f" (+{len(busy) - 1})" if busy[1:] else "")] if busy else []

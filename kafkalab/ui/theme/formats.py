@@ -132,6 +132,12 @@ def format_date(at_ms: float) -> str:
     return time.strftime("%Y-%m-%d ", time.localtime(int(at_ms) // 1000)) + format_clock(at_ms)
 
 
+def short_name(name: str, length_max: int = 32) -> str:
+    """A name within a sentence: a long one loses its middle, so that the rest of the sentence stays in view."""
+    kept = (length_max - 1) // 2
+    return name if len(name) <= length_max else f"{name[:kept]}…{name[-kept:]}"
+
+
 def join_names(names: list[str], shown_max: int = 4) -> str:
     """``a, b, c, d and 3 more``."""
     if len(names) <= shown_max:

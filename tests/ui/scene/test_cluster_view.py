@@ -59,6 +59,16 @@ def test_cards_do_not_overlap_and_stay_within_the_view(size: tuple[int, int], br
     assert layout.notice.top() >= layout.clients[0].rect.bottom() - 1
 
 
+def test_a_long_topic_name_gets_the_room_that_is_left() -> None:
+    model, name = ClusterModel(), "customer-address-changes"
+    cluster = samples.running(model)
+    cluster.create_topic(replace(cluster.topics["orders"], name=name, partitions=3))
+    cluster.run(model, 1_000)
+    for card in lay_out(model, 1400, 780).cards:
+        (row,) = (row for row in card.rows if row.topic.name == name)
+        assert row.chips[0][1].left() - card.rect.left() > 170 and card.rect.contains(row.chips[-1][1])
+
+
 def with_many_clients(model: ClusterModel) -> None:
     """A healthy cluster to which 40 more producers are connected."""
     cluster = samples.running(model)

@@ -9,17 +9,21 @@ import pytest
 from PySide6.QtCore import QPoint, QSettings, QSize, Qt
 from PySide6.QtGui import QKeySequence
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
+from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton, QTableView
 from pytestqt.qtbot import QtBot
 
+from kafkalab.engine.cluster.errors import RequestRefused
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
+from kafkalab.ui.bridge.command_gateway import describe_failure
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.forecast import unread_words
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.layouts import first_size
-from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC, TOPICS
+from kafkalab.ui.shell.stage import CLIENTS, CLUSTER, GROUP, TOPIC, TOPICS
 from tests.support.window import telemetry_samples as samples
 from tests.support.window.clicks import click_in_sidebar, click_tab
 from tests.support.window.pictures import map_of
@@ -231,3 +235,32 @@ def test_a_group_says_which_transaction_it_waits_for(window: MainWindow, cluster
     assert found is not None and found.headline == "billing waits for a transaction." and found.cause.startswith("pay has held orders-0")
     window.stage.diagnosis.action_requested.emit(found.actions[0])
     assert (window.stage.tab.key, window.selection.link) == ("transactions", Link.transaction("pay"))
+
+
+def test_view_lists_the_pages_as_the_sidebar_does(window: MainWindow) -> None:
+    texts = [action.text() for action in window.menus.by_title["View"].actions()]
+    assert texts[:5] == ["Cluster", "Topics", "Clients", "Requests", "Go to"]
+
+
+def test_activity_gets_a_share_of_the_spare_room(window: MainWindow) -> None:
+    window.context.show_page(CLIENTS, "all")
+    QApplication.processEvents()
+    (table,) = (one for one in window.stage.findChildren(QTableView) if one.isVisible())
+    assert table.columnWidth(2) > 300 and table.horizontalHeader().length() <= table.viewport().width()
+
+
+def test_a_long_group_name_leaves_room_for_the_rest(window: MainWindow, model: ClusterModel) -> None:
+    name, short = "a" * 40 + "z" * 40, "a" * 15 + "…" + "z" * 15
+    row = model.timeline[-1]
+    row.headline, row.detail, row.link = f"{name} is stable", "", Link.group(name)
+    window.strip.refresh()
+    assert window.strip.newest.whole_text() == f"{short} is stable"
+    group = model.groups["billing"]
+    group.group_id = name
+    assert unread_words([group], dict.fromkeys(group.partitions, 2**62)) == f"Not yet read by {short}."
+
+
+def test_a_failure_names_its_action_once() -> None:
+    refused = RequestRefused("Creating topic 'a'", Errors.POLICY_VIOLATION, "Too short.")
+    assert str(describe_failure("Create topic a", refused)) == "Could not create topic a.\nPOLICY_VIOLATION (44): Too short."
+    assert describe_failure("Create topics", refused, has_steps=True).answer == str(refused)

@@ -44,7 +44,7 @@ def _replica_failed(event: ev.ReplicaFailed, say: Voice) -> Words:
 
 def _compacted(event: ev.LogCompacted, say: Voice) -> Words:
     return Words(
-        say.tr("{name} on {node} compacted").format(name=f"{event.topic}-{event.partition}", node=say.node(event.node_id)),
+        say.tr("{node} compacted {names}").format(names=f"{event.topic}-{event.partition}", node=say.node(event.node_id)),
         f"{say.size(event.bytes_before)} → {say.size(event.bytes_after)}",
         say.trn("{n} record removed", "{n} records removed", event.records_dropped),
     )

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
+from PySide6.QtWidgets import QHeaderView
+
 from kafkalab.ui.features.clients.heading import ERROR_IS_NEW_MS, activity_words
 from kafkalab.ui.features.clients.roster import Roster, RosterPage
 from kafkalab.ui.itemmodels.tables import Column
@@ -45,6 +47,8 @@ class ProgramsTable(RosterPage):
         empty = EmptyState(tr("Programs appear here when they connect to the bootstrap address."), context.registry["traffic.start"])
         self.panel = TablePanel(context, "clients", tr("Programs"), columns, lambda one: one.key, widths=WIDTHS, sort=0, empty=empty)
         self.panel.table.horizontalHeader().setStretchLastSection(True)
+        # Activity shares the spare room with the last column, which is mostly empty.
+        self.panel.table.horizontalHeader().setSectionResizeMode(2, QHeaderView.ResizeMode.Stretch)
         self.panel.current_changed.connect(self._row_selected)
         self.panel.activated.connect(self._open)
         # The row of the program that was chosen last is current already.

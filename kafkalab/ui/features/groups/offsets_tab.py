@@ -28,7 +28,7 @@ from kafkalab.ui.shell.changes.query import Query
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.records_focus import show_records
 from kafkalab.ui.shell.stage_view import StageView
-from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.theme.formats import format_offset, short_name
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.widgets.basic import set_role
 
@@ -183,12 +183,14 @@ class OffsetsTab(StageView):
             )
         elif self._reset is not None:
             when = [format_time(self._reset.target.number)[:-4]] if self._reset.target.kind == "time" else []
-            self.status.say(" · ".join([self._group_id, *when, *_effects(self._changes)]) if rows else tr("Asking the cluster…"), "")
+            self.status.say(
+                " · ".join([short_name(self._group_id), *when, *_effects(self._changes)]) if rows else tr("Asking the cluster…"), ""
+            )
         elif self._done:
             self.status.say(self._done, "ok")
         else:
             self.status.say(
-                tr("Choose new offsets for {group}. A preview comes first.").format(group=self._group_id)
+                tr("Choose new offsets for {group}. A preview comes first.").format(group=short_name(self._group_id))
                 if group
                 else tr("Select a group first.")
             )
@@ -238,7 +240,7 @@ class OffsetsTab(StageView):
     def _commit(self, reset: Reset, changes: Sequence[OffsetChange]) -> None:
         def finished(result: CommandResult) -> None:
             self._is_resetting = False
-            done = " · ".join([tr("{group} was reset").format(group=reset.group), *_effects(changes)])
+            done = " · ".join([tr("{group} was reset").format(group=short_name(reset.group)), *_effects(changes)])
             if not result.ok:
                 self._context.tell_failure(result)
                 return

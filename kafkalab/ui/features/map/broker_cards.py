@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPen
 
-from kafkalab.ui.features.map.layout import CARD_LABEL, CARD_PADDING, CardPlace, RowMode, RowPlace
+from kafkalab.ui.features.map.layout import CARD_PADDING, CardPlace, RowMode, RowPlace
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Node, Partition
 from kafkalab.ui.model.faults import describe_offset
@@ -108,7 +108,7 @@ def _draw_row(painter: QPainter, card: CardPlace, row: RowPlace, chips: ChipPain
     left = card.rect.left() + CARD_PADDING
     if row.mode is not RowMode.CHIPS:
         left -= 4
-    name_width = row.chips[0][1].left() - left - 4 if row.chips else CARD_LABEL
+    name_width = row.chips[0][1].left() - left - 4 if row.chips else card.rect.right() - CARD_PADDING - left
     name_height = row.chips[0][1].height() if row.chips and row.mode is not RowMode.SQUARES else row.height
     name_rect = QRectF(left, row.top, name_width, name_height)
     draw_name(painter, name_rect, row.topic.name, ui_font(tokens.FONT_SECONDARY_PX), chips.theme.muted)

@@ -25,6 +25,9 @@ CARD_PADDING: Final = 14.0
 CARD_HEAD: Final = 59.0
 CARD_FOOT: Final = 20.0
 CARD_LABEL: Final = 70.0
+CARD_LABEL_MAX: Final = 190.0
+LABEL_LETTER: Final = 6.5
+"""The estimated width of a letter in a topic's name."""
 CHIP: Final = (52.0, 26.0)
 CHIP_GAP: Final = 6.0
 CARD_HEAD_TIGHT: Final = 50.0
@@ -124,7 +127,6 @@ class StageLayout:
     links: QRectF = field(default_factory=QRectF)  # between cards and clients
     client_zone: QRectF = field(default_factory=QRectF)
     notice: QRectF = field(default_factory=QRectF)
-    label_width: float = CARD_LABEL
 
 
 def shown_clients(model: ClusterModel) -> list[Client]:
@@ -207,7 +209,8 @@ def _card_columns(topics: Sequence[Topic], brokers: int, width: float) -> tuple[
         needed = CARD_LABEL + CARD_PADDING + chips * CHIP[0] + (chips - 1) * CHIP_GAP + 10.0
         if count * needed + (count - 1) * CARD_GAP_MIDDLE <= room:
             gap = min((room - count * needed) / max(count - 1, 1), CARD_GAP)
-            return count, max(needed, CARD_WIDTH), gap, chips
+            for_names = max((_label_excess(topic) for topic in topics if not topic.internal), default=0.0)
+            return count, max(min(needed + for_names, (room - (count - 1) * gap) / count), CARD_WIDTH), gap, chips
     per_row = count
     while per_row > 1 and per_row * CARD_WIDTH_MIN + (per_row - 1) * CARD_GAP_MIN > room:
         # One more row does not always shorten the longest: 9 brokers need 3 per row in 3 rows, and in 4.
@@ -216,6 +219,11 @@ def _card_columns(topics: Sequence[Topic], brokers: int, width: float) -> tuple[
     card = min((room - (per_row - 1) * gap) / per_row, CARD_WIDTH)
     chips = max(int((card - CARD_LABEL - CARD_PADDING - 10.0 + CHIP_GAP) // (CHIP[0] + CHIP_GAP)), 1)
     return per_row, card, gap, chips
+
+
+def _label_excess(topic: Topic) -> float:
+    """How much more room than usual a topic's name needs."""
+    return max(min(len(topic.name) * LABEL_LETTER + 4.0, CARD_LABEL_MAX) - CARD_LABEL, 0.0)
 
 
 def _cell(mode: RowMode) -> tuple[float, float, float]:
@@ -348,6 +356,8 @@ def _place_row(topic: Topic, node: Node, mode: RowMode, rect: QRectF, y: float, 
     width, cell_height, gap = _cell(mode)
     per_line = _per_line(mode, chips_per_line, rect.width())
     left = rect.left() + (CARD_LABEL + CARD_PADDING if mode is RowMode.CHIPS else CARD_LABEL_TIGHT)
+    spare = rect.right() - CARD_PADDING_TIGHT - left - (min(len(hosted), per_line) * (width + gap) - gap)
+    left += int(max(min(_label_excess(topic), spare), 0.0))
     for index, partition in enumerate(hosted):
         line, column = divmod(index, per_line)
         chip = QRectF(left + column * (width + gap), y + line * (cell_height + gap), width, cell_height)

@@ -114,7 +114,10 @@ def _ask_about_removal(context: WindowContext, order: Order) -> None:
     from kafkalab.ui.features.nodes.remove_broker import RemoveBrokerDialog
     from kafkalab.ui.shell.changes.change_dialog import confirm
 
-    if (node := context.cluster.nodes.get(order.asked.values["node_id"])) is not None and not node.is_controller:
+    if (node := context.cluster.nodes.get(order.asked.values["node_id"])) is None:
+        # Not sent: a broker that the window has not heard of yet would be removed without a question.
+        context.tell(tr("There is no node {node_id}.").format(node_id=order.asked.values["node_id"]), error=True)
+    elif not node.is_controller:
         RemoveBrokerDialog(context, node).open()
     else:
         confirm(context, order.asked, tr("Remove"))

@@ -80,7 +80,7 @@ class _Requests:
     def add_page_actions(self) -> None:
         context, action = self._context, partial(Action, menu=REQUESTS, on=[REQUESTS], why_not=self._why_no_list)
         context.registry.add(
-            Action("go.requests", tr("Requests"), partial(context.show_page, REQUESTS), menu="View", order=10, in_palette=False),
+            Action("go.requests", tr("Requests"), partial(context.show_page, REQUESTS), menu="View", order=11, in_palette=False),
             action(
                 "requests.export",
                 tr("Export…"),

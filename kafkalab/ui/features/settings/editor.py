@@ -196,8 +196,8 @@ class SettingsEditor(StageView):
             self.validity.say(exact_words(self._name, value), "ok")
         if error := problem or self._refusal or self._load_failure:
             self.note.say(error, "error")
-        elif is_change and (warning := locked or loss):
-            self.note.say(warning, "warn")
+        elif is_change and (locked or loss):
+            self.note.say(locked or tr("If applied: {effect}").format(effect=loss), "warn")
         else:
             waiting = tr("Select a topic first.") if self._topic == "" else tr("Asking the cluster…")
             self.note.say(setting.documentation if setting else waiting)

@@ -103,6 +103,7 @@ def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
     assert cells(tab.segments, 0, 1)[0] == ("clicks-0 @ 0", "at the next check · retention.ms")
     assert cells(tab.segments, 1)[4][0].startswith("in 2")
     assert "retention.ms=10800000" in tab.tool_line.words()
+    assert "If applied: Deletes 40 records" in tab.note.whole_text()
     type_in(live.window, enter=True)
     confirm = dialog(live, ConfirmDialog)
     type_in(confirm, "click", enter=True)

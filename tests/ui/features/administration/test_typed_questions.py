@@ -126,6 +126,12 @@ def test_an_order_that_destroys_opens_its_dialog(live: LiveWindow, order: str, k
     assert not live.context.gateway.under_way
 
 
+def test_the_removal_of_an_unknown_broker_asks_nothing(live: LiveWindow) -> None:
+    type_order(live, "remove-broker 9")
+    assert not shown(live) and not live.context.gateway.under_way
+    assert "There is no node 9." in live.window.stage.banner.text()
+
+
 @pytest.mark.parametrize("order", ["reset-offsets {} offset=3", "set-offsets {} orders-0=none", "delete-group {}"])
 def test_offsets_that_an_order_replaces_return_by_undo(live: LiveWindow, order: str) -> None:
     group, offsets = order.split()[0], {"orders-0": 7, "orders-1": 9}

@@ -7,6 +7,7 @@ import importlib
 import io
 import logging
 import pkgutil
+import re
 import subprocess
 import sys
 from contextlib import closing
@@ -69,6 +70,7 @@ def test_a_compaction_counts_its_records(count: int, words: str, caplog: pytest.
     caplog.set_level(logging.DEBUG, "kafkalab")
     log_event(sample(ev.LogCompacted, records_dropped=count))
     assert caplog.messages[0].endswith(words)
+    assert re.search(r"node \d+ compacted ", caplog.messages[0])
 
 
 @pytest.mark.expects_warnings
