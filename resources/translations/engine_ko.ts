@@ -121,6 +121,41 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/broker/lifecycle.py</name>
+    <message>
+      <source>Failed to connect to controller quorum: no controller answers</source>
+      <translation>컨트롤러 쿼럼에 연결하지 못했습니다: 응답하는 컨트롤러가 없습니다</translation>
+    </message>
+    <message>
+      <source>the controller refused the registration of broker {broker_id}: {error}</source>
+      <translation>컨트롤러가 브로커 {broker_id}의 등록을 거부했습니다: {error}</translation>
+    </message>
+    <message>
+      <source>the registration of this broker's former process has not expired yet</source>
+      <translation>이 브로커의 이전 프로세스 등록이 아직 만료되지 않았습니다</translation>
+    </message>
+    <message>
+      <source>the controller answered the registration with {error}</source>
+      <translation>컨트롤러가 등록 요청에 {error} 오류로 응답했습니다</translation>
+    </message>
+    <message>
+      <source>Start the controllers first: a broker needs a quorum with an elected leader.</source>
+      <translation>컨트롤러를 먼저 시작하세요. 브로커에는 리더가 선출된 쿼럼이 필요합니다.</translation>
+    </message>
+    <message>
+      <source>Add the principal that the controller's log names to super.users.</source>
+      <translation>컨트롤러 로그에 나온 주체를 super.users에 추가하세요.</translation>
+    </message>
+    <message>
+      <source>{reason}. Broker {broker_id} gave up after {ms} ms (initial.broker.registration.timeout.ms). {remedy}</source>
+      <translation>{reason}. 브로커 {broker_id}이(가) {ms} ms 후에 포기했습니다(initial.broker.registration.timeout.ms). {remedy}</translation>
+    </message>
+    <message>
+      <source>the failure of log directory {names} could not be told to the controllers within {ms} ms (log.dir.failure.timeout.ms)</source>
+      <translation>로그 디렉터리 {names}의 장애를 {ms} ms 안에 컨트롤러에 알리지 못했습니다(log.dir.failure.timeout.ms)</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/broker/topic_creation.py</name>
     <message>
       <source>{setting} is {factor}, and the cluster has 1 broker</source>
@@ -1664,6 +1699,10 @@
       <translation>디스크 장애의 종류는 {kinds} 중 하나여야 합니다. 입력한 값: {kind!r}</translation>
     </message>
     <message>
+      <source>A disk has 0 or more free bytes, not {free_bytes}.</source>
+      <translation>디스크의 여유 공간은 0바이트 이상이어야 합니다. 입력한 값: {free_bytes}</translation>
+    </message>
+    <message>
       <source>Node {node_id} has no log directory {directory}; it has 1 to {count}.</source>
       <translation>노드 {node_id}에는 로그 디렉터리 {directory}이(가) 없습니다. 1~{count}만 있습니다.</translation>
     </message>
@@ -2323,6 +2362,10 @@
     <message>
       <source>The partitions keep the replicas that they had.</source>
       <translation>파티션이 원래 복제본을 유지합니다.</translation>
+    </message>
+    <message>
+      <source>seconds_ago must be a number of seconds, at most a million years.</source>
+      <translation>seconds_ago는 초 단위의 숫자여야 하며, 최대 100만 년입니다.</translation>
     </message>
     <message>
       <source>Give exactly one of: to (earliest or latest), offset, shift, timestamp_ms, seconds_ago.</source>
@@ -3354,6 +3397,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/raft/commits.py</name>
+    <message>
+      <source>the metadata log cannot be decoded after offset {offset}: {reason}</source>
+      <translation>오프셋 {offset} 이후의 메타데이터 로그를 디코딩할 수 없습니다: {reason}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/raft/election_requests.py</name>
     <message>
       <source>controller {node_id} started an election</source>
@@ -3437,6 +3487,10 @@
       <source>learned from a fetch response</source>
       <translation>페치 응답으로 확인</translation>
     </message>
+    <message>
+      <source>controller {leader_id}, the leader of epoch {epoch}, requests a truncation of the metadata log to offset {offset}, which is below the high watermark {high_watermark}</source>
+      <translation>에포크 {epoch}의 리더인 컨트롤러 {leader_id}이(가) 메타데이터 로그를 하이 워터마크 {high_watermark}보다 낮은 오프셋 {offset}까지 잘라내라고 요청합니다</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/engine/raft/leader_duties.py</name>
@@ -3477,6 +3531,10 @@
   <context>
     <name>kafkalab/engine/raft/snapshot_fetcher.py</name>
     <message>
+      <source>{path} cannot replace the metadata log: {reason}</source>
+      <translation>{path} 파일로 메타데이터 로그를 대체할 수 없습니다: {reason}</translation>
+    </message>
+    <message>
       <source>learned from a snapshot response</source>
       <translation>스냅샷 응답으로 확인</translation>
     </message>
@@ -3505,6 +3563,10 @@
   </context>
   <context>
     <name>kafkalab/engine/server/broker_cores.py</name>
+    <message>
+      <source>the quorum that was asked is not that of cluster {cluster_id} (INCONSISTENT_CLUSTER_ID). {reason}</source>
+      <translation>요청을 받은 쿼럼은 클러스터 {cluster_id}의 쿼럼이 아닙니다(INCONSISTENT_CLUSTER_ID). {reason}</translation>
+    </message>
     <message>
       <source>log directory {directory} failed and the node cannot do without it: {reason}</source>
       <translation>노드에 꼭 필요한 로그 디렉터리 {directory} 고장: {reason}</translation>

@@ -64,6 +64,10 @@
       <translation>모든 노드가 실행 중입니다.</translation>
     </message>
     <message>
+      <source>There is no node {node_id}.</source>
+      <translation>{node_id}번 노드가 없습니다.</translation>
+    </message>
+    <message>
       <source>Remove</source>
       <translation>제거</translation>
     </message>

@@ -1027,6 +1027,10 @@
       <translation>“{text}”은(는) 기간이 아닙니다. 90초, 2시간, 1일 12시간처럼 입력하세요.</translation>
     </message>
     <message>
+      <source>“{text}” is too large for a duration.</source>
+      <translation>“{text}”: 기간이 너무 깁니다.</translation>
+    </message>
+    <message>
       <source>“{text}” is not a time. Write it like 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.</source>
       <translation>“{text}”은(는) 시각이 아닙니다. 13:50, 2시간 전, 어제 9:00, 2026-03-01 13:50:07처럼 입력하세요.</translation>
     </message>

@@ -79,6 +79,10 @@
       <translation>설정</translation>
     </message>
     <message>
+      <source>If applied: {effect}</source>
+      <translation>적용할 경우: {effect}</translation>
+    </message>
+    <message>
       <source>Select a topic first.</source>
       <translation>먼저 토픽을 선택하세요.</translation>
     </message>
