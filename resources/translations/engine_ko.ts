@@ -3573,6 +3573,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/server/feature_guard.py</name>
+    <message>
+      <source>the cluster is at {name} {level}, and this program works at {low} to {high}</source>
+      <translation>클러스터의 {name} 수준은 {level}인데, 이 프로그램은 {low}부터 {high}까지 지원합니다</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/server/node.py</name>
     <message>
       <source>the metadata log in {path} cannot be used: {reason}</source>
@@ -3884,8 +3891,8 @@
       <translation>{node}이(가) {topic}-{partition} 로그 파일을 사용할 수 없음</translation>
     </message>
     <message>
-      <source>{name} on {node} compacted</source>
-      <translation>{node}의 {name} 컴팩션 완료</translation>
+      <source>{node} compacted {names}</source>
+      <translation>{node}의 {names} 컴팩션 완료</translation>
     </message>
     <message>
       <source>{name} on {node} is no longer compacted</source>
