@@ -86,6 +86,9 @@ class PeerConnection(asyncio.Protocol):
         self._network.bytes_out += codec.frame_size(chunks)
         if self._transport is None:
             self._unsent.extend(chunks)
+        elif self._transport.is_closing():
+            # winloop would raise. The loop's next turn reports the lost connection, which fails the request.
+            return
         elif len(chunks) == 1:
             self._transport.write(chunks[0])
         else:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from types import SimpleNamespace
 from typing import Any
 
 from kafkalab.engine.protocol.apis import ApiKey
@@ -52,6 +53,18 @@ async def test_a_deadline_fails_the_request_and_the_next_one_has_a_new_connectio
     network = network_to(served)
     assert await ask(network, "wait", timeout_ms=20) is None
     assert (await ask(network, "a")).cluster_id == "a"
+    network.close()
+
+
+async def test_nothing_is_written_to_a_connection_that_is_closing(served: Served) -> None:
+    network = network_to(served)
+    await ask(network, "a")
+    (link,) = network.connections
+    link.transport.abort()
+    # Like winloop's, which raises where asyncio's drops the bytes.
+    link.reroute(SimpleNamespace(is_closing=link.transport.is_closing), sends_files=False)
+    assert await ask(network, "b") is None
+    assert (await ask(network, "c")).cluster_id == "c"
     network.close()
 
 
