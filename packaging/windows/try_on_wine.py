@@ -16,6 +16,7 @@ import time
 import uuid
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from itertools import dropwhile
 from pathlib import Path
 from typing import Final
 
@@ -257,8 +258,8 @@ def try_files(program: Path, display: str) -> None:
     wine.end_session(display)
     cluster.end(CLOSING_TIMEOUT_S)
     require_clean(DATA_FOLDER)
-    trouble = [line for line in cluster.said if " ERROR " in line]
-    require(not trouble, f"the log has {trouble[:3]}")
+    trouble = list(dropwhile(lambda line: " ERROR " not in line, cluster.said))
+    require(not trouble, "the log has an error:\n" + "\n".join(trouble[:40]))
     done("logging off stopped the cluster in order")
 
 
