@@ -69,8 +69,9 @@ class Ours:
         layout = ["--combined", "--controllers", "1"] if brokers == 1 else ["--controllers", "3"]
         settings = [word for key, value in config.items() for word in ("--config", f"{key}={value}")]
         command = [sys.executable, "-m", "kafkalab", "serve", "--port", "0", "--brokers", str(brokers), *layout, *settings]
+        self._folder = tempfile.TemporaryDirectory(prefix="kafkalab-bench-")
         if self.captures:
-            command += ["--save-requests", str(Path(tempfile.gettempdir(), "kafkalab-bench.pcapng"))]
+            command += ["--save-requests", str(Path(self._folder.name, "requests.pcapng"))]
         self._started_at = time.monotonic()
         self._process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, cwd=ROOT)
         assert self._process.stdout is not None
@@ -94,6 +95,7 @@ class Ours:
     def __exit__(self, *_: object) -> None:
         self._process.terminate()
         self._process.wait(60)
+        self._folder.cleanup()
 
 
 class Theirs:
