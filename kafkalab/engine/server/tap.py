@@ -190,10 +190,9 @@ class Tap:
             self._owner.changed(self)
         current, self._current = self._current, _NO_REQUEST
         is_plain_produce = ctx.api_key == _PRODUCE and is_written and not error_code and ctx.rule is None
-        if is_plain_produce and self._end_produce(ctx.request, current, chunks):
-            return
         try:
-            self._end_request(self._asked(ctx, current), ctx, chunks, body, error_code, is_written)
+            if not (is_plain_produce and self._end_produce(ctx.request, current, chunks)):
+                self._end_request(self._asked(ctx, current), ctx, chunks, body, error_code, is_written)
         except Exception:
             # The client must be served, whatever goes wrong in observing it.
             log.exception("a request of %s could not be captured", ctx.client_id)
@@ -303,7 +302,8 @@ class Tap:
             if len(frame) > FRAME_BYTES_MAX:
                 return False
             rare = ((), "", gaps)
-        names = (topic.name if topic.topic_id is None else self._owner.name_of(topic.topic_id) or "",)
+        # A version with topic ids has no name, and the id of zeros is decoded as None.
+        names = (getattr(topic, "name", "") if topic.topic_id is None else self._owner.name_of(topic.topic_id) or "",)
         sent, number, handled_ms = self._stats.bytes_out, self._current_number, self._handled_ms or now_ms
         row = (sent, number, _PRODUCE, version, arrived_ms, began_ms, handled_ms, now_ms, frame, chunks[0], 0, names, rare)
         self._written[_PRODUCE].append(row)

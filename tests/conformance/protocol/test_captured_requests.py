@@ -103,6 +103,12 @@ def test_a_topic_id_has_its_name_after_the_topic_is_deleted(lab: Lab, wire: Wire
     assert row.request is not None and row.request.topic_data[0].name == topic
 
 
+def test_a_produce_with_the_topic_id_of_zeros_is_answered_and_captured(lab: Lab, wire: Wire) -> None:
+    request = (ApiKey.PRODUCE, 13, {"acks": 1, "timeout": 30_000, "topic_data": [{"topic_id": None, "partition_data": []}]})
+    assert all(wire.ask(request, METADATA))
+    assert [row.api for row in lab.requests()] == ["Produce", "Metadata"]
+
+
 def test_a_fetch_in_a_session_has_the_partitions_that_it_does_not_name(lab: Lab, wire: Wire, topic: str) -> None:
     wire.ask(produce(topic, b"a"), fetch(topic, 1, session_epoch=0))
     session_id = lab.requests(api="Fetch")[0].decoded_response.session_id
