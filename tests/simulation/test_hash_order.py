@@ -18,6 +18,7 @@ print(outcomes.is_right, outcomes.digest)
 
 
 @pytest.mark.thorough
+@pytest.mark.timeout(600)
 def test_a_member_that_loses_partitions_commits_them_in_one_order() -> None:
     def run(hash_seed: int) -> str:
         environment = {**os.environ, "PYTHONHASHSEED": str(hash_seed)}

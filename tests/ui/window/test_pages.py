@@ -95,13 +95,16 @@ def test_a_diagnosis_stands_above_the_tabs_and_moves_nothing_under_the_pointer(w
     assert tops(well, is_pointed_at=False)[1] == usual
 
 
-def test_a_map_whose_notice_is_out_of_sight_has_a_diagnosis(window: MainWindow) -> None:
+def test_a_map_whose_notice_is_out_of_sight_has_a_diagnosis(qtbot: QtBot, window: MainWindow) -> None:
+    def is_shown() -> bool:
+        window.showing.refresh()
+        return window.stage.diagnosis.isVisible()
+
     window.registry["view.timeline"].trigger()
     for height, is_needed in ((900, False), (560, True), (900, False)):
         window.resize(1440, height)
-        QApplication.processEvents()
-        window.showing.refresh()
-        assert window.stage.diagnosis.isVisible() == is_needed
+        # The layouts follow in several turns of the event loop.
+        qtbot.waitUntil(lambda wanted=is_needed: is_shown() == wanted, timeout=30_000)
 
 
 def test_a_page_that_opened_empty_stays_with_its_first_thing(model: ClusterModel, make_window: MakeWindow) -> None:
